@@ -2,10 +2,11 @@
 
 use orrery::catalog;
 use orrery::links::Network;
-use orrery::model::{MILLISECOND, ProcessId};
-use orrery::sim::{ExpectedOutcome, Plan};
+use orrery::model::{FailureModel, MILLISECOND, ProcessId, Set, Synchrony};
+use orrery::sim::{ExpectedOutcome, Plan, PropertyKind};
 
-use crate::support::every_scenario;
+use crate::support::assumed::assumed;
+use crate::support::{Dice, Run, every_scenario};
 
 const MS: u64 = MILLISECOND;
 const A: ProcessId = ProcessId(0);
@@ -87,4 +88,127 @@ fn unpromised_scenarios_name_what_they_lack() {
         let is_unpromised = matches!(scenario.expected, ExpectedOutcome::Unpromised(_));
         assert!(lacks || !is_unpromised, "{} / {}", entry.card.id, scenario.id);
     });
+}
+
+/// Why the algorithm doesn't guarantee this property under the plan.
+fn reasons(id: &str, plan: &Plan, property: &str) -> Vec<String> {
+    let algorithm = catalog::find(id).expect("it is listed").algorithm(plan);
+    let info = algorithm.properties().iter().find(|info| info.name == property).expect("it has the property");
+    plan.reasons_not_promised(&*algorithm, info)
+}
+
+/// Every assumption that the plan doesn't meet, one on each line.
+fn all_unmet(id: &str, plan: &Plan) -> String {
+    let algorithm = catalog::find(id).expect("it is listed").algorithm(plan);
+    plan.all_unmet_assumptions(&*algorithm).iter().map(|unmet| format!("{unmet}\n")).collect()
+}
+
+/// The safety properties that rest on rounds or on a timeout being right.
+const TIMED_SAFETY: [(&str, &[&str]); 9] = [
+    ("berkeley", &["precision", "outliers do not count"]),
+    ("bully", &["one leader", "no higher process is passed over"]),
+    ("byzantine-generals", &["agreement", "validity"]),
+    ("chain-replication", &["atomicity", "update propagation"]),
+    ("chord", &["one ring", "the owner is found"]),
+    ("floodset", &["agreement"]),
+    ("heartbeat-fd", &["strong accuracy"]),
+    ("swim", &["accuracy"]),
+    ("three-phase-commit", &["agreement", "no commit beside doubt"]),
+];
+
+#[test]
+fn only_safety_that_rests_on_timeouts_is_blamed_on_timing() {
+    let continents = Network::preset("continents").expect("it is listed");
+    for entry in catalog::ALL {
+        let id = entry.card.id;
+        let plan = plan(id).network(continents);
+        let timed = TIMED_SAFETY.iter().find(|(other, _)| *other == id).map_or(&[][..], |(_, names)| names);
+        for info in entry.algorithm(&plan).properties().iter().filter(|info| info.kind == PropertyKind::Always) {
+            let is_timed = timed.contains(&info.name);
+            assert_eq!(info.timing != Synchrony::Asynchronous, is_timed, "{id}: {}", info.name);
+            let is_blamed = reasons(id, &plan, info.name).iter().any(|why| why.contains("assumes bounded delays"));
+            assert_eq!(is_blamed, is_timed, "{id}: {}", info.name);
+        }
+    }
+}
+
+#[test]
+fn a_new_disk_breaks_an_assumption_only_at_a_process_that_stores_something() {
+    let mut wrong = Vec::new();
+    for entry in catalog::ALL.iter().filter(|entry| entry.card.failures == FailureModel::CrashRecovery) {
+        let (id, base) = (entry.card.id, Plan::new(entry.card));
+        let mut storing = Set::new();
+        for seed in 0..40 {
+            let (mut run, mut dice) = (Run::new(entry, &base.clone().seed(seed)), Dice::new(seed));
+            for _ in 0..200 {
+                match assumed(&run.world, &mut dice) {
+                    Some(action) => _ = run.apply(&action),
+                    None => _ = run.advance(),
+                }
+            }
+            let hosts = ProcessId::all(base.processes).zip(run.world.hosts());
+            storing.extend(hosts.filter(|(_, host)| host.stable.is_some()).map(|(process, _)| process));
+        }
+        for process in ProcessId::all(base.processes) {
+            let plan = base.clone().at(MS).crash(process).at(2 * MS).new_disk(process);
+            if all_unmet(id, &plan).contains("new disk") != storing.contains(&process) {
+                wrong.push(format!("{id}: {process}"));
+            }
+        }
+        let unsynced = Plan { sync_every: 10 * MS, ..base };
+        assert_eq!(all_unmet(id, &unsynced).contains("last sync"), !storing.is_empty(), "{id}");
+    }
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn each_property_names_the_assumptions_that_it_depends_on() {
+    let id = "dynamo-quorum";
+    let sloppy = catalog::find(id).and_then(|entry| entry.scenario("sloppy-partition")).expect("it is listed").plan;
+    let plan = sloppy.set("grace", 10_000);
+    let unmet = all_unmet(id, &plan);
+    assert!(unmet.contains("grace period") && unmet.contains("no stand-ins"), "{unmet}");
+    let fresh = reasons(id, &plan, "fresh reads");
+    assert!(matches!(&fresh[..], [only] if only.contains("no stand-ins")), "{fresh:?}");
+    assert_eq!(reasons(id, &plan, "deleted stays deleted").len(), 2);
+    assert_eq!(reasons(id, &plan, "no write is lost"), [""; 0]);
+}
+
+#[test]
+fn a_setting_that_only_costs_progress_excuses_no_safety_violation() {
+    for (id, parameter, value, property) in [
+        ("percolator", "patience", 1, "every transaction ends"),
+        ("lease-lock", "lease", 20, "every update is done"),
+        ("viewstamped-replication", "timeout", 10, "every operation ends"),
+        ("cristian", "max-rtt", 19, "every client reads the time"),
+        ("berkeley", "patience", 19, "every clock is adjusted"),
+    ] {
+        assert_eq!(all_unmet(id, &plan(id)), "", "{id}");
+        let plan = plan(id).set(parameter, value);
+        assert_eq!(reasons(id, &plan, property).len(), 1, "{id}");
+        let algorithm = catalog::find(id).expect("it is listed").algorithm(&plan);
+        for info in algorithm.properties().iter().filter(|info| info.kind == PropertyKind::Always) {
+            assert_eq!(reasons(id, &plan, info.name), [""; 0], "{id}: {}", info.name);
+        }
+    }
+}
+
+#[test]
+fn assumptions_refer_to_properties_that_exist() {
+    let mut checked = 0;
+    for entry in catalog::ALL {
+        let (card, mut plans) = (entry.card, Vec::new());
+        for parameter in card.parameters {
+            let extremes = [parameter.min, parameter.max].map(|value| Plan::new(card).set(parameter.name, value));
+            plans.extend(extremes.map(|plan| plan.clock(A, 0, 1_000)));
+        }
+        plans.extend((entry.scenarios)().into_iter().map(|scenario| scenario.plan));
+        for algorithm in plans.iter().map(|plan| entry.algorithm(plan)) {
+            for name in algorithm.unmet_settings().iter().flat_map(|assumption| assumption.properties()) {
+                assert!(algorithm.properties().iter().any(|info| info.name == *name), "{}: {name}", card.id);
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked >= 20, "{checked}");
 }

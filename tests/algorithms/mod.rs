@@ -67,6 +67,7 @@ mod total_order_sequencer;
 mod two_generals;
 mod uniform_broadcast;
 mod variants;
+mod verdicts;
 mod viewstamped_replication;
 mod work_queue;
 mod write_skew;

@@ -48,7 +48,7 @@ pub(super) fn settled(mut staged: StagedCheck) -> StagedCheck {
 }
 
 /// Of these no search within the limit shows that nothing is shorter.
-const OPEN: [&str; 20] = [
+const OPEN: [&str; 26] = [
     "lease-lock/forget-tokens",
     "dynamo-quorum/new-version-alone",
     "ben-or/no-adopt",
@@ -61,6 +61,12 @@ const OPEN: [&str; 20] = [
     "hotstuff/commit-locked",
     "hotstuff/allow-gaps",
     "multi-paxos/commit-by-index",
+    "epaxos/always-fast",
+    "epaxos/one-ballot",
+    "epaxos/cycle-by-name",
+    "viewstamped-replication/pick-longest-log",
+    "viewstamped-replication/truncate-first",
+    "viewstamped-replication/no-crash-vectors",
     "zab/choose-by-length",
     "zab/skip-gap",
     "zab/epoch-first",

@@ -38,6 +38,25 @@ fn allowed(screen: &Screen) -> Vec<String> {
         .collect()
 }
 
+/// The row allows a history that breaks writes follow reads, so it can't be named after all four session guarantees.
+#[test]
+fn the_row_that_judges_pram_is_called_pram() {
+    let (screen, _) = play(LabKind::Consistency, "a2n0");
+    let rows: Vec<_> = screen.side_groups.iter().filter(|group| group.class == "model").collect();
+    assert_eq!(rows[Model::Session as usize].buttons[0].text, "PRAM");
+    assert!(WORDS.contains("Make a history that PRAM allows, and causal forbids."));
+}
+
+/// With two registers, sequential consistency can't answer on both sides of a partition either, but causal can.
+#[test]
+fn the_cap_lab_offers_causal_consistency_as_the_way_out() {
+    let line = WORDS.lines().find(|line| line.contains("|Promise less|")).expect("the link");
+    let link = line.split([' ', '|']).nth(2).expect("an address");
+    let lab = Lab::from_link(link).expect("a lab");
+    assert!(screen(&lab).headline.starts_with("Causal:"), "{}", screen(&lab).headline);
+    assert!(line.contains("causal consistency"), "{line}");
+}
+
 #[test]
 fn a_read_beside_a_write_may_return_either_value_and_after_it_only_the_new_one() {
     assert!(allowed(&play(LabKind::Consistency, "a2").0).is_empty(), "nothing is told before the answer");

@@ -3,7 +3,7 @@
 use crate::support::Dice;
 use crate::support::sessions::open;
 use orrery::catalog;
-use orrery::history::{History, OperationOutcome, OrderError, check_order};
+use orrery::history::{History, Operation, OperationKind, OperationOutcome, OrderError, check_order};
 use orrery::model::ProcessId;
 use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::draw::display_list::{DrawItem, HitTarget};
@@ -82,8 +82,13 @@ fn shipped_runs_are_linearizable_unless_a_safety_property_is_broken() {
             assert_eq!(session.view.panel, Panel::History);
             let Some(judged_history) = session.workspace.histories.judged() else { continue };
             sound(judged_history);
+            let is_read_without_result = |operation: &&Operation| {
+                operation.function == OperationKind::Read && operation.outcome == OperationOutcome::Ok(None)
+            };
+            let vague = judged_history.history.operations.iter().find(is_read_without_result);
+            assert_eq!(vague, None, "{} {}", entry.card.id, shipped.id);
             if entry.card.id == "dynamo-quorum" {
-                // It promises that replicas agree in the end, and no more.
+                // It doesn't promise linearizability, so it has a test of its own.
                 continue;
             }
             let broken = !session.recording().head().violations().is_empty();
@@ -107,6 +112,19 @@ fn heard(algorithm: &str, id: &str) -> (Vec<String>, JudgementStatus) {
     let History { clients, operations, .. } = &judged_history(&session).history;
     let told = operations.iter().map(|one| format!("{}: {one}", clients[one.client as usize]));
     (told.collect(), judged_history(&session).verdict().0)
+}
+
+#[test]
+fn a_read_of_nothing_or_of_siblings_is_judged() {
+    for id in ["read-one-write-one", "sloppy-partition"] {
+        let (told, standing) = heard("dynamo-quorum", id);
+        assert!(told.iter().any(|operation| operation.ends_with("read → nil")), "{id}: {told:?}");
+        assert_eq!(standing, JudgementStatus::Fails, "{id}: {told:?}");
+    }
+    let (told, standing) = heard("dynamo-quorum", "two-clients");
+    assert!(told.iter().any(|operation| operation.contains("read → [")), "{told:?}");
+    assert_eq!(standing, JudgementStatus::Fails, "{told:?}");
+    assert_eq!(heard("dynamo-quorum", "read-repair").1, JudgementStatus::Fits);
 }
 
 /// A leader takes many writes at once, so several clients ask there. One whose leader lost its office is never answered.

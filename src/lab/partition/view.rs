@@ -141,7 +141,7 @@ impl PartitionLab {
         screen.announcement = results_text(texts, &outcome);
         screen.instruction = texts.get("three-takeaway");
         screen.add_choice_buttons(
-            ["link-majority", "link-dynamo", "link-sequential"].map(|key| texts.link_button(key)).into(),
+            ["link-majority", "link-dynamo", "link-causal"].map(|key| texts.link_button(key)).into(),
         );
         screen.footer_buttons.push(self.heal_button(texts).primary());
     }

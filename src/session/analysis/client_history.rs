@@ -82,16 +82,17 @@ impl HistoryCollector {
         }
     }
 
-    fn record_answer(&mut self, process: ProcessId, operation: Option<u64>, value: Option<i64>, event: u32) {
+    fn record_answer(&mut self, process: ProcessId, operation: Option<u64>, result: Option<Datum>, event: u32) {
         let awaited = operation.map_or(AwaitedAnswer::Unnumbered, AwaitedAnswer::Numbered);
         let mut clients = self.clients_at.get_mut(&process).into_iter().flatten();
         let Some(client) = clients.find(|client| client.awaited == awaited) else { return };
         client.awaited = AwaitedAnswer::Idle;
         let name = client.name.clone();
-        let result = value.map(Datum::Number);
         // The client is waiting, so it has a pending operation.
         let Ok(pending) = self.builder.pending(&name, 0) else { return };
-        let Some(value) = value.filter(|_| pending.function == OperationKind::Cas) else {
+        // A read without a result would fit anywhere, but one that found nothing has returned nil.
+        let result = result.or((pending.function == OperationKind::Read).then_some(Datum::Nil));
+        let (OperationKind::Cas, &Some(Datum::Number(value))) = (pending.function, &result) else {
             let _ = self.builder.answer(&name, OperationOutcome::Ok(result), None, 0);
             return;
         };
@@ -160,7 +161,10 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
                 let Effect::Indicate { indication, .. } = &entry.effect else { continue };
                 let operation = algorithm.operation(&**indication);
                 match algorithm.answer(&**indication) {
-                    Some(ClientResponse::Ends(value)) => collector.record_answer(row.process, operation, value, event),
+                    Some(ClientResponse::Ends(value)) => {
+                        let result = algorithm.client_result(&**indication).or(value.map(Datum::Number));
+                        collector.record_answer(row.process, operation, result, event);
+                    }
                     Some(ClientResponse::Does(function)) => {
                         collector.record_call(row.process, (function, None), event);
                         collector.record_answer(row.process, None, None, event);

@@ -109,8 +109,12 @@ fn tolerated_label(assumed: &FailureModel) -> &'static str {
 
 impl UnmetAssumption {
     /// Whether the promise of this property rests on the assumption.
-    fn concerns(&self, property: &PropertyInfo<&str>) -> bool {
+    fn concerns(&self, algorithm: &dyn DynAlgorithm, property: &PropertyInfo<&str>) -> bool {
         match self {
+            UnmetAssumption::Settings(clause) => {
+                let declared = algorithm.unmet_settings().iter().find(|assumption| assumption.clause == *clause);
+                declared.is_none_or(|assumption| assumption.properties().contains(&property.name))
+            }
             UnmetAssumption::NoBound { .. }
             | UnmetAssumption::Resent { .. }
             | UnmetAssumption::Queue { .. }
@@ -125,8 +129,11 @@ impl UnmetAssumption {
 impl Plan {
     /// Assumptions of this algorithm that the plan does not meet: those about settings first.
     pub fn all_unmet_assumptions(&self, algorithm: &dyn DynAlgorithm) -> Vec<UnmetAssumption> {
-        let settings = algorithm.unmet_assumption().map(UnmetAssumption::Settings);
-        settings.into_iter().chain(self.unmet_assumptions(algorithm.card())).collect()
+        let first = algorithm.unmet_assumption();
+        let declared = algorithm.unmet_settings().iter().map(|assumption| assumption.clause);
+        let settings = first.into_iter().chain(declared.filter(|clause| Some(*clause) != first));
+        let of_card = self.unmet_by_card(algorithm.card(), &|process| algorithm.uses_storage(process));
+        settings.map(UnmetAssumption::Settings).chain(of_card).collect()
     }
 
     /// Reasons why the algorithm does not promise this property under the plan, each as a sentence without its full
@@ -138,7 +145,8 @@ impl Plan {
         if card.variants.iter().any(breaks_property) {
             return Vec::new();
         }
-        let unmet = self.all_unmet_assumptions(algorithm).into_iter().filter(|unmet| unmet.concerns(property));
+        let unmet =
+            self.all_unmet_assumptions(algorithm).into_iter().filter(|unmet| unmet.concerns(algorithm, property));
         unmet.map(|unmet| format!("{} {unmet}", card.name)).collect()
     }
 
@@ -196,8 +204,13 @@ impl Plan {
         })
     }
 
-    /// Assumptions of this card that the plan does not meet, worst first.
+    /// Assumptions of this card that the plan does not meet, worst first. A card doesn't say which processes use
+    /// their disks, so this assumes that all of them do; [`Plan::all_unmet_assumptions`] asks the algorithm.
     pub fn unmet_assumptions(&self, card: &CardOf<'_>) -> Vec<UnmetAssumption> {
+        self.unmet_by_card(card, &|_| true)
+    }
+
+    fn unmet_by_card(&self, card: &CardOf<'_>, uses_storage: &dyn Fn(ProcessId) -> bool) -> Vec<UnmetAssumption> {
         let mut unmet = Vec::new();
         for (which, network) in self.networks() {
             self.add_unmet_by_network(card, which, network, &mut unmet);
@@ -210,12 +223,15 @@ impl Plan {
         if self.stack.kind == LinkAbstraction::Stubborn && card.links >= LinkGuarantee::Perfect {
             unmet.push(UnmetAssumption::Repeated);
         }
-        if self.sync_every > 0 && card.failures == FailureModel::CrashRecovery {
+        if self.sync_every > 0
+            && card.failures == FailureModel::CrashRecovery
+            && ProcessId::all(self.processes).any(uses_storage)
+        {
             unmet.push(UnmetAssumption::Settings(
                 "assumes that what is stored survives a crash; here a crash takes what was written since the last sync",
             ));
         }
-        self.add_unmet_by_script(card, &mut unmet);
+        self.add_unmet_by_script(card, uses_storage, &mut unmet);
         unmet
     }
 
@@ -273,7 +289,12 @@ impl Plan {
     }
 
     /// Adds the assumptions that the script breaks, each with the first entry that does so.
-    fn add_unmet_by_script(&self, card: &CardOf<'_>, unmet: &mut Vec<UnmetAssumption>) {
+    fn add_unmet_by_script(
+        &self,
+        card: &CardOf<'_>,
+        uses_storage: &dyn Fn(ProcessId) -> bool,
+        unmet: &mut Vec<UnmetAssumption>,
+    ) {
         let faults = (1..).zip(&self.script).filter_map(|(entry, scripted)| match &scripted.act {
             Action::Fault(fault) => Some((entry, fault)),
             _ => None,
@@ -285,7 +306,7 @@ impl Plan {
             UnmetAssumption::Failure { assumed: card.failures, given, entry }
         }));
         if card.failures == FailureModel::CrashRecovery
-            && faults.iter().any(|(_, fault)| matches!(fault, Fault::NewDisk { .. }))
+            && faults.iter().any(|(_, fault)| matches!(fault, Fault::NewDisk { process } if uses_storage(*process)))
         {
             unmet.push(UnmetAssumption::Settings(
                 "assumes that what is stored survives a crash; here a process comes back with a new disk",

@@ -12,9 +12,10 @@ use super::action::Action;
 use super::context::Context;
 use super::plan::Plan;
 use super::property::{GlobalState, Property};
+use super::settings_assumption::{SettingsAssumption, unmet_among};
 use super::variables::Variables;
 use crate::faults::Fault;
-use crate::history::{OperationKind, SequentialSpec};
+use crate::history::{Datum, OperationKind, SequentialSpec};
 use crate::model::{Card, IndicationKind, MILLISECOND, MessageKind, ProcessId, ReplyVerdict, Time, Value};
 
 /// Process of an algorithm: the fields of the implementing type are its local variables.
@@ -60,6 +61,11 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// Like [`Algorithm::CORRECTIONS`], for rules that were corrected since documents of version 3.
     const CORRECTIONS_SINCE_3: &'static [&'static str] = &[];
 
+    /// Assumptions about the settings that only some properties depend on. Each unmet one is reported, and it explains
+    /// a violation of those properties only. For an assumption that all properties depend on, implement
+    /// [`Algorithm::unmet_assumption`].
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[];
+
     /// Upon start: returns the initial state.
     fn on_start(ctx: &mut Context<'_, Self>) -> Self;
 
@@ -92,9 +98,23 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     }
 
     /// Assumption of the algorithm that these settings do not meet, for example a number of processes: a clause that
-    /// begins with "assumes".
+    /// begins with "assumes". By default, it is the first unmet one of [`Algorithm::ASSUMPTIONS`].
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let _ = settings;
+        if Self::ASSUMPTIONS.is_empty() {
+            return None;
+        }
+        unmet_among(Self::ASSUMPTIONS, settings).first().map(|assumption| assumption.clause)
+    }
+
+    /// Whether this process ever writes to stable storage. Losing the disk of one that doesn't breaks no assumption.
+    fn uses_storage(options: &Self::Options, process: ProcessId) -> bool {
+        let _ = (options, process);
+        size_of::<Self::Stable>() > 0
+    }
+
+    /// The result that this indication gives the client, if [`Indication::answer`] can't express it as one number.
+    fn client_result(indication: &Self::Indication) -> Option<Datum> {
+        let _ = indication;
         None
     }
 
@@ -344,7 +364,7 @@ pub trait Indication: Clone + Eq + Hash + 'static {
 /// Meaning of an indication for a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientResponse {
-    /// Ends the client's operation, with the value that it returns, if any.
+    /// Ends the client's operation, with the value that it returns, if any. A read without a value returns nil.
     Ends(Option<i64>),
     /// Begins and ends an operation of the client in one event.
     Does(OperationKind),

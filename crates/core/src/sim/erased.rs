@@ -22,11 +22,12 @@ use super::parts::HandlerEnv;
 use super::plan::Plan;
 use super::property::{DynGlobalState, FirstViolation, GlobalState, LivenessProgress, PropertyCheck};
 use super::recorded::Delivery;
+use super::settings_assumption::{SettingsAssumption, unmet_among};
 use super::stack;
 use super::telling::{ProcessStep, StepView};
 use super::variables::{Options, Variables as _};
 use crate::clocks::Timestamp;
-use crate::history::OperationKind;
+use crate::history::{Datum, OperationKind};
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Value, Variable};
 
 /// Message that a byzantine process sends instead of the right one.
@@ -226,6 +227,18 @@ pub trait DynAlgorithm {
     fn idle_variant(&self, id: &str, plan: &Plan) -> Option<&'static str> {
         self.wrapped()?.idle_variant(id, plan)
     }
+    /// The entries of [`Algorithm::ASSUMPTIONS`] that the plan doesn't meet.
+    fn unmet_settings(&self) -> &[SettingsAssumption] {
+        self.wrapped().map_or(&[], |inner| inner.unmet_settings())
+    }
+    /// Whether this process may write to stable storage ([`Algorithm::uses_storage`]).
+    fn uses_storage(&self, process: ProcessId) -> bool {
+        self.wrapped().is_none_or(|inner| inner.uses_storage(process))
+    }
+    /// The result that an indication gives the client, if it isn't one number ([`Algorithm::client_result`]).
+    fn client_result(&self, indication: &dyn DynValue) -> Option<Datum> {
+        self.wrapped()?.client_result(indication)
+    }
 }
 
 impl dyn DynAlgorithm + '_ {
@@ -244,6 +257,7 @@ impl dyn DynAlgorithm + '_ {
 pub struct AlgorithmAdapter<A: Algorithm> {
     options: A::Options,
     facts: AlgorithmFacts<'static>,
+    unmet_settings: Vec<SettingsAssumption>,
     stable_variables: fn(&A::Stable) -> Vec<Variable>,
     algorithm: PhantomData<A>,
 }
@@ -271,6 +285,7 @@ impl<A: Appearance> AlgorithmAdapter<A> {
         let options = options(&settings);
         let adaptor = AlgorithmAdapter::<A> {
             facts: Self::declared_facts(&settings, &options),
+            unmet_settings: unmet_among(A::ASSUMPTIONS, &settings),
             options,
             stable_variables,
             algorithm: PhantomData,
@@ -360,6 +375,18 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
 
     fn idle_variant(&self, id: &str, plan: &Plan) -> Option<&'static str> {
         A::idle_variant(id, &PlanSettings { plan, card: &A::CARD, top_card: None })
+    }
+
+    fn unmet_settings(&self) -> &[SettingsAssumption] {
+        &self.unmet_settings
+    }
+
+    fn uses_storage(&self, process: ProcessId) -> bool {
+        A::uses_storage(&self.options, process)
+    }
+
+    fn client_result(&self, indication: &dyn DynValue) -> Option<Datum> {
+        A::client_result(downcast(indication))
     }
 
     fn timer_name(&self, timer: u32) -> &str {

@@ -24,7 +24,7 @@ impl World {
         let object = |object: &Option<Rc<dyn DynValue>>| object.as_ref().map_or(0, |it| it.digest_renamed(renaming));
         digest.mix(object(&host.state));
         digest.mix(object(&host.stable));
-        digest.mix(u64::from(host.paused) << 32 | u64::from(host.percent));
+        digest.mix(u64::from(host.counts_as_faulty) << 33 | u64::from(host.paused) << 32 | u64::from(host.percent));
         // Summed, because the order of arming does not matter; hashed first, because sums of small keys would collide.
         digest.mix(
             host.timers.iter().fold(host.timers.len() as u64, |sum, armed| sum.wrapping_add(digest_of(&armed.timer))),

@@ -36,6 +36,7 @@ mod property;
 pub mod recorded;
 mod redo;
 mod script;
+mod settings_assumption;
 mod running;
 mod stack;
 mod stack_cards;
@@ -73,6 +74,7 @@ pub use property::{
     PropertyStatus, Unless, Violation,
 };
 pub use script::ScriptEntryStatus;
+pub use settings_assumption::SettingsAssumption;
 pub use stack::with_link_layer;
 pub use step::{Cause, DeliveryStatus, EventKind, EventRow, NO_MESSAGE, NO_PROCESS, SentMessage, Step, flags};
 pub use telling::{ProcessStep, ProcessStepCause, StepCause, StepView};

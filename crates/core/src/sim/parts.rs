@@ -56,6 +56,8 @@ pub struct Host {
     pub(super) busy_until: Map<ProcessId, Time>,
     /// Highest copy number that a fault has given a message, by receiver and message number, so that no id is reused.
     pub(super) highest_copies: Map<(ProcessId, u32), u8>,
+    /// Whether the process has recovered from a crash in an algorithm that tolerates Byzantine faults.
+    pub(super) counts_as_faulty: bool,
 }
 
 /// Sender's end of a link that has been used.
@@ -141,6 +143,7 @@ impl Host {
             links: Vec::new(),
             busy_until: Map::new(),
             highest_copies: Map::new(),
+            counts_as_faulty: false,
         }
     }
 

@@ -13,7 +13,7 @@ pub use super::variables::{Label, Options, Setting, ToValue, Variables};
 pub use super::{
     Action, AlgorithmAdapter, BuiltinScenario, ClientResponse, Context, DynAlgorithm, ExpectedOutcome, GlobalState,
     Indication, LivenessProgress, Message, NoRequest, NoTimer, Plan, PlanSettings, Property, Request, RequestArgument,
-    RequestKind, ScriptEntry, StepCause, StepView, Timer, Uses, Violation,
+    RequestKind, ScriptEntry, SettingsAssumption, StepCause, StepView, Timer, Uses, Violation,
 };
 
 pub use crate::clocks::{ClockKind, HybridTimestamp, LamportTimestamp, Timestamp, VectorClock};

@@ -256,6 +256,12 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
         self.global.hosts().get(id.index()).is_some_and(|host| host.state.is_some() && !host.is_byzantine())
     }
 
+    /// Whether the process is one of the f faulty ones: it is crashed or Byzantine. If the card's failure model is
+    /// Byzantine, a process also stays faulty after it recovers, because it may have forgotten what it sent.
+    pub fn is_faulty(&self, id: ProcessId) -> bool {
+        !self.is_correct(id) || self.global.hosts().get(id.index()).is_some_and(|host| host.counts_as_faulty)
+    }
+
     /// Process whose handler ran in this step, with its state. What another process holds cannot have changed.
     pub fn touched(&self) -> Option<(ProcessId, &'a A)> {
         self.touched

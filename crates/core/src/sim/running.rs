@@ -16,7 +16,7 @@ use super::plan::Plan;
 use super::step::{Step, flags};
 use super::world::World;
 use crate::clocks::PhysicalClock;
-use crate::model::{ProcessId, Time};
+use crate::model::{FailureModel, ProcessId, Time};
 
 /// Call of a handler, with its arguments.
 pub(super) enum HandlerCall {
@@ -208,6 +208,7 @@ impl World {
     }
 
     pub(super) fn recover(&mut self, process: ProcessId, step: &mut Step) {
+        self.host_mut(process).counts_as_faulty = self.algorithm.card().failures == FailureModel::Byzantine;
         self.run_handler(process, HandlerCall::Recover, step);
     }
 

@@ -43,13 +43,15 @@ pub fn all() -> &'static [Property<Spanner>] {
                 "If a transaction begins after another has ended, it has a greater timestamp, unless both only read.",
                 external_consistency,
             )
-            .with_label("who comes later has a later time"),
+            .with_label("who comes later has a later time")
+            .under(Synchrony::Asynchronous, FailureModel::None),
             Property::always(
                 "the past stays as it is",
                 "Once something was read at a time, nothing is written at that time or before.",
                 past_is_immutable,
             )
-            .with_label("the past does not change"),
+            .with_label("the past does not change")
+            .under(Synchrony::Asynchronous, FailureModel::None),
             Property::eventually("every transaction ends", "Each client gets an answer.", every_transaction_ends)
                 .with_label("everybody gets an answer")
                 .within(|view, delay| u64::from(view.count()) * (8 * delay + 4 * view.options().epsilon)),

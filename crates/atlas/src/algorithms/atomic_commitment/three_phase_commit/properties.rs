@@ -35,7 +35,8 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
                 "commit validity",
                 "The transaction commits only if every participant voted yes.",
                 commit_validity,
-            ).with_label("no commit without every yes"),
+            ).with_label("no commit without every yes")
+            .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::always(
                 "no commit beside doubt",
                 "Once somebody has committed, everybody who is up knows that all have voted yes. So nobody needs to wait \

@@ -26,7 +26,7 @@ pub const CARD: Card = Card {
             "messages for a broadcast",
             "(N−1) + 2N(N−1): SEND to all others, and an ECHO and a READY from everybody to everybody",
         ),
-        ("from the broadcast to the delivery", "3 message delays"),
+        ("from the broadcast to the delivery", "3 message delays with four or more processes, and 1 or 2 with fewer"),
     ],
     pseudocode: &[
         line("send", "upon BROADCAST(m), at the sender:  send SEND(m) to all"),

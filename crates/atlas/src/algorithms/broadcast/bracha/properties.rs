@@ -36,7 +36,7 @@ pub fn all() -> &'static [Property<Bracha>] {
 type Global<'a> = GlobalState<'a, Bracha>;
 
 fn correct_processes<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Bracha)> + 'a {
-    view.live().filter(|(id, _)| view.is_correct(*id))
+    view.live().filter(|(id, _)| !view.is_faulty(*id))
 }
 
 fn deliveries<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Content)> + 'a {
@@ -51,7 +51,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn integrity(view: &Global<'_>) -> Option<Violation> {
-    if !view.is_correct(SENDER) {
+    if view.is_faulty(SENDER) {
         return None;
     }
     let sent = view.process(SENDER)?.sent;
@@ -61,7 +61,7 @@ fn integrity(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn validity(view: &Global<'_>) -> LivenessProgress {
-    let is_sent = view.is_correct(SENDER) && view.process(SENDER).is_some_and(|sender| sender.sent.is_some());
+    let is_sent = !view.is_faulty(SENDER) && view.process(SENDER).is_some_and(|sender| sender.sent.is_some());
     if is_sent { all_deliver(view) } else { LivenessProgress::Reached }
 }
 
@@ -75,7 +75,9 @@ fn all_deliver(view: &Global<'_>) -> LivenessProgress {
     };
     let faulty_count = view.count() - correct_processes(view).count() as u16;
     if faulty_count > max_faulty(view.count()) {
-        return LivenessProgress::Blocked(format!("{id} has delivered nothing, and too many others are down or lie"));
+        return LivenessProgress::Blocked(format!(
+            "{id} has delivered nothing, and too many others have crashed or are lying"
+        ));
     }
     LivenessProgress::NotYet(format!("{id} has delivered nothing"))
 }

@@ -24,7 +24,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "A sender that tells two stories",
             headline: "A says 7 to B and C, and 8 to D. What will D deliver?",
             look: "7, although A told it 8. D hears from B and C that they are ready for 7, and at most one of them can lie. So \
-                   D joins them. Nobody ever learns that it was A who lied.",
+                   D joins them. D can tell that A lied, but it can't prove that to the others.",
             ..lies(plan(4), A, &[D]).shows(5..30, ALL)
         },
         BuiltinScenario {

@@ -55,7 +55,10 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
                     format!("{from} repeats its own {m}: that makes {sender_count} of {}.", step.process_count)
                 }
                 _ => {
-                    format!("{from} has heard {m} from {SENDER}: that makes {sender_count} of {}.", step.process_count)
+                    format!(
+                        "{from} claims that {SENDER} sent it {m}. That makes {sender_count} of {} ECHOs for {m}.",
+                        step.process_count
+                    )
                 }
             }
         }

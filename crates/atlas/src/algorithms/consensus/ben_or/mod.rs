@@ -73,6 +73,11 @@ impl Algorithm for BenOr {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that fewer than half of the processes crash, and no more than “failures” says; here more do",
+        &["everybody decides"],
+        |settings| settings.faulty_processes().len() > max_failures(settings),
+    )];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut process = BenOr {
@@ -127,12 +132,6 @@ impl Algorithm for BenOr {
             "decide-at-one" if stays_tied => Some("without a coin, no value is ever that of more than half"),
             _ => None,
         }
-    }
-
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.faulty_processes().len() > max_failures(settings)).then_some(
-            "assumes that fewer than half of the processes crash, and no more than “failures” says; here more do",
-        )
     }
 
     fn properties() -> &'static [Property<Self>] {

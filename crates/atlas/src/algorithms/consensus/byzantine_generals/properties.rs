@@ -43,7 +43,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
-    if !view.is_correct(COMMANDER) {
+    if view.is_faulty(COMMANDER) {
         return None;
     }
     let order = view.options().order;

@@ -29,9 +29,11 @@ pub fn all() -> &'static [Property<ChandraToueg>] {
                 agreement,
             )
             .with_label("all decide the same")
+            .under(Synchrony::Asynchronous, FailureModel::CrashStop)
             .with_evidence(|view| Evidence::between(view.ghost().disagreement().map(|((a, _), (b, _))| (a, b)))),
             Property::always("validity", "What is decided was somebody's own value.", validity)
-                .with_label("nothing is made up"),
+                .with_label("nothing is made up")
+                .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::eventually(
                 "everybody decides",
                 "Every process that stays up decides, as long as a majority is up.",

@@ -29,8 +29,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             id: "slow-coordinator",
             title: "A coordinator that is only slow",
             headline: "A is up, but its proposal is late, and B and C believe that it has crashed: does that do harm?",
-            look: "It costs a round. B proposes its own value, because nobody has taken one yet, and all decide that. A's proposal \
-                   comes too late to count.",
+            look: "It costs a round. B proposes its own value, because only A has adopted a proposal, and B hasn't heard from A. \
+                   All decide B's value, and A's proposal comes too late to count.",
             ..late_proposal(plan(3)).shows(4..40, DECIDED)
         },
         BuiltinScenario {

@@ -127,32 +127,37 @@ pub fn all() -> &'static [Property<EPaxos>] {
                 |view| to_violation(view.ghost().agreement_violation.as_ref(), "cmds"),
             )
             .with_label("all commit the same")
+            .under(Synchrony::Asynchronous, FailureModel::CrashRecovery)
             .with_evidence(agreement_evidence),
             Property::<EPaxos>::always(
                 "validity",
                 "A committed command was proposed in that instance, or is a no-op.",
                 |view| to_violation(view.ghost().validity_violation.as_ref(), "cmds"),
             )
-            .with_label("nothing is made up"),
+            .with_label("nothing is made up")
+            .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::<EPaxos>::always(
                 "visibility",
                 "Of two committed commands that conflict, at least one depends on the other.",
                 |view| to_violation(view.ghost().visibility_violation.as_ref(), "cmds"),
             )
-            .with_label("no conflict is missed"),
+            .with_label("no conflict is missed")
+            .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::<EPaxos>::always(
                 "execution consistency",
                 "All replicas execute conflicting commands in the same order.",
                 |view| to_violation(view.ghost().consistency_violation.as_ref(), "executed"),
             )
             .with_label("one order for each key")
+            .under(Synchrony::Asynchronous, FailureModel::CrashRecovery)
             .with_evidence(|view| to_evidence(view.ghost().consistency_violation.as_ref())),
             Property::<EPaxos>::always(
                 "execution linearizability",
                 "A command that was committed before a conflicting one was proposed is executed before it.",
                 |view| to_violation(view.ghost().real_time_violation.as_ref(), "executed"),
             )
-            .with_label("earlier writes come first"),
+            .with_label("earlier writes come first")
+            .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::eventually(
                 "commands are executed",
                 "A replica that stays up executes every instance that it has recorded, as long as a majority is up.",

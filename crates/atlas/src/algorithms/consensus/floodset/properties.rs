@@ -15,7 +15,8 @@ pub fn all() -> &'static [Property<FloodSet>] {
             .with_label("all decide the same")
             .with_evidence(|view| view.ghost().evidence()),
             Property::always("validity", "What is decided is the value of some process.", validity)
-                .with_label("only a value that somebody had"),
+                .with_label("only a value that somebody had")
+                .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::eventually(
                 "everybody decides",
                 "Whoever does not crash decides after f + 1 rounds.",

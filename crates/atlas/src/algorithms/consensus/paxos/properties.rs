@@ -9,7 +9,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     proposed: Set<u32>,
-    /// Value and all acceptors of each classic ballot.
+    /// First value and all acceptors of each classic ballot. Digests and searches use this in place of `votes`.
     accepted: Map<Ballot, (u32, Set<ProcessId>)>,
     /// The first value that was learned, and by whom.
     first_learned: Option<(ProcessId, u32)>,
@@ -17,6 +17,8 @@ pub struct Ghost {
     conflict: Option<(ProcessId, u32)>,
     /// All acceptors of each value in the fast ballot.
     accepted_fast: Added<Tally>,
+    /// Acceptors by classic ballot and value. A proposer that has lost its disk may use one ballot for two values.
+    votes: Unhashed<Map<(Ballot, u32), Set<ProcessId>>>,
 }
 
 impl Ghost {
@@ -28,6 +30,7 @@ impl Ghost {
             }
             Indication::Accepted { ballot, value } => {
                 self.accepted.get_or_insert_with(ballot, || (value, Set::new())).1.insert(process);
+                self.votes.get_or_insert_with((ballot, value), Set::new).insert(process);
             }
             Indication::Chosen { value, .. } => {
                 let (_, first_value) = *self.first_learned.get_or_insert((process, value));
@@ -99,9 +102,8 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
 fn one_value_is_chosen(view: &Global<'_>) -> Option<Violation> {
     let (ghost, quorums) = (view.ghost(), Quorums::for_properties(view.options(), view.count()));
     let fast = ghost.accepted_fast.iter().filter(|(_, acceptors)| Some(acceptors.len() as u16) >= quorums.fast_votes);
-    let classic = ghost.accepted.iter().filter(|(_, (_, acceptors))| acceptors.len() >= usize::from(quorums.votes));
-    let mut chosen =
-        fast.map(|(value, _)| (FAST_BALLOT, *value)).chain(classic.map(|(ballot, (value, _))| (*ballot, *value)));
+    let classic = ghost.votes.iter().filter(|(_, acceptors)| acceptors.len() >= usize::from(quorums.votes));
+    let mut chosen = fast.map(|(value, _)| (FAST_BALLOT, *value)).chain(classic.map(|(vote, _)| *vote));
     let (first_ballot, value) = chosen.next()?;
     let (second_ballot, other_value) = chosen.find(|(_, other_value)| *other_value != value)?;
     let [first_ballot, second_ballot] = [first_ballot, second_ballot].map(|ballot| ballot.to_value());

@@ -122,6 +122,11 @@ impl Algorithm for Raft {
         "a lease ends by the clock, however few heartbeats its leader has sent",
         "with pre-vote or leases a leader steps down when no majority answers it",
     ];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that all clocks run alike, because “lease” is 1; here they do not",
+        &["reads are current"],
+        |settings| settings.number("lease") == 1 && !settings.clocks_have_same_rate(),
+    )];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.step("start");
@@ -248,11 +253,6 @@ impl Algorithm for Raft {
             }
             _ => None,
         }
-    }
-
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.number("lease") == 1 && !settings.clocks_have_same_rate())
-            .then_some("assumes that all clocks run alike, because “lease” is 1; here they do not")
     }
 
     fn reads_clock(options: &Options) -> bool {

@@ -184,7 +184,7 @@ pub(super) fn all() -> &'static [Property<Raft>] {
             .with_evidence(double_vote_evidence),
             Property::eventually(
                 "a leader exists",
-                "Some process leads the newest term, and a majority follows it.",
+                "Some server is the leader, and a majority follows it in its term.",
                 leader_exists,
             )
             .with_label("in the end somebody leads")
@@ -314,20 +314,25 @@ fn leader_exists(view: &GlobalState<'_, Raft>) -> LivenessProgress {
     if let Some(blocked) = blocked_without_quorum(view) {
         return blocked;
     }
-    let Some((id, leader)) = newest_leader(view) else {
-        return LivenessProgress::NotYet("no process leads the newest term".to_owned());
-    };
+    // A server that is cut off keeps raising its term, but that doesn't depose a leader that never hears from it.
+    if view.live().any(|(id, raft)| raft.role == ServerRole::Leader && is_followed(view, id, raft)) {
+        return LivenessProgress::Reached;
+    }
+    LivenessProgress::NotYet(match newest_leader(view) {
+        Some((id, _)) => format!("{id} leads the newest term, and no majority follows it"),
+        None => "no process leads the newest term".to_owned(),
+    })
+}
+
+/// Whether a majority follows this leader in its term.
+fn is_followed(view: &GlobalState<'_, Raft>, id: ProcessId, leader: &Raft) -> bool {
     let follows = |server: ProcessId| {
         view.process(server).is_some_and(|raft| raft.leader == Some(id) && raft.current_term == leader.current_term)
     };
-    let is_followed = if view.options().members > 0 {
+    if view.options().members > 0 {
         leader.members.outcome(|server| follows(server).then_some(true)) == Some(true)
     } else {
         view.live().filter(|(server, _)| follows(*server)).count() >= usize::from(view.majority())
-    };
-    match is_followed {
-        true => LivenessProgress::Reached,
-        false => LivenessProgress::NotYet(format!("{id} leads the newest term, and no majority follows it")),
     }
 }
 

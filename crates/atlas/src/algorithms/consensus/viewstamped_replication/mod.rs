@@ -104,6 +104,11 @@ impl Algorithm for ViewstampedReplication {
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that the timeout is longer than the time between heartbeats",
+        &["every operation ends", "replicas catch up"],
+        |settings| settings.number("timeout") <= settings.number("heartbeat"),
+    )];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         if ctx.me().0 >= ctx.options().group.0 {
@@ -180,9 +185,9 @@ impl Algorithm for ViewstampedReplication {
         }
     }
 
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.number("timeout") <= settings.number("heartbeat"))
-            .then_some("assumes that the timeout is longer than the time between heartbeats")
+    /// Only clients store anything. Replicas recover their state from each other.
+    fn uses_storage(options: &Options, process: ProcessId) -> bool {
+        process.0 >= options.group.0
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -40,16 +40,20 @@ pub fn all() -> &'static [Property<ViewstampedReplication>] {
     const {
         &[
             Property::always("commits survive", "The primary of a view has every operation that is committed in an earlier view, at the same place.", commits_survive)
-                .with_label("what is committed stays"),
+                .with_label("what is committed stays")
+                .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::always("agreement", "No two replicas execute different operations at one op-number.", agreement)
-                .with_label("all execute the same"),
+                .with_label("all execute the same")
+                .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::always("executed at most once", "A request is committed once, however often it is sent.", at_most_once)
-                .with_label("nothing is done twice"),
+                .with_label("nothing is done twice")
+                .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::<ViewstampedReplication>::always(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |global| global.ghost().atomicity.violation(),
-            ).with_label("as if there were only one copy"),
+            ).with_label("as if there were only one copy")
+                .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::eventually("every operation ends", "Each client gets an answer, as long as a majority of the replicas is up and not recovering.", every_operation_ends)
                 .with_label("everybody gets an answer"),
             Property::eventually("replicas catch up", "Each replica that stays up executes all that is committed, as long as a majority is up and not recovering.", replicas_catch_up)

@@ -223,6 +223,10 @@ impl Algorithm for WorkQueue {
         is_idle.then_some("outputs stay with the workers, so the storage is not used")
     }
 
+    fn uses_storage(_: &Options, process: ProcessId) -> bool {
+        process == SUPERVISOR || process == STORAGE
+    }
+
     fn properties() -> &'static [Property<Self>] {
         properties::all()
     }

@@ -14,6 +14,7 @@ mod words;
 pub use card::{CARD, CLASS, PERIOD, STEP, STYLE, TIMEOUT};
 pub use scenarios::scenarios;
 
+use crate::algorithms::has_version_3_rules;
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -86,6 +87,9 @@ pub struct Options {
     no_restore: bool,
     /// Variant: any ACK counts as a sign of life, also a copy of an old one.
     any_answer: bool,
+    /// The run comes from a document of version 3 or earlier, and keeps the rules that it had.
+    #[option(with = has_version_3_rules)]
+    has_version_3_rules: bool,
 }
 
 impl Options {
@@ -108,34 +112,20 @@ impl Algorithm for Heartbeat {
     type Ghost = Unhashed<Option<Time>>;
 
     const CARD: Card = CARD;
+    const CORRECTIONS_SINCE_3: &'static [&'static str] =
+        &["a process that recovers raises its sequence number before it sends its first message"];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
-        let Options { push, timeout, .. } = *ctx.options();
-        let mut process = Heartbeat {
-            seq: 0,
-            period: timeout,
-            alive: ctx.others().collect(),
-            timeout: Map::new(),
-            last: Map::new(),
-            suspected: Map::new(),
-            mistakes: 0,
-            last_restored_at: Unhashed(None),
-            has_recovered: false,
-        };
-        if push {
-            for q in ctx.others() {
-                process.timeout.insert(q, timeout);
-                ctx.set_timer(Timer::Deadline(q), timeout);
-            }
-        }
-        process.upon_period(ctx);
-        process
+        Self::start_after(0, ctx)
     }
 
     /// Restarts with sequence numbers above those from before the crash. Recovery is outside the assumptions.
     fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
         let seq = (ctx.now().0 / MILLISECOND) as u32;
-        Heartbeat { seq, has_recovered: true, ..Self::on_start(ctx) }
+        if ctx.options().has_version_3_rules {
+            return Heartbeat { seq, has_recovered: true, ..Self::on_start(ctx) };
+        }
+        Heartbeat { has_recovered: true, ..Self::start_after(seq, ctx) }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
@@ -188,6 +178,30 @@ impl Algorithm for Heartbeat {
 }
 
 impl Heartbeat {
+    /// Starts the first period, whose number is one above `seq`.
+    fn start_after(seq: u32, ctx: &mut Ctx<'_>) -> Self {
+        let Options { push, timeout, .. } = *ctx.options();
+        let mut process = Heartbeat {
+            seq,
+            period: timeout,
+            alive: ctx.others().collect(),
+            timeout: Map::new(),
+            last: Map::new(),
+            suspected: Map::new(),
+            mistakes: 0,
+            last_restored_at: Unhashed(None),
+            has_recovered: false,
+        };
+        if push {
+            for q in ctx.others() {
+                process.timeout.insert(q, timeout);
+                ctx.set_timer(Timer::Deadline(q), timeout);
+            }
+        }
+        process.upon_period(ctx);
+        process
+    }
+
     fn upon_period(&mut self, ctx: &mut Ctx<'_>) {
         self.seq += 1;
         if ctx.options().push {

@@ -99,6 +99,11 @@ impl Algorithm for Swim {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that a period is at least three timeouts long, so that helpers can answer in time",
+        &["accuracy", "suspicions end"],
+        |settings| settings.number("period") < 3 * settings.number("timeout"),
+    )];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let alive = Belief { status: Status::Alive, incarnation: 0 };
@@ -160,11 +165,6 @@ impl Algorithm for Swim {
                 self.declare_status(member, Status::Failed, ctx);
             }
         }
-    }
-
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.number("period") < 3 * settings.number("timeout"))
-            .then_some("assumes that a period is at least three timeouts long, so that helpers can answer in time")
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -18,7 +18,8 @@ pub fn all() -> &'static [Property<Swim>] {
                 "Nobody knows a greater incarnation number of a member than the member itself.",
                 own_incarnation,
             )
-            .with_label("only its owner raises a number"),
+            .with_label("only its owner raises a number")
+            .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::eventually(
                 "strong completeness",
                 "Whoever crashes is removed by every other member some day.",

@@ -66,7 +66,7 @@ impl Account {
     }
 
     /// When this transaction committed here.
-    fn commit_timestamp(&self, start: Timestamp) -> Option<Timestamp> {
+    pub(super) fn commit_timestamp(&self, start: Timestamp) -> Option<Timestamp> {
         self.write.iter().find(|(_, writer_start)| **writer_start == start).map(|(&commit, _)| commit)
     }
 

@@ -15,6 +15,8 @@ pub struct Client {
     pub(super) balances: Map<ProcessId, u32>,
     /// Start timestamp of the transaction whose lock blocks the read.
     pub(super) blocked_by: Option<Timestamp>,
+    /// The balances that made it refuse its last transfer. Only the observer reads them, in that same step.
+    pub(super) refused_on: Unhashed<Option<(u32, u32)>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -99,7 +101,10 @@ impl Client {
         self.stop_waiting(ctx);
         match self.amount {
             0 => self.end_transaction(Indication::Read(primary, secondary), ctx),
-            amount if amount > primary => self.end_transaction(Indication::Refused, ctx),
+            amount if amount > primary => {
+                self.end_transaction(Indication::Refused, ctx);
+                *self.refused_on = Some((primary, secondary));
+            }
             amount => self.lock(PRIMARY, primary - amount, ctx),
         }
     }

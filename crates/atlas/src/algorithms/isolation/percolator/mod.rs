@@ -136,6 +136,11 @@ impl Algorithm for Percolator {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that the patience is longer than the six message delays for which a client holds a lock",
+        &["every transaction ends"],
+        |settings| settings.micros("patience") <= 6 * settings.longest_delay().unwrap_or(settings.shortest_delay()),
+    )];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {
@@ -196,8 +201,8 @@ impl Algorithm for Percolator {
         properties::all()
     }
 
-    fn observe(ghost: &mut Ghost, process: ProcessId, _: &Self, indication: &Indication) {
-        ghost.observe(process, indication);
+    fn observe(ghost: &mut Ghost, process: ProcessId, state: &Self, indication: &Indication) {
+        ghost.observe(process, state, indication);
     }
 
     /// Clients are interchangeable, because their identifiers are never compared.

@@ -9,16 +9,26 @@ pub struct Ghost {
     total_transferred: u32,
     /// The first client that read a wrong sum, with the two balances that it read.
     inconsistent_read: Option<(ProcessId, u32, u32)>,
+    /// The same for a transfer that was refused because of what it read.
+    inconsistent_refusal: Unhashed<Option<(ProcessId, u32, u32)>>,
 }
 
 impl Ghost {
-    pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
+    pub(super) fn observe(&mut self, process: ProcessId, state: &Percolator, indication: &Indication) {
         match *indication {
             Indication::Transferred(amount) => self.total_transferred += amount,
             Indication::Read(primary, secondary) if primary + secondary != total_balance() => {
                 self.inconsistent_read.get_or_insert((process, primary, secondary));
             }
-            Indication::Read(..) | Indication::Aborted | Indication::Refused => {}
+            Indication::Refused => {
+                if let Percolator::Client(client) = state
+                    && let Some((primary, secondary)) = *client.refused_on
+                    && primary + secondary != total_balance()
+                {
+                    self.inconsistent_refusal.get_or_insert((process, primary, secondary));
+                }
+            }
+            Indication::Read(..) | Indication::Aborted => {}
         }
     }
 }
@@ -55,8 +65,16 @@ pub fn all() -> &'static [Property<Percolator>] {
 
 type Global<'a> = GlobalState<'a, Percolator>;
 
+/// The client that has just taken a step and its balances, if it is in a transfer that has read a wrong sum.
+fn inconsistent_transfer(view: &Global<'_>) -> Option<(ProcessId, u32, u32)> {
+    let (id, Percolator::Client(client)) = view.touched()? else { return None };
+    let (primary, secondary) = (*client.balances.get(&PRIMARY)?, *client.balances.get(&SECONDARY)?);
+    (primary + secondary != total_balance()).then_some((id, primary, secondary))
+}
+
 fn all_or_nothing(view: &Global<'_>) -> Option<Violation> {
-    let (process, primary, secondary) = view.ghost().inconsistent_read?;
+    let ended = view.ghost().inconsistent_read.or(*view.ghost().inconsistent_refusal);
+    let (process, primary, secondary) = ended.or_else(|| inconsistent_transfer(view))?;
     let sentence = format!("{process} reads {primary} and {secondary}, which is not {} in all", total_balance());
     Some(Violation { process: Some(process), variable: "read", sentence })
 }
@@ -67,7 +85,13 @@ fn no_transfer_is_lost(view: &Global<'_>) -> Option<Violation> {
         return None;
     }
     let Some(Percolator::Account(account)) = view.process(PRIMARY) else { return None };
-    let remaining = account.value_at(Timestamp::MAX);
+    // If the secondary commits first, the client gets its answer while the primary's write is still behind a lock.
+    let may_be_confirmed = |start: &Timestamp| match view.process(SECONDARY) {
+        Some(Percolator::Account(secondary)) => secondary.commit_timestamp(*start).is_some(),
+        _ => view.options().secondary_first,
+    };
+    let pending = account.lock.filter(may_be_confirmed).and_then(|start| account.data.get(&start).copied());
+    let remaining = pending.unwrap_or_else(|| account.value_at(Timestamp::MAX));
     let sentence = format!("{transferred} of {} were transferred, but {remaining} are left", OPENING_BALANCES[0]);
     (transferred + remaining > OPENING_BALANCES[0]).then_some(Violation {
         process: Some(PRIMARY),

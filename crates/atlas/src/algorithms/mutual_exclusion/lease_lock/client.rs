@@ -39,7 +39,7 @@ impl Client {
 
     pub(super) fn upon_grant(&mut self, token: Token, ctx: &mut Ctx<'_>) {
         if self.state != ClientState::Asking {
-            return ctx.ignore(NOT_ASKING);
+            return self.upon_extra_grant(token, ctx);
         }
         // Each token is used once: the storage would confirm a second update with it as a duplicate, without storing
         // it.
@@ -50,6 +50,19 @@ impl Client {
         self.last_token = token;
         ctx.store(Stable { token, ..Stable::default() });
         self.enter_state(ClientState::Reading(token), ctx);
+    }
+
+    /// Handles the answer to a repeated ACQUIRE. The service has started a new lease, which only its token releases.
+    fn upon_extra_grant(&mut self, token: Token, ctx: &mut Ctx<'_>) {
+        if token <= self.last_token || ctx.options().has_version_3_rules {
+            return ctx.ignore(NOT_ASKING);
+        }
+        ctx.step("open");
+        self.last_token = token;
+        ctx.store(Stable { token, ..Stable::default() });
+        if self.state == ClientState::Idle {
+            ctx.send(SERVICE, Message::Release { token });
+        }
     }
 
     /// Waits for the retry timer, which asks again.
@@ -92,7 +105,7 @@ impl Client {
                 self.state = ClientState::Idle;
                 ctx.cancel_timer(Timer::AgainDue);
                 ctx.indicate(Indication::Done(value));
-                ctx.send(SERVICE, Message::Release { token });
+                ctx.send(SERVICE, Message::Release { token: self.last_token });
             }
             _ => ctx.ignore("it has that answer already"),
         }

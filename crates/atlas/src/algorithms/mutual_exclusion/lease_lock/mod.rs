@@ -26,6 +26,7 @@ pub use scenarios::scenarios;
 pub use service::{Lease, Service};
 pub use storage::Storage;
 
+use crate::algorithms::has_version_3_rules;
 use crate::algorithms::words::stored_or_refused;
 use crate::sim::prelude::*;
 
@@ -131,6 +132,9 @@ pub struct Options {
     no_fencing: bool,
     /// Variant: the storage notes only the tokens of writes.
     fence_writes_only: bool,
+    /// The run comes from a document of version 3 or earlier, and keeps the rules that it had.
+    #[option(with = has_version_3_rules)]
+    has_version_3_rules: bool,
 }
 
 impl Algorithm for LeaseLock {
@@ -147,6 +151,14 @@ impl Algorithm for LeaseLock {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that a lease is longer than the work and four messages; here it may be too short",
+        &["every update is done"],
+        // The four messages are GRANT, READ, VALUE, and WRITE.
+        |settings| settings.micros("work") + 4 * settings.longest_delay().unwrap_or(0) >= settings.micros("lease"),
+    )];
+    const CORRECTIONS_SINCE_3: &'static [&'static str] =
+        &["a client that is granted the lock twice releases it with the newer token"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {
@@ -199,13 +211,6 @@ impl Algorithm for LeaseLock {
             Self::Client(client) => (client.state != ClientState::Idle).then_some(CLIENT_BUSY),
             Self::Service(_) | Self::Storage(_) => Some(ONLY_CLIENTS),
         }
-    }
-
-    /// Checks that a lease outlasts the work and four messages: GRANT, READ, its answer and WRITE.
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let (work, lease) = (settings.micros("work"), settings.micros("lease"));
-        let is_short = work + 4 * settings.longest_delay().unwrap_or(0) >= lease;
-        is_short.then_some("assumes that a lease is longer than the work and four messages; here it may be too short")
     }
 
     fn reads_clock(options: &Options) -> bool {

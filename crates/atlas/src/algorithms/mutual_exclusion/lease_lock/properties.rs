@@ -12,6 +12,10 @@ pub struct Ghost {
     overlapping_holders: Option<(ProcessId, ProcessId)>,
     /// Number of updates that were answered as stored.
     confirmed_updates: u32,
+    /// The values that those updates wrote.
+    confirmed_values: Unhashed<Set<u32>>,
+    /// The first value that two of them wrote.
+    repeated_value: Unhashed<Option<u32>>,
 }
 
 impl Ghost {
@@ -23,7 +27,13 @@ impl Ghost {
             }
             Indication::Free | Indication::Expired => self.holder = None,
             Indication::Refused(_) => {}
-            Indication::Done(_) => self.confirmed_updates += 1,
+            Indication::Done(value) => {
+                self.confirmed_updates += 1;
+                if self.confirmed_values.contains(&value) {
+                    self.repeated_value.get_or_insert(value);
+                }
+                self.confirmed_values.insert(value);
+            }
         }
     }
 }
@@ -73,8 +83,16 @@ fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
         Some(LeaseLock::Storage(storage)) => storage.value,
         _ => view.stable(STORAGE).storage.value,
     };
-    let sentence = format!("{confirmed_count} updates were stored, but the file counts {value}");
-    (confirmed_count > value).then_some(Violation { process: Some(STORAGE), variable: "file", sentence })
+    // Counting isn't enough, because a write that was never confirmed also raises the number in the file.
+    let sentence = if confirmed_count > value {
+        format!("{confirmed_count} updates were stored, but the file counts {value}")
+    } else if let Some(repeated) = *view.ghost().repeated_value {
+        format!("two confirmed updates both wrote {repeated}, so one of them is lost")
+    } else {
+        let overwritten = view.ghost().confirmed_values.iter().find(|confirmed| **confirmed > value)?;
+        format!("an update that wrote {overwritten} was confirmed, but the file is back at {value}")
+    };
+    Some(Violation { process: Some(STORAGE), variable: "file", sentence })
 }
 
 fn one_lease(view: &Global<'_>) -> Option<Violation> {

@@ -88,11 +88,19 @@ fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, before: &Storag
 
 fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, after: &Client) -> Option<String> {
     let me = step.me;
+    let was_asking = matches!(step.before, Some(LeaseLock::Client(before)) if before.state == ClientState::Asking);
+    let is_extra_grant = step.ran_line("open") && !was_asking;
     let retry_sentence = match after.state {
         ClientState::Asking => format!("{me} still wants the lock, and asks {SERVICE} again."),
         _ => format!("No answer from {STORAGE} yet: {me} sends its message again."),
     };
     Some(match after.state {
+        ClientState::Idle if is_extra_grant => {
+            format!("{me} gets a GRANT that it no longer needs, so it releases token {}.", after.last_token)
+        }
+        _ if is_extra_grant => {
+            format!("{me} gets another GRANT, so it will release token {} when it is done.", after.last_token)
+        }
         _ if step.ran_line("again") => retry_sentence,
         _ if step.ran_line("ask") => format!("{me} wants to add 1 to the number in the file: {me} asks for the lock."),
         _ if step.ran_line("wait") => format!("Somebody else has the lock: {me} will ask again."),
@@ -118,7 +126,7 @@ fn tell_ignored(step: &StepView<'_, LeaseLock>, from: ProcessId) -> Option<Strin
         ONLY_CLIENTS => format!("{me} never changes the file: only clients do."),
         CLIENT_BUSY => format!("{me} is at an update already: asking twice changes nothing."),
         "that lease is over" => {
-            format!("{from} gives back a lock that {from} does not have any more: nothing changes.")
+            format!("{me} ignores {from}’s RELEASE because the lease with that token has already ended.")
         }
         client::OLD_GRANT => format!("This token is not new, and each is good for one update only: {me} waits on."),
         client::NOT_ASKING => format!("{me} does not wait for the lock any more: {from}’s answer changes nothing."),

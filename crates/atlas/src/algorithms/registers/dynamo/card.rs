@@ -79,7 +79,6 @@ pub const CARD: Card = Card {
          stand-ins at once.",
         "Only replicas coordinate. A PUT that arrives twice, or is sent to a second replica, makes two versions.",
         "There is no anti-entropy: what neither a hint nor a read brings to a replica, it does not get.",
-        "Only the ACK of the latest HANDOFF counts: a stand-in that repeats it faster than a round trip never stops.",
         "Clocks are not cut short when they grow long.",
         "The paper has no delete. Here it writes a tombstone (×), which replaces what its client had read, is repaired like \
          any version, and is no value for a reader. In Cassandra timestamps decide what a tombstone replaces.",

@@ -106,7 +106,7 @@ impl Request {
 pub enum Indication {
     #[indication("begin", Note, "begins to {request_text(request)}")]
     Begins { request: Request, number: u64 },
-    /// A read ends. A register has no siblings, so its history is told the value only where there is one.
+    /// A read ends. If it returns siblings, `Dynamo::client_result` gives them to the history.
     #[indication("return", Deliver, "has read {versions.values()}", ends = versions.single())]
     Returns { versions: Siblings, number: u64 },
     #[indication("written", Deliver, "has {written_text(version)}", ends)]

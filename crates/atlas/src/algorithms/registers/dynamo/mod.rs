@@ -12,6 +12,7 @@
 
 mod appearance;
 mod card;
+mod hints;
 mod messages;
 mod properties;
 mod scenarios;
@@ -24,6 +25,8 @@ pub use properties::Ghost;
 pub use scenarios::scenarios;
 pub use versions::{Dot, Siblings, Version};
 
+use crate::algorithms::has_version_3_rules;
+use crate::history::Datum;
 use crate::sim::prelude::*;
 
 /// State of a node: the entry point of one client, and a replica or a stand-in.
@@ -41,6 +44,9 @@ pub struct Dynamo {
     operations: Map<u32, Operation>,
     #[variable(skip)]
     is_replica: bool,
+    /// A copy of the option for the observer, which can't read the options.
+    #[variable(skip)]
+    has_version_3_rules: Unhashed<bool>,
 }
 
 /// Stable storage.
@@ -61,7 +67,8 @@ pub struct Stable {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Hint {
     versions: Siblings,
-    /// Operation number of the last HANDOFF that carried all these versions; 0 if there was none.
+    /// Operation number of the first HANDOFF that carried all these versions, or of the last one under the rules of
+    /// version 3. It is 0 if there was none.
     handoff_number: u32,
 }
 
@@ -124,6 +131,9 @@ pub struct Options {
     grace: u64,
     /// Variant: a delete removes the value and leaves nothing.
     no_tombstone: bool,
+    /// The run comes from a document of version 3 or earlier, and keeps the rules that it had.
+    #[option(with = has_version_3_rules)]
+    has_version_3_rules: bool,
 }
 
 type Ctx<'a> = Context<'a, Dynamo>;
@@ -143,6 +153,27 @@ impl Algorithm for Dynamo {
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: None }),
         ..Hints::DEFAULT
     };
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        SettingsAssumption::new(
+            "assumes for fresh reads that R + W > N: any R replicas and any W have one in common",
+            &["fresh reads", "deleted stays deleted"],
+            |settings| read_quorum(settings) + write_quorum(settings) <= replica_count(settings),
+        ),
+        SettingsAssumption::new(
+            "assumes that a delete reaches every replica within the grace period; nothing here ensures it",
+            &["deleted stays deleted", "replicas converge"],
+            |settings| settings.number("grace") > 0,
+        ),
+        SettingsAssumption::new(
+            "assumes for fresh reads that only replicas are counted, and no stand-ins",
+            &["fresh reads", "deleted stays deleted"],
+            |settings| settings.number("sloppy") == 1 && settings.processes() > replica_count(settings),
+        ),
+    ];
+    const CORRECTIONS_SINCE_3: &'static [&'static str] = &[
+        "a stand-in deletes a hint on the ACK of any HANDOFF that carried it",
+        "the properties tell two writes apart even if a new disk has given them the same dot",
+    ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         Dynamo {
@@ -151,6 +182,7 @@ impl Algorithm for Dynamo {
             pending_request: None,
             operations: Map::new(),
             is_replica: ctx.me().0 < ctx.options().replicas,
+            has_version_3_rules: Unhashed(ctx.options().has_version_3_rules),
         }
     }
 
@@ -218,19 +250,6 @@ impl Algorithm for Dynamo {
         (*request == Request::Delete && self.context.total() == 0).then_some("it must read first what it deletes")
     }
 
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        if read_quorum(settings) + write_quorum(settings) <= replica_count(settings) {
-            return Some("assumes for fresh reads that R + W > N: any R replicas and any W have one in common");
-        }
-        if settings.number("grace") > 0 {
-            return Some(
-                "assumes that a delete reaches every replica within the grace period; nothing here ensures it",
-            );
-        }
-        let sloppy = settings.number("sloppy") == 1 && settings.processes() > replica_count(settings);
-        sloppy.then_some("assumes for fresh reads that only replicas are counted, and no stand-ins")
-    }
-
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         match id {
             "forget-hint" if settings.number("sloppy") == 0 => Some("nobody stands in for a replica"),
@@ -240,11 +259,22 @@ impl Algorithm for Dynamo {
         }
     }
 
+    /// A read of siblings returns all their values, which no register would do.
+    fn client_result(indication: &Indication) -> Option<Datum> {
+        let Indication::Returns { versions, .. } = indication else { return None };
+        let mut values: Vec<Datum> =
+            versions.without_tombstones().iter().map(|version| Datum::Number(version.value.into())).collect();
+        if values.len() > 1 { Some(Datum::List(values)) } else { values.pop() }
+    }
+
     fn properties() -> &'static [Property<Self>] {
         properties::all()
     }
 
-    fn observe(ghost: &mut Ghost, process: ProcessId, _: &Self, indication: &Indication) {
+    fn observe(ghost: &mut Ghost, process: ProcessId, state: &Self, indication: &Indication) {
+        if !*state.has_version_3_rules {
+            ghost.note_reused_dot(indication);
+        }
         ghost.observe(process, indication);
     }
 }
@@ -476,45 +506,6 @@ impl Dynamo {
         versions
     }
 
-    fn keep_hint(&mut self, replica: ProcessId, versions: Siblings, ctx: &mut Ctx<'_>) {
-        ctx.step("hint");
-        if self.stable.hints.is_empty() {
-            ctx.set_timer(Timer::HandoffDue, ctx.options().handoff);
-        }
-        let hint = self.stable.hints.get_or_insert_with(replica, Hint::default);
-        hint.versions.merge(&versions, ctx.options().compare_clocks);
-        hint.handoff_number = 0;
-        ctx.store_and_indicate(self.stable.clone(), [Indication::Keeps { replica, versions }]);
-    }
-
-    fn upon_handoff_due(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("handoff");
-        self.stable.last_number += 1;
-        let operation = self.stable.last_number;
-        self.stable.hints.iter_mut().for_each(|(_, hint)| hint.handoff_number = operation);
-        ctx.store(self.stable.clone());
-        for (replica, hint) in &self.stable.hints {
-            ctx.send(*replica, Message::Handoff { operation, versions: hint.versions.clone() });
-        }
-        if ctx.options().forget_hint {
-            self.stable.hints.clear();
-            return ctx.store(self.stable.clone());
-        }
-        ctx.set_timer(Timer::HandoffDue, ctx.options().handoff);
-    }
-
-    fn upon_ack(&mut self, from: ProcessId, number: u32, ctx: &mut Ctx<'_>) {
-        if self.stable.hints.get(&from).is_none_or(|hint| hint.handoff_number != number) {
-            return self.upon_answer(from, number, Siblings::default(), ctx);
-        }
-        ctx.step("delete-hint");
-        self.stable.hints.remove(&from);
-        ctx.store(self.stable.clone());
-        if self.stable.hints.is_empty() {
-            ctx.cancel_timer(Timer::HandoffDue);
-        }
-    }
-
     /// A number that this node has given to no request and no operation before.
     fn next_number(&mut self, ctx: &mut Ctx<'_>) -> u32 {
         self.stable.last_number += 1;
@@ -525,9 +516,9 @@ impl Dynamo {
 
 impl Stable {
     /// Every version that it has, for itself or for others.
-    fn dots(&self) -> impl Iterator<Item = Dot> + '_ {
+    fn versions(&self) -> impl Iterator<Item = &Version> {
         let hints = self.hints.values().flat_map(|hint| hint.versions.iter());
-        self.store.iter().chain(hints).map(|version| version.dot)
+        self.store.iter().chain(hints)
     }
 }
 

@@ -6,6 +6,8 @@ use super::{Dot, Dynamo, Indication, Request, Siblings, Version};
 use crate::sim::prelude::*;
 
 /// What the observer remembers: which versions each client and each writer really knew, whatever their clocks say.
+///
+/// Each `Dot` here identifies one write, as given by `Ghost::id`, except in `hints`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// Writes that have ended, with their values.
@@ -24,21 +26,53 @@ pub struct Ghost {
     collected: Added<Set<Dot>>,
     /// The first read that returned a deleted value: its client, and the value.
     resurrected: Added<Option<(ProcessId, u32)>>,
+    /// The first version that was created with each dot.
+    first_versions: Unhashed<Map<Dot, Version>>,
+    /// Later versions that got the same dot, because their coordinator lost its disk and counted from 1 again.
+    reissued: Added<Vec<Version>>,
 }
 
 impl Ghost {
+    /// Records a new version whose dot already belongs to a different one.
+    pub(super) fn note_reused_dot(&mut self, indication: &Indication) {
+        let Indication::Creates { version, .. } = indication else { return };
+        let first = self.first_versions.get_or_insert_with(version.dot, || version.clone());
+        if *first != *version && !self.reissued.contains(version) {
+            self.reissued.push(version.clone());
+        }
+    }
+
+    /// Identifies a write. This is its dot, unless the dot was reused; those writes are numbered down from `u32::MAX`.
+    fn id(&self, version: &Version) -> Dot {
+        let index = self.reissued.iter().position(|reissued| reissued == version);
+        index.map_or(version.dot, |index| Dot { number: u32::MAX - index as u32, ..version.dot })
+    }
+
+    /// The dot that the replicas know this write by.
+    fn dot(&self, id: Dot) -> Dot {
+        self.reissued.get((u32::MAX - id.number) as usize).map_or(id, |version| version.dot)
+    }
+
+    fn record_collection(&mut self, dots: &Set<Dot>) {
+        let is_tombstone = |dot: &Dot| self.first_versions.get(dot).is_none_or(Version::is_tombstone);
+        let reissued = self.reissued.iter().filter(|version| version.is_tombstone() && dots.contains(&version.dot));
+        let ids: Vec<Dot> =
+            dots.iter().copied().filter(is_tombstone).chain(reissued.map(|version| self.id(version))).collect();
+        self.collected.extend(ids);
+    }
+
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match indication {
             Indication::Begins { request: Request::Read, .. } => {
                 self.ended_before_read.insert(process, self.written.keys().copied().collect());
             }
             Indication::Creates { client, version } => self.record_version(*client, version),
-            Indication::Written { version, .. } => _ = self.written.insert(version.dot, version.value),
+            Indication::Written { version, .. } => _ = self.written.insert(self.id(version), version.value),
             Indication::Returns { versions, .. } => self.record_read(process, versions),
             Indication::Keeps { replica, versions } => {
                 self.hints.extend(versions.iter().map(|version| ((*replica, version.dot), process)));
             }
-            Indication::Collects { tombstones } => self.collected.extend(tombstones.iter().copied()),
+            Indication::Collects { tombstones } => self.record_collection(tombstones),
             Indication::Begins { .. } | Indication::Fails | Indication::Repairs { .. } => {}
         }
     }
@@ -46,23 +80,24 @@ impl Ghost {
     fn record_version(&mut self, client: ProcessId, version: &Version) {
         let mut seen = self.seen.get(&client).cloned().unwrap_or_default();
         // A client that has crashed since does not know any more what it had read.
-        seen.retain(|dot| dot.number <= version.context.of(dot.replica));
-        self.replaced.insert(version.dot, seen);
+        seen.retain(|id| self.dot(*id).number <= version.context.of(id.replica));
+        self.replaced.insert(self.id(version), seen);
     }
 
     fn record_read(&mut self, client: ProcessId, versions: &Siblings) {
         let ended_writes = self.ended_before_read.remove(&client).unwrap_or_default();
         let deletes = || ended_writes.iter().filter(|dot| self.written.get(dot) == Some(&TOMBSTONE));
-        let is_deleted = |version: &&Version| deletes().any(|delete| self.covers(*delete, version.dot));
+        let is_deleted = |version: &&Version| deletes().any(|delete| self.covers(*delete, self.id(version)));
         let resurrected = versions.without_tombstones().iter().find(is_deleted).map(|version| (client, version.value));
         *self.resurrected = self.resurrected.or(resurrected);
-        let is_read = |dot: Dot| versions.iter().any(|version| self.covers(version.dot, dot));
+        let is_read = |dot: Dot| versions.iter().any(|version| self.covers(self.id(version), dot));
         let missed = ended_writes.into_iter().find(|dot| !is_read(*dot) && !self.is_collected(*dot));
         self.stale_read = self.stale_read.or(missed.map(|dot| (client, dot)));
+        let ids: Vec<Dot> = versions.iter().map(|version| self.id(version)).collect();
         let seen = self.seen.get_or_insert_with(client, Set::new);
-        for version in versions.iter() {
-            seen.insert(version.dot);
-            seen.extend(self.replaced.get(&version.dot).into_iter().flatten().copied());
+        for id in ids {
+            seen.insert(id);
+            seen.extend(self.replaced.get(&id).into_iter().flatten().copied());
         }
     }
 
@@ -122,8 +157,8 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
     let mut kept: Vec<Dot> = Vec::new();
     for process in ProcessId::all(view.count()) {
         match view.process(process) {
-            Some(node) => kept.extend(node.stable.dots()),
-            None => kept.extend(view.stable(process).dots()),
+            Some(node) => kept.extend(node.stable.versions().map(|version| ghost.id(version))),
+            None => kept.extend(view.stable(process).versions().map(|version| ghost.id(version))),
         }
     }
     kept.extend(ghost.collected.iter().copied());
@@ -159,7 +194,8 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let mut merged = Siblings::default();
     stores.iter().for_each(|store| merged.merge(store, view.options().compare_clocks));
     // Replicas drop a tombstone one after the other: who has dropped it has missed nothing.
-    let is_expected = |version: &&Version| !version.is_tombstone() || !view.ghost().is_collected(version.dot);
+    let is_expected =
+        |version: &&Version| !version.is_tombstone() || !view.ghost().is_collected(view.ghost().id(version));
     let differs = |store: &Siblings| !store.iter().filter(is_expected).eq(merged.iter().filter(is_expected));
     let Some((replica, store)) = ProcessId::all(view.count()).zip(&stores).find(|(_, store)| differs(store)) else {
         return LivenessProgress::Reached;
@@ -170,8 +206,15 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(replica) {
         return LivenessProgress::Blocked(format!("{replica} is crashed, and has missed something"));
     }
+    let has_rival = |version: &&Version| store.iter().any(|known| known.dot == version.dot && known != *version);
+    if let Some(Version { dot, .. }) = merged.iter().find(has_rival) {
+        return LivenessProgress::Blocked(format!(
+            "{} gave the dot {}:{} to two different writes, so read repair can't tell them apart",
+            dot.replica, dot.replica, dot.number
+        ));
+    }
     let missing = merged.iter().filter(|version| store.iter().all(|known| known.dot != version.dot));
-    let missing = missing.filter(|version| !view.ghost().is_collected(version.dot));
+    let missing = missing.filter(|version| !view.ghost().is_collected(view.ghost().id(version)));
     let mut stand_ins = missing.filter_map(|version| view.ghost().hints.get(&(replica, version.dot)));
     match stand_ins.next() {
         Some(stand_in) if view.is_up(*stand_in) => {

@@ -50,6 +50,8 @@ pub const CARD: Card = Card {
         "The paper also lets clients accept a dirty version, to be answered without the tail: eventual consistency.",
         "An ACK can overtake the VERSION of the tail, so that the version named is gone. The server then answers with the \
          newer clean one, which the tail got while the query was under way.",
+        "The tail answers a write, as in chain replication. In the authors' system, the head answers once the ACK has come \
+         back up the chain, which takes N−1 more message delays.",
         "No server fails or joins.",
     ],
     parameters: &[Parameter::new("clients", "how many of the processes are clients", 2, 1..=4)],

@@ -124,6 +124,16 @@ impl Algorithm for Berkeley {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        SettingsAssumption::new("assumes that no message takes less than d_min", &["precision"], |settings| {
+            settings.shortest_delay() < settings.micros("min-delay")
+        }),
+        SettingsAssumption::new(
+            "assumes that the master's patience is as long as a round trip",
+            &["every clock is adjusted"],
+            |settings| settings.longest_delay().is_some_and(|delay| 2 * delay > settings.micros("patience")),
+        ),
+    ];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let process = Berkeley {
@@ -179,14 +189,6 @@ impl Algorithm for Berkeley {
             Request::Poll if self.polled_at.is_some() => Some("a round is under way"),
             Request::Poll => None,
         }
-    }
-
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        if settings.shortest_delay() < settings.micros("min-delay") {
-            return Some("assumes that no message takes less than d_min");
-        }
-        (2 * settings.longest_delay()? > settings.micros("patience"))
-            .then_some("assumes that the master's patience is as long as a round trip")
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -119,6 +119,18 @@ impl Algorithm for Cristian {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        SettingsAssumption::new(
+            "assumes that no message takes less than d_min",
+            &["reading within its error"],
+            |settings| settings.shortest_delay() < settings.micros("min-delay"),
+        ),
+        SettingsAssumption::new(
+            "assumes that some round trip takes at most max-rtt",
+            &["every client reads the time"],
+            |settings| 2 * settings.shortest_delay() > settings.micros("max-rtt"),
+        ),
+    ];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let process = Cristian { is_server: ctx.me() == SERVER, rid: 0, t0: None, reading: None, slewing: false };
@@ -175,14 +187,6 @@ impl Algorithm for Cristian {
             Request::Ask if self.t0.is_some() => Some("it has asked and waits for the answer"),
             Request::Ask => None,
         }
-    }
-
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        let shortest = settings.shortest_delay();
-        if shortest < settings.micros("min-delay") {
-            return Some("assumes that no message takes less than d_min");
-        }
-        (2 * shortest > settings.micros("max-rtt")).then_some("assumes that some round trip takes at most max-rtt")
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -127,6 +127,11 @@ impl Algorithm for NtpOffset {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that the period is longer than a server's turnaround",
+        &["the time is found"],
+        |settings| (1..=settings.number("turnaround")).contains(&settings.number("period")),
+    )];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let is_client = ctx.me() == CLIENT;
@@ -172,13 +177,6 @@ impl Algorithm for NtpOffset {
         match request {
             Request::Poll => (!self.is_client).then_some("it is a server"),
         }
-    }
-
-    /// Each question restarts the server's timer, and the client takes only the answer to its latest question.
-    fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (1..=settings.number("turnaround"))
-            .contains(&settings.number("period"))
-            .then_some("assumes that the period is longer than a server's turnaround")
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
