@@ -55,7 +55,7 @@ test("a cut is dragged, moved by key and by button, and says what it tears", asy
   const dragged = await frontier(page);
   assert.ok(dragged.A < straight.A, "the handle went back along its lane");
   assert.deepEqual({ ...dragged, A: 0 }, { ...straight, A: 0 }, "no other handle moved");
-  assert.match(await said(page), /Inconsistent: A→. #\d+ is received inside the crates/cut/);
+  assert.match(await said(page), /Inconsistent: A→. #\d+ is received inside the cut/);
   assert.ok(await page.locator(".legend", { hasText: "received before it was sent" }).count(), "the legend explains it");
   assert.deepEqual(await axe(page), []);
   // By key: the handle of the selected process is still A's.

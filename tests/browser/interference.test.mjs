@@ -185,7 +185,7 @@ test("a link: cut and healed, both ways and one way", async () => {
   assert.match(await click("Cut D→A only"), /^Cut the link from D to A/);
   assert.match(await click(/^Cut$|^CutX$/), /^Cut the link between A and D/);
   assert.match(await click("Heal"), /^Heal the link between A and D/);
-  assert.match(await refusal(page, "act", { fault: { heal: { from: 0, to: 3, both: true } } }), /no link is crates/cut/);
+  assert.match(await refusal(page, "act", { fault: { heal: { from: 0, to: 3, both: true } } }), /no link is cut/);
   assert.match(await click(/^CutX?$/), /^Cut the link between A and D/);
   assert.match(await click("Heal A→D only"), /^Heal the link from A to D/);
   assert.match(await page.locator(".inspector h2").first().textContent(), /cut from D to A/);
