@@ -16,11 +16,7 @@ function swept(page, canvas, step) {
       const box = canvas.getBoundingClientRect();
       const tip = document.querySelector(".tooltip");
       const told = new Set();
-      // The page answers in microtasks, but after 16 ms it lets the browser have a turn, and the pointer would be elsewhere
-      // by then. So its clock stands still.
-      const { now } = Date;
-      const stopped = now();
-      Date.now = () => stopped;
+      // The page answers in microtasks.
       for (let clientY = box.top + 1; clientY < box.bottom; clientY += step) {
         for (let clientX = box.left + 1; clientX < box.right; clientX += step) {
           canvas.dispatchEvent(new PointerEvent("pointermove", { clientX, clientY, bubbles: true, pointerType: "mouse" }));
@@ -29,7 +25,6 @@ function swept(page, canvas, step) {
           if (tip.style.visibility === "visible") told.add(tip.textContent);
         }
       }
-      Date.now = now;
       canvas.dispatchEvent(new PointerEvent("pointerleave", { pointerType: "mouse" }));
       return [...told];
     },

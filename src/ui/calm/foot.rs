@@ -111,7 +111,7 @@ fn wrong_answer_reason(question: &QuestionView) -> Html {
     html! {
         <details key={question.ask.clone()} class="reason">
             <summary class="wide"><span>{ format!("Why not {}?", inline_answer(&answer.text)) }</span></summary>
-            <p>{ answer.why.clone() }</p>
+            <p>{ answer.why.clone().unwrap_or_default() }</p>
         </details>
     }
 }

@@ -115,7 +115,7 @@ fn chosen_event_details(panel: &DrawingPanel, dispatch: &Callback<Input>) -> Htm
     if panel.blanks.has(&panel.run, event) {
         return html! {
             <div class="draw-chosen">
-                <p class="label">{ answer_label(panel) }</p>
+                <p class="label">{ answer_label(panel).unwrap_or_default() }</p>
                 if let Some(verdict) = panel.verdict(event) { <p role="status">{ verdict }</p> }
             </div>
         };

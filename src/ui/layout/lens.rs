@@ -36,7 +36,7 @@ pub fn knowledge_summary(shown: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">
             <h2>{ format!("As {process} sees it") }</h2>
-            <p>{ shown.lens_sentence() }</p>
+            <p>{ shown.lens_sentence().unwrap_or_default() }</p>
             <details class="links" open={shown.recording().plan().processes <= 5}>
                 <summary>{ "What was heard of the others" }</summary>
                 <ul class="changed">for (_, sentence) in shown.last_heard() { <li>{ sentence }</li> }</ul>
