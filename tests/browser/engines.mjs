@@ -2,15 +2,10 @@
 
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
+import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { Builder, By, Key, until } from "selenium-webdriver";
-import { freePort } from "./harness.mjs";
-
-/** How long the page may take for one thing, ms. */
-const PATIENCE = 30_000;
-
-/** How long a browser may take to start, ms: the first time it makes a profile. */
-const START = 90_000;
+import { PATIENCE, freePort } from "./harness.mjs";
 
 const FIREFOX = process.env.FIREFOX ?? "/usr/bin/firefox-esr";
 const GECKODRIVER = process.env.GECKODRIVER ?? "/usr/bin/geckodriver";
@@ -22,20 +17,56 @@ const ENGINES = {
   Firefox: {
     programs: [FIREFOX, GECKODRIVER],
     capabilities: { browserName: "firefox", "moz:firefoxOptions": { binary: FIREFOX, args: ["-headless"] } },
-    driver: (port) => [spawn(GECKODRIVER, ["--port", String(port), "--log", "fatal"], { stdio: "ignore" })],
+    driver: (programs, port) => programs.start(GECKODRIVER, ["--port", String(port), "--log", "error"]),
   },
   WebKit: {
     programs: [WEBKIT_DRIVER, XVFB],
     capabilities: { browserName: "MiniBrowser" },
-    driver: async (port) => {
-      // Its browser has a window, which needs a screen.
-      const screen = spawn(XVFB, ["-displayfd", "3", "-screen", "0", "1600x1000x24"], { stdio: ["ignore", "ignore", "ignore", "pipe"] });
-      const [number] = await within(PATIENCE, screen.stdio[3].setEncoding("utf8").take(1).toArray(), "Xvfb names no screen");
-      const env = { ...process.env, DISPLAY: `:${number.trim()}`, GDK_BACKEND: "x11" };
-      return [spawn(WEBKIT_DRIVER, [`--port=${port}`], { env, stdio: "ignore" }), screen];
+    driver: async (programs, port) => {
+      const env = { ...process.env, DISPLAY: await startScreen(programs), GDK_BACKEND: "x11" };
+      programs.start(WEBKIT_DRIVER, [`--port=${port}`], { env });
     },
   },
 };
+
+/** Starts a virtual screen for a browser that needs a window, and returns its name. */
+async function startScreen(programs) {
+  // Without -noreset, Xvfb restarts whenever its last client leaves, and drops a browser that is connecting just then.
+  const options = ["-displayfd", "3", "-noreset", "-screen", "0", "1600x1000x24"];
+  const screen = programs.start(XVFB, options, { stdio: ["ignore", "ignore", "pipe", "pipe"] });
+  // Xvfb writes the number and the newline separately, and exits if the pipe is closed in between. So read to the end.
+  const number = (await within(PATIENCE, text(screen.stdio[3]), "Xvfb didn't name its screen")).trim();
+  if (number === "") throw new Error("Xvfb exited without naming its screen");
+  return `:${number}`;
+}
+
+/** The programs that one browser needs, and the errors that they have printed. */
+class Programs {
+  #started = [];
+  errors = "";
+
+  start(program, words, options = {}) {
+    const child = spawn(program, words, { stdio: ["ignore", "ignore", "pipe"], ...options });
+    child.stderr.setEncoding("utf8").on("data", (text) => (this.errors += text));
+    const ended = new Promise((done) => child.once("exit", done).once("error", done));
+    this.#started.push({ child, ended });
+    return child;
+  }
+
+  get hasOneExited() {
+    return this.#started.some(({ child }) => child.exitCode !== null || child.signalCode !== null);
+  }
+
+  /** Ends the programs, the newest first, and waits until they are gone. */
+  async end() {
+    for (const { child, ended } of this.#started.toReversed()) {
+      child.kill();
+      await ended;
+      // A helper of the browser may outlive it and hold the pipe open.
+      child.stderr.destroy();
+    }
+  }
+}
 
 export const NAMES = Object.keys(ENGINES);
 
@@ -55,29 +86,30 @@ function within(ms, promise, words) {
 
 /** Starts a browser that has never seen the page; `origin` is where it is served. */
 export async function start(name, origin) {
-  const port = await freePort();
-  const processes = await ENGINES[name].driver(port);
-  const server = `http://127.0.0.1:${port}`;
-  const answers = () => fetch(`${server}/status`, { signal: AbortSignal.timeout(PATIENCE) }).then(({ ok }) => ok, () => false);
-  const end = () => processes.forEach((process) => process.kill());
-  for (const began = Date.now(); !(await answers()); await pause(50)) {
-    if (Date.now() - began > PATIENCE) {
-      end();
-      throw new Error(`the driver of ${name} does not answer`);
-    }
+  const programs = new Programs();
+  try {
+    const driver = await within(PATIENCE, connect(ENGINES[name], programs), "it didn't answer in time");
+    const close = () => within(PATIENCE, driver.quit(), `${name} does not end`).finally(() => programs.end());
+    return new Page(driver, origin, close);
+  } catch (cause) {
+    await programs.end();
+    throw new Error(`${name} does not start: ${cause.message}\n${programs.errors}`, { cause });
   }
-  const session = async () => {
-    const driver = await new Builder().usingServer(server).withCapabilities(ENGINES[name].capabilities).build();
-    await driver.manage().setTimeouts({ script: PATIENCE, pageLoad: PATIENCE });
-    await driver.manage().window().setRect({ width: 1366, height: 768 });
-    return driver;
-  };
-  const driver = await within(START, session(), `${name} does not start`).catch((error) => {
-    end();
-    throw error;
-  });
-  const close = () => within(PATIENCE, driver.quit(), `${name} does not end`).finally(end);
-  return new Page(driver, origin, close);
+}
+
+/** Starts the engine's driver, and has it open a window. */
+async function connect(engine, programs) {
+  const port = await freePort();
+  await engine.driver(programs, port);
+  const server = `http://127.0.0.1:${port}`;
+  while (!(await fetch(`${server}/status`).then(({ ok }) => ok, () => false))) {
+    if (programs.hasOneExited) throw new Error("its driver or its screen has exited");
+    await pause(50);
+  }
+  const driver = await new Builder().usingServer(server).withCapabilities(engine.capabilities).build();
+  await driver.manage().setTimeouts({ script: PATIENCE, pageLoad: PATIENCE });
+  await driver.manage().window().setRect({ width: 1366, height: 768 });
+  return driver;
 }
 
 /** A page of one of these browsers, with as much as the tests need. */
@@ -95,6 +127,8 @@ class Page {
   /** Opens an address of the page anew, and waits until it can be used. */
   async visit(query = "", fragment = "") {
     await this.#driver.get(`${this.#origin}/?visit=${(this.#visits += 1)}${query}${fragment}`);
+    // The previous page may rewrite its address just now, which a driver can take for the end of the navigation.
+    await this.#driver.wait(() => this.run(() => document.documentElement.dataset.thrown === undefined), PATIENCE);
     await this.run(() => {
       // On the page's own element: a driver's scripts may each have other globals.
       const { dataset } = document.documentElement;
@@ -102,7 +136,16 @@ class Page {
       addEventListener("error", ({ message }) => (dataset.thrown += `${message} `));
     });
     await this.#driver.wait(() => this.run(() => ["ready", "failed"].includes(document.documentElement.dataset.boot)), PATIENCE);
-    await this.#driver.executeAsyncScript("const done = arguments[0]; orrery.ready.then(() => done(), done);");
+    const failure = await this.#driver.executeAsyncScript(
+      "const done = arguments[0]; orrery.ready.then(() => document.fonts.ready).then(() => done(null), (error) => done(error.message));",
+    );
+    if (failure !== null) throw new Error(failure);
+    // Buttons move when the fonts arrive, so a click before the next frame could miss.
+    await this.#painted();
+  }
+
+  #painted() {
+    return this.#driver.executeAsyncScript("const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(() => done()));");
   }
 
   /** Calls a function in the page. */
@@ -120,7 +163,7 @@ class Page {
     for (const key of keys) {
       const name = key.replace(/(?<=.)[A-Z]/g, "_$&").toUpperCase();
       await this.#driver.actions().sendKeys(key.length > 1 ? Key[name] : key).perform();
-      await this.#driver.executeAsyncScript("const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(() => done()));");
+      await this.#painted();
     }
   }
 
@@ -128,6 +171,7 @@ class Page {
   async click(text) {
     const button = By.xpath(`//button[normalize-space(.)="${text}" or .//*[normalize-space(text())="${text}"]]`);
     await (await this.#driver.wait(until.elementLocated(button), PATIENCE)).click();
+    await this.#painted();
   }
 
   /** Waits until the first element that fits has this text. */

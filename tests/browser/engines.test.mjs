@@ -9,11 +9,8 @@ let site;
 before(async () => (site = await serve()));
 after(() => site?.close());
 
-/** How long all tests of one engine may take, ms. */
-const LIMIT = 240_000;
-
 for (const name of NAMES) {
-  describe(name, { skip: missing(name), timeout: LIMIT }, () => {
+  describe(name, { skip: missing(name) }, () => {
     let page;
     before(async () => (page = await start(name, site.origin)));
     after(() => page?.close());
