@@ -255,7 +255,7 @@ pub struct DrawArguments {
     /// Which events the clock counts; fidge is the rule of 1988, by which a receipt also counts the message.
     #[arg(long, value_name = "RULE", value_parser = one_of(values::COUNTING_RULES), default_value = "every")]
     pub counting: CountingRule,
-    /// Leaves timestamps blank, for a worksheet.
+    /// Leaves timestamps blank, for a worksheet. They are vector timestamps unless --stamps names another clock.
     #[arg(long, value_name = "WHICH", value_parser = one_of(values::BLANKS), default_value = "none")]
     pub blank: Blanks,
     /// The first event to draw of a simulated run.

@@ -42,8 +42,10 @@ pub fn draw(options: &DrawArguments, out: &mut impl Write) -> Result<(), Command
 }
 
 fn sheet(options: &DrawArguments) -> DrawingSheet {
+    // A worksheet needs timestamps to leave blank, so it gets the same default clock as in the page.
+    let clock = options.stamps.or_else(|| (options.blank != Blanks::None).then(Default::default));
     DrawingSheet {
-        stamps: options.stamps.map(|clock| ClockRule { clock, counting: options.counting }),
+        stamps: clock.map(|clock| ClockRule { clock, counting: options.counting }),
         blanks: options.blank,
         cuts: true,
         judges_cuts: options.blank == Blanks::None,

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, overflow, press, start } from "./harness.mjs";
+import { axe, notice, open, orrery, overflow, press, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -63,6 +63,56 @@ test("a partition is understood on a dark phone, and Back returns from a way on"
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "With the rule" }).click();
   await page.waitForFunction(() => localStorage.getItem("orrery.labs") === String((1 << 8) | (1 << 10)));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("operations are added, moved to another client, and removed by key, and the copied link has the moves", async () => {
+  const { page, context, faults } = await open(site, { path: "/#lab=read", view: null });
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await says(page, "What may he get?");
+  await press(page, "2", "Enter");
+  const bars = (page) => page.getByRole("button", { name: /, from \d+ to / }).evaluateAll((all) => all.map((bar) => bar.ariaLabel));
+  const first = await bars(page);
+  const added = async () => (await bars(page)).filter((bar) => !first.includes(bar)).join();
+  await press(page, "w");
+  const write = await added();
+  assert.match(write, /^\w+ writes 3, /);
+  await press(page, "c");
+  assert.notEqual((await added()).split(" ")[0], write.split(" ")[0]);
+  await press(page, "u");
+  assert.match(await added(), /writes 3, never answered/);
+  await press(page, "Delete");
+  assert.deepEqual(await bars(page), first);
+  await press(page, "r");
+  assert.match(await added(), /^\w+ reads /);
+  const model = () => page.locator(".lab-side [aria-pressed=true] b").allTextContents();
+  const firstModel = await model();
+  await press(page, "m");
+  assert.notDeepEqual(await model(), firstModel);
+  await tap(page, "Copy link");
+  await until(async () => assert.equal(await notice(page), "Copied."));
+  const friend = await open(site, { path: await page.evaluate(() => navigator.clipboard.readText()), view: null });
+  assert.deepEqual(await bars(friend.page), await bars(page));
+  await press(friend.page, "Escape");
+  assert.equal(await friend.page.locator(".lab").count(), 0);
+  assert.deepEqual([...(await faults()), ...(await friend.faults())], []);
+  await Promise.all([context.close(), friend.context.close()]);
+});
+
+test("a client history continues in the lab, and a healed partition has a distance to set", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "load", { algorithm: "abd-register", scenario: "no-write-back" });
+  await press(page, "Shift+X");
+  await tap(page, "What may a read return?");
+  await says(page, "Not linearizable");
+  await page.evaluate(() => (location.hash = "#lab=partition/a0w1w2"));
+  await page.getByRole("dialog", { name: "What a partition costs" }).waitFor();
+  await press(page, "h");
+  const distance = page.locator(".lab").getByRole("slider");
+  assert.equal(await distance.getAttribute("max"), "150");
+  await distance.fill("150");
+  assert.match(await page.locator(".lab-side label").textContent(), /150 ms/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addressed, axe, open, overflow, painted, press, start } from "./harness.mjs";
+import { addressed, axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -106,4 +106,39 @@ test("it fits on a phone and in the dark, and a reader can use it", async () => 
     assert.deepEqual(await axe(page), []);
     assert.deepEqual(await faults(), []);
   }
+});
+
+test("the editor indents with Tab and Enter, numbers a line's events with Ctrl Enter, and is left with Escape", async () => {
+  const { page, context, faults } = await exclusion();
+  const editor = page.locator("#program");
+  await step(page, 8);
+  await editor.evaluate((area) => {
+    const place = area.value.indexOf("send REPLY to q");
+    area.focus();
+    area.setSelectionRange(place, place);
+  });
+  await press(page, "Control+Enter");
+  assert.match(await heading(page), /^This line has run 3 times/);
+  await editor.fill("state:");
+  await press(page, "Enter", "n", "Enter", "Tab", "m");
+  assert.equal(await editor.inputValue(), "state:\n    n\n        m");
+  await press(page, "Shift+Tab", "Escape");
+  assert.equal(await editor.inputValue(), "state:\n    n\n    m");
+  assert.notEqual(await page.evaluate(() => document.activeElement.id), "program");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a built-in algorithm continues as a program at the same step, and Undo leads back", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "load", { algorithm: "ricart-agrawala", scenario: "two-at-once" });
+  await orrery(page, "seek", 5);
+  await press(page, "a");
+  await button(page, "Change this algorithm");
+  assert.match(await page.locator("#program").inputValue(), /algorithm "Ricart–Agrawala"/);
+  assert.deepEqual([(await orrery(page, "scenario")).algorithm, await orrery(page, "event")], ["program", 5]);
+  await button(page, "Undo");
+  assert.deepEqual([(await orrery(page, "scenario")).algorithm, await orrery(page, "event")], ["ricart-agrawala", 5]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
 });

@@ -3,5 +3,6 @@
 mod command;
 mod documents;
 mod fuzz_documents;
+mod options;
 mod released;
 mod taken;

@@ -79,6 +79,22 @@ fn perform(message: SessionMessage) -> Result<(), JsValue> {
     change_session(|session| session.apply_or_explain(message))
 }
 
+/// Opens a link or a file's text. A remark about a run that did open, such as that it keeps older rules, is a warning
+/// and not an error, so that the script goes on.
+fn open(text: String) -> Result<(), JsValue> {
+    let remark = change_session(|session| {
+        let opened_before = session.run.opened;
+        match session.apply_or_explain(SessionMessage::Run(RunMessage::Open(text))) {
+            Err(remark) if session.run.opened != opened_before => Ok(Some(remark)),
+            result => result.map(|()| None),
+        }
+    })?;
+    if let Some(remark) = remark {
+        arguments::warn("load", &remark);
+    }
+    Ok(())
+}
+
 /// Changes the session synchronously, then tells the page to redraw.
 pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     with_session(|session, on_change| {
@@ -98,7 +114,7 @@ impl Orrery {
     /// of your own.
     pub fn load(&self, what: JsValue) -> Result<(), JsValue> {
         if let Some(text) = what.as_string() {
-            return perform(SessionMessage::Run(RunMessage::Open(text)));
+            return open(text);
         }
         let field = |name: &str| Reflect::get(&what, &name.into()).ok().filter(|found| !found.is_undefined());
         // An object with a version or a plan is a document.
@@ -107,7 +123,7 @@ impl Orrery {
                 let options = CallOptions::new("load", what, &["algorithm", "scenario"]);
                 perform(SessionMessage::Run(RunMessage::Load { algorithm, scenario: options.text("scenario") }))
             }
-            _ => perform(SessionMessage::Run(RunMessage::Open(arguments::json("load", &what)?))),
+            _ => open(arguments::json("load", &what)?),
         }
     }
 

@@ -1,0 +1,221 @@
+// The controls of the simple view, as docs/watching.md lists them: dragging, the timeline, the menus, and playing faster.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { after, before, test } from "node:test";
+import { open, orrery, painted, press, sentences, start, tooltip, where } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+/** Opens a scenario in the simple view, at this step. */
+async function watch(algorithm, scenario, step, options = {}) {
+  const opened = await open(site, { height: 657, view: null, path: "/?view=watch", ...options });
+  await orrery(opened.page, "load", { algorithm, scenario });
+  await orrery(opened.page, "seek", step);
+  await painted(opened.page);
+  return opened;
+}
+
+const button = (page, name) => page.getByRole("button", { name });
+const choice = (page, name) => page.locator("#touched").getByRole("button", { name });
+const story = async (page) => (await sentences(page, 0, 200)).join("\n");
+
+/** The middle of the area in which the pointer gets a tooltip that matches `words`. */
+async function pointAt(page, words) {
+  const points = await page.$eval(
+    ".sheet canvas",
+    async (canvas, words) => {
+      const [box, tip, points] = [canvas.getBoundingClientRect(), document.querySelector(".tooltip"), []];
+      for (let y = box.top + 4; y < box.bottom; y += 8) {
+        for (let x = box.left + 4; x < box.right; x += 8) {
+          canvas.dispatchEvent(new PointerEvent("pointermove", { clientX: x, clientY: y, bubbles: true, pointerType: "mouse" }));
+          // The page answers in microtasks.
+          await null;
+          await null;
+          if (tip.style.visibility === "visible" && words.test(tip.textContent)) points.push({ x, y });
+        }
+      }
+      return points;
+    },
+    words,
+  );
+  assert.ok(points.length > 0, `no tooltip matches ${words}`);
+  return points[Math.floor(points.length / 2)];
+}
+
+/** Where the now line is in the window: at the column of the diagram with the most dark pixels. */
+function nowLine(page) {
+  return page.$eval(".sheet canvas", (canvas) => {
+    const { data, width } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+    const dark = Array(width).fill(0);
+    for (let pixel = 0; pixel < data.length / 4; pixel++) dark[pixel % width] += Number(data[4 * pixel + 2] < 80);
+    return canvas.getBoundingClientRect().left + dark.indexOf(Math.max(...dark));
+  });
+}
+
+async function drag(page, x, y, distance) {
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + distance, y, { steps: 4 });
+  await page.mouse.up();
+  await painted(page);
+}
+
+/** Makes a change, and pauses the run that then plays on. */
+async function change(page, control) {
+  await control.click();
+  await orrery(page, "step", 0);
+  await painted(page);
+}
+
+test("dragging the diagram or the now line, and clicking the timeline, move through the run", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 7);
+  const box = await page.locator(".sheet canvas").boundingBox();
+  await drag(page, box.x + 60, box.y + 8, 112);
+  assert.equal(await orrery(page, "event"), 5, "dragging the diagram to the right goes back in time");
+  await drag(page, await nowLine(page), box.y + 8, -112);
+  assert.equal(await orrery(page, "event"), 3, "the now line follows the pointer");
+  const stops = page.getByRole("list", { name: "What matters in this run" }).getByRole("button");
+  assert.equal(await stops.last().getAttribute("aria-label"), "what comes next", "a later stop gives nothing away");
+  await stops.last().click();
+  assert.ok((await orrery(page, "event")) > 5);
+  assert.equal(await stops.last().getAttribute("aria-current"), "step");
+  assert.notEqual(await stops.last().getAttribute("aria-label"), "what comes next");
+  await button(page, "To the start").click();
+  assert.equal(await orrery(page, "event"), 0);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a message that has arrived explains itself, and can still be lost", async () => {
+  const { page, context, faults } = await watch("two-phase-commit", "one-no", 3);
+  const { x, y } = await pointAt(page, /^PREPARE from A to B/);
+  await page.mouse.move(x, y);
+  await painted(page);
+  assert.match(await tooltip(page), /^PREPARE from A to B/);
+  await page.mouse.click(x, y);
+  await change(page, choice(page, /^Lose it/));
+  assert.match(await story(page), /PREPARE from A to B is dropped/);
+  assert.doesNotMatch(await story(page), /B receives PREPARE/);
+  await page.locator(".as-it-was").click();
+  assert.equal((await where(page)).fork, 0);
+  assert.match(await story(page), /B receives PREPARE/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a process takes a request with a typed value, and shows its own view", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 17);
+  await press(page, "ArrowDown", "ArrowDown");
+  await page.locator("#touched").getByRole("spinbutton").first().fill("42");
+  await change(page, choice(page, /42/));
+  assert.match(await story(page), /Write x=42 at B/);
+  const description = () => page.locator("#run-so-far").textContent();
+  await orrery(page, "seek", 7);
+  await press(page, "Escape", "ArrowDown");
+  const everything = await description();
+  await choice(page, /^See only what A knows/).click();
+  await painted(page);
+  assert.match(everything, /C receives RequestVote/);
+  assert.match(await description(), /A receives RequestVote/);
+  assert.doesNotMatch(await description(), /C receives RequestVote/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a click on the now line chooses a process, or splits the network between two", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 7);
+  const [now, atB, atC] = [await nowLine(page), await pointAt(page, /^Step 7\. /), await pointAt(page, /^Step 2\. /)];
+  await page.mouse.click(now, atC.y);
+  assert.equal(await page.locator("#touched").getAttribute("aria-label"), "C: what to do");
+  await press(page, "Escape");
+  await page.mouse.click(now, (atB.y + atC.y) / 2);
+  await change(page, choice(page, /^Split here/));
+  assert.match(await story(page), /Split the network: A, B \| C, D, E/);
+  await press(page, "Control+z");
+  assert.doesNotMatch(await story(page), /Split the network/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("“What if…?” crashes a process, adds one, and disables a rule", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 7);
+  const menu = page.locator(".what-if");
+  const choose = async (name) => {
+    await menu.locator("summary").click();
+    await change(page, menu.getByRole("button", { name }).first());
+    assert.equal(await menu.getAttribute("open"), null, "the menu stays open");
+  };
+  await menu.locator("summary").press("Enter");
+  await press(page, "Escape");
+  assert.equal(await menu.getAttribute("open"), null);
+  await choose("C crashes");
+  assert.match(await story(page), /^Crash C/m);
+  await choose("there is one process more");
+  assert.equal((await orrery(page, "scenario")).plan.processes, 6);
+  await choose(/^without “/);
+  assert.equal((await orrery(page, "scenario")).plan.variants.length, 1);
+  assert.match(await page.locator(".ask p").textContent(), /without the rule “/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the speed button appears while the run plays, and goes through its speeds", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 0, { prepare: (page) => page.clock.install({ time: 0 }) });
+  await page.clock.pauseAt(3_600_000);
+  const speed = page.getByRole("button", { name: /^Speed: / });
+  assert.equal(await speed.count(), 0);
+  await page.keyboard.press(" ");
+  const seen = [];
+  for (let clicks = 0; clicks < 5; clicks++) {
+    seen.push(await speed.textContent());
+    await speed.dispatchEvent("click");
+  }
+  assert.deepEqual(seen, ["1×", "2×", "4×", "½×", "1×"]);
+  await page.clock.resume();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the simple view is saved as it is shown: as a picture, on a transparent background, and as a video", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 7);
+  await press(page, "Shift+Y");
+  const dialog = page.getByRole("dialog");
+  assert.equal(await dialog.getByLabel(/^what/).locator("option:checked").textContent(), "as shown");
+  const save = async () => {
+    const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
+    return readFile(await download.path(), "utf8");
+  };
+  const background = /<rect width="\d+" height="\d+" fill="#\w+"\/>/;
+  const filled = await save();
+  assert.match(filled, /B has 3 of 5 votes/);
+  assert.match(filled, background);
+  await dialog.getByLabel(/^ground/).selectOption({ label: "transparent" });
+  assert.doesNotMatch(await save(), background);
+  for (const [label, value] of [["width", "640"], ["height", "360"], ["from step", "6"], ["to step", "7"], ["speed", "4"]]) {
+    await dialog.getByLabel(label).fill(value);
+    await press(page, "Tab");
+  }
+  const [film] = await Promise.all([page.waitForEvent("download"), button(page, /Record a film/).click()]);
+  assert.match(film.suggestedFilename(), /step-6-to-7\.webm$/);
+  assert.equal((await readFile(await film.path())).subarray(0, 4).toString("hex"), "1a45dfa3", "the first bytes of a WebM file");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("after three runs of an algorithm, a summary leads to a lab", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 0);
+  for (const scenario of ["cold-start", "split-vote", "deposed-leader"]) {
+    await orrery(page, "load", { algorithm: "raft", scenario });
+    await page.locator(".story .mark > button").last().click();
+  }
+  await button(page, /^What was learnt/).click();
+  const summary = page.getByRole("region", { name: "What was learnt" });
+  assert.equal(await summary.getByRole("listitem").count(), 3);
+  await summary.getByRole("button", { name: /^Laboratory: / }).click();
+  await page.locator(".lab h1").waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});

@@ -1,0 +1,147 @@
+// Ways to look at a run in All tools, as docs/tools.md lists them. commands.test.mjs knows that each key does something; these tests
+// know what.
+
+import assert from "node:assert/strict";
+import { fileURLToPath } from "node:url";
+import { after, before, test } from "node:test";
+import { marks, open, orrery, painted, press, sentences, start, until, where } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+/** The events that the diagram shows, by their numbers. */
+async function events(page) {
+  const found = (await marks(page, "space-time")).filter(({ text }) => /^Step \d+\. /.test(text));
+  return new Map(found.map((mark) => [Number(mark.text.match(/\d+/)[0]), mark]));
+}
+
+test("the diagram is turned, counts time, shows timestamps, and hides and moves lanes", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
+  await orrery(page, "seek", 4);
+  // Events 2 and 3 happen at B and at C, at the same time.
+  const pair = async () => [(await events(page)).get(2), (await events(page)).get(3)];
+  let [atB, atC] = await pair();
+  assert.ok(atB.x < atC.x - 10 && atB.y < atC.y);
+  await press(page, "Shift+A");
+  [atB, atC] = await pair();
+  assert.ok(Math.abs(atB.x - atC.x) < 10, "on the axis of simulated time, they are level");
+  await press(page, "o");
+  [atB, atC] = await pair();
+  assert.ok(Math.abs(atB.y - atC.y) < 10 && atB.x < atC.x, "turned, the lanes are side by side");
+  await press(page, "o", "Shift+V");
+  const hasLamportTimestamps = async () => (await orrery(page, "svg", {})).includes(">L2<");
+  assert.equal(await hasLamportTimestamps(), false);
+  await page.getByRole("group", { name: "Timestamps" }).getByRole("button", { name: "Lamport" }).click();
+  assert.equal(await hasLamportTimestamps(), true);
+  await page.locator(".pick button", { hasText: /^B$/ }).click();
+  await press(page, "Shift+}");
+  [atB, atC] = await pair();
+  assert.ok(atB.y > atC.y, "B's lane has moved below C's");
+  await press(page, "Shift+H");
+  assert.deepEqual((await pair()).map(Boolean), [false, true]);
+  await press(page, "Shift+U");
+  assert.deepEqual((await pair()).map(Boolean), [true, true]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("charts are told in words, found events are visited by key, and the future is hidden", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
+  await orrery(page, "seek", 1);
+  await press(page, "Shift+D");
+  assert.match(await page.locator(".chart-words tr", { hasText: /in flight/i }).first().locator("td").textContent(), /\b2\b/);
+  assert.ok((await events(page)).has(5));
+  await press(page, ";");
+  assert.ok(!(await events(page)).has(5), "the crash that is still to come is shown");
+  await press(page, ";", "e");
+  await page.getByLabel("Words in the event").fill("timer fires");
+  await press(page, "Escape");
+  const stops = [];
+  for (const key of ["#", "#", "~"]) {
+    await press(page, key);
+    stops.push(await orrery(page, "event"));
+  }
+  assert.deepEqual(stops, [7, 8, 7]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("two fingers zoom the diagram", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "record", 600);
+  await orrery(page, "seek", 300);
+  await painted(page);
+  const span = async () => {
+    const [from, to] = (await page.locator(".minimap").getAttribute("aria-valuetext")).match(/\d+/g);
+    return to - from;
+  };
+  const usual = await span();
+  const box = await page.locator("canvas.diagram").boundingBox();
+  const fingers = (apart) => [-1, 1].map((side, id) => ({ id, x: box.x + box.width / 2 + side * apart, y: box.y + box.height - 12 }));
+  const device = await context.newCDPSession(page);
+  for (const [type, apart] of [["touchStart", 200], ["touchMove", 150], ["touchMove", 100], ["touchMove", 50]]) {
+    await device.send("Input.dispatchTouchEvent", { type, touchPoints: fingers(apart) });
+    await painted(page);
+  }
+  await device.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await until(async () => assert.ok((await span()) > 2 * usual, `${usual} events, then ${await span()}`));
+  assert.equal(await orrery(page, "event"), 300);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a run of an older version keeps its rules until the current ones are chosen", async () => {
+  const { page, context, faults } = await open(site);
+  const network = { delay: { constant: { micros: 10_000 } }, loss: 0, duplicate: 0, fifo: true };
+  const [warning] = await Promise.all([
+    page.waitForEvent("console", (message) => message.type() === "warning"),
+    orrery(page, "load", { orrery: 1, algorithm: "raft", title: "Old", plan: { processes: 3, seed: 1, network } }),
+  ]);
+  assert.match(warning.text(), /^orrery\.load: Opened, but it keeps the rules/);
+  const hint = page.locator(".lacks", { hasText: "older rules" });
+  await hint.locator("summary").click();
+  assert.equal((await orrery(page, "scenario")).plan.rules, 1);
+  await hint.getByRole("button", { name: "Run by the current rules" }).click();
+  assert.equal(await hint.count(), 0);
+  assert.equal((await orrery(page, "scenario")).plan.rules, undefined);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the example of two forks opens from its file, and the comparison says who can't tell them apart", async () => {
+  const { page, context, faults } = await open(site);
+  await press(page, "y");
+  const file = fileURLToPath(new URL("../../examples/twin-worlds.orrery.json", import.meta.url));
+  await page.getByLabel("Open a file").setInputFiles(file);
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  assert.equal((await where(page)).forks, 3, "the run and its two forks");
+  await press(page, "Shift+F");
+  const comparison = page.getByRole("region", { name: "Two forks compared" });
+  assert.match(await comparison.textContent(), /B can tell them apart/, "from the run without a fault");
+  await comparison.getByRole("combobox", { name: "Compare with" }).selectOption({ label: "A has crashed" });
+  assert.match(await comparison.textContent(), /Then in run 1: Pause A\. Then in run 2: Crash A\./);
+  assert.doesNotMatch(await comparison.textContent(), /[BCD] can tell them apart/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a fault with numbers goes into the fault script, and a crashed process gets a new disk", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await press(page, "End", "ArrowDown", "x", "F8");
+  const event = await orrery(page, "event");
+  assert.match((await sentences(page, event, event))[0], /new disk/);
+  assert.match(JSON.stringify((await orrery(page, "state")).A), /"currentTerm":"0"/);
+  await press(page, ".");
+  await page.getByRole("dialog").getByLabel(/^messages/).fill("300");
+  await press(page, "Tab", "Escape", "f");
+  const script = page.getByRole("region", { name: "Fault script" });
+  await script.getByRole("searchbox").fill("30.0");
+  await page.getByRole("button", { name: "Add to the script" }).click();
+  assert.match((await script.locator(".track-text").allInnerTexts()).join("\n"), /A omits to send 30\.0 % of its messages/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
