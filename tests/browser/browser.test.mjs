@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addressed, open, orrery, painted, press, ready, remember, start, where } from "./harness.mjs";
+import { addressed, open, orrery, painted, press, ready, remember, start, until, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -101,8 +101,7 @@ test("pictures are sharp on another screen", async () => {
     await session.send("Emulation.setDeviceMetricsOverride", { width, height: 768, deviceScaleFactor, mobile: false });
     await page.waitForFunction((ratio) => devicePixelRatio === ratio, deviceScaleFactor);
     const fits = (ratio) => Math.abs(ratio - deviceScaleFactor) < 0.02;
-    for (let frame = 0; frame < 60 && !(await ratios()).every(fits); frame++) await painted(page);
-    assert.ok((await ratios()).every(fits), `${await ratios()} at ${deviceScaleFactor}`);
+    await until(async () => assert.ok((await ratios()).every(fits), `${await ratios()} at ${deviceScaleFactor}`));
   }
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, orrery, start, where } from "./harness.mjs";
+import { open, orrery, painted, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -14,7 +14,7 @@ async function warnings(page, call) {
   const hear = (message) => message.type() === "warning" && heard.push(message.text());
   page.on("console", hear);
   await page.evaluate(call);
-  await page.evaluate(() => new Promise((done) => setTimeout(done, 50)));
+  await painted(page);
   page.off("console", hear);
   return heard;
 }

@@ -16,7 +16,7 @@ async function opened(scenario, options) {
   return { ...site_and_page, dialog: site_and_page.page.getByRole("dialog") };
 }
 
-const done = (dialog) => dialog.locator("[role=status]", { hasText: "Done." }).waitFor({ timeout: 60_000 });
+const done = (dialog) => dialog.locator("[role=status]", { hasText: "Done." }).waitFor();
 const HALF = { algorithm: "raft", scenario: "half-majority" };
 
 test("a worker finds a shortest way to two leaders, and it opens as a fork at the violation", async () => {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, ready, start } from "./harness.mjs";
+import { axe, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
 
 const QUESTION = "What can B do now?";
 const CONSEQUENCE = "B must wait: it voted yes and cannot know the decision.";
@@ -84,7 +84,7 @@ test("the right answer, and the question that follows", async () => {
   assert.deepEqual(await answers(page), ["Commit", "Abort", "Only waitas you said"]);
   await page.getByRole("button", { name: "Next question" }).click();
   await page.waitForFunction((said) => document.querySelector("h1").textContent !== said, CONSEQUENCE);
-  assert.match(await heading(page), /\?$/);
+  await until(async () => assert.match(await heading(page), /\?$/));
   assert.deepEqual(await faults(), []);
   await context.close();
 });

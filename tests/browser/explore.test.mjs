@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, open, orrery, overflow, painted, press, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -16,7 +16,6 @@ const origin = async (page) => (await orrery(page, "scenario")).origin;
 async function searching(page) {
   await press(page, "/");
   await search(page).waitFor();
-  await page.waitForFunction(() => performance.getEntriesByName(new URL("explore/former-titles.txt", location).href).length > 0);
   await painted(page);
 }
 
@@ -110,8 +109,10 @@ test("in the simple view a card leads to its question", async () => {
   const asks = await card.locator("> span:not(.thumbnail)").textContent();
   await card.press("Enter");
   await page.getByRole("dialog").waitFor({ state: "detached" });
-  const question = await page.locator("h1").textContent();
-  assert.ok(asks.endsWith(question), `the card asks “${asks}”, the run “${question}”`);
+  await until(async () => {
+    const question = await page.locator("h1").textContent();
+    assert.ok(asks.endsWith(question), `the card asks “${asks}”, the run “${question}”`);
+  });
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -141,7 +142,7 @@ test("what nobody knows is said to be unknown, and the chapters are still there"
 test("without the fetched texts there are still algorithms, runs and commands", async () => {
   const prepare = (page) => page.route("**/explore/*.txt", (route) => route.fulfill({ status: 200, body: "" }));
   const { page, context, faults } = await open(site, { prepare });
-  await searching(page);
+  await Promise.all([page.waitForResponse("**/explore/former-titles.txt"), searching(page)]);
   await page.keyboard.type("raft");
   await chosen(page).filter({ hasText: "Raft" }).waitFor();
   assert.deepEqual(await faults(), []);

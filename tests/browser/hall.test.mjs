@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, marks, notice, open, orrery, overflow, painted, press, ready, reload, start } from "./harness.mjs";
+import { axe, marks, notice, open, orrery, overflow, painted, press, ready, reload, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -111,16 +111,20 @@ test("the spotlight dims all but what the pointer is on, and the trail fades by 
   assert.equal(await spot.evaluate((element) => getComputedStyle(element).visibility), "hidden");
   await press(page, "Shift+I");
   assert.equal(await spot.evaluate((element) => getComputedStyle(element).visibility), "visible");
+  // The dots are counted as they start, because on a busy machine they have faded before the test can look.
+  await page.evaluate(() => {
+    globalThis.dots = 0;
+    addEventListener("animationstart", ({ animationName }) => (globalThis.dots += Number(animationName.startsWith("fade-"))));
+  });
   await page.mouse.move(300, 200);
   await page.mouse.move(700, 320, { steps: 12 });
   const box = await spot.boundingBox();
   assert.deepEqual([Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)], [700, 320]);
-  const fading = () => page.evaluate(() => document.getAnimations().filter((one) => one.animationName?.startsWith("fade-")).length);
-  assert.ok((await fading()) > 5, "no trail");
+  await until(async () => assert.ok((await page.evaluate(() => globalThis.dots)) > 5, "no trail"));
   // Without the pointer it ends.
   await page.waitForFunction(() => document.getAnimations().every((one) => !one.animationName?.startsWith("fade-")));
   // Still: the page asks for no frame.
-  const frames = await page.evaluate(async () => {
+  const frames = () => page.evaluate(async () => {
     let frames = 0;
     const ask = window.requestAnimationFrame;
     window.requestAnimationFrame = (callback) => { frames += 1; return ask.call(window, callback); };
@@ -128,7 +132,8 @@ test("the spotlight dims all but what the pointer is on, and the trail fades by 
     window.requestAnimationFrame = ask;
     return frames;
   });
-  assert.equal(frames, 0);
+  // A notice that comes or goes costs one frame.
+  await until(async () => assert.equal(await frames(), 0));
   await press(page, "Escape");
   assert.equal(await spot.count(), 0);
   assert.deepEqual(await faults(), []);

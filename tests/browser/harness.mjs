@@ -1,11 +1,13 @@
 // What the browser tests share: a server for the built page, a browser, and an eye on what the page must never do.
 
 import { execFileSync } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join, normalize } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
@@ -35,8 +37,14 @@ const FLAGS = [
   "--disable-sync",
 ];
 
-/** How long a report from the page may be under way. */
-const REPORT_MS = 50;
+/** How long a test waits for one thing before it fails, ms. Only a failing test waits this long, so it suits a very busy machine. */
+export const PATIENCE = 120_000;
+
+/** Ports that Linux, macOS, and Windows never assign by themselves. */
+const UNASSIGNED_PORTS = [20_000, 32_768];
+
+/** Pages and contexts whose requests a test intercepts. It may hold one back, so `painted` must not wait for their downloads. */
+const intercepted = new WeakSet();
 
 /** Axe's word for what must not be in the page. */
 const GRAVE = ["serious", "critical"];
@@ -69,13 +77,19 @@ export async function serve(folder = DIST, { compressed = false } = {}) {
   return { origin, close };
 }
 
-/** A port of this machine that nothing listens on, for a server that must be told its port. */
+/**
+ * A port of this machine that nothing listens on, for a server that must be told its port. A port that the system picks won't do,
+ * because the system may give it to another test before that server has started.
+ */
 export async function freePort() {
-  const server = createServer();
-  await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
-  const { port } = server.address();
-  await new Promise((closed) => server.close(closed));
-  return port;
+  for (;;) {
+    const [server, port] = [createServer(), randomInt(...UNASSIGNED_PORTS)];
+    const error = await new Promise((done) => server.once("error", done).listen(port, "127.0.0.1", done));
+    if (error?.code === "EADDRINUSE") continue;
+    if (error) throw error;
+    await new Promise((closed) => server.close(closed));
+    return port;
+  }
 }
 
 /** The headless command, as a function of its words that returns what it prints. After Cargo's own tests it is built already. */
@@ -101,7 +115,7 @@ export const jsonLines = (text) => text.trim().split("\n").map((line) => JSON.pa
 /** Starts Chromium: the one that CHROMIUM names, or Debian's. Its headless shell opens a page with half the work. */
 export function launch() {
   const installed = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? installed, args: FLAGS });
+  return chromium.launch({ executablePath: process.env.CHROMIUM ?? installed, args: FLAGS, timeout: PATIENCE });
 }
 
 /** A server and a browser; `close` ends both. */
@@ -133,7 +147,9 @@ export async function open({ browser, origin }, options = {}) {
     reducedMotion: reducedMotion ? "reduce" : "no-preference",
   });
   const page = await context.newPage();
-  page.setDefaultTimeout(30_000);
+  context.setDefaultTimeout(PATIENCE);
+  [page, context].forEach(noteInterception);
+  await page.addInitScript(trackPendingWork);
   const found = watch(page, origin);
   // A refusal of the policy is an event in the page; it must be caught from the first byte on.
   await page.exposeFunction("orreryRefused", (what) => found.push(`the content security policy refused ${what}`));
@@ -148,10 +164,51 @@ export async function open({ browser, origin }, options = {}) {
   if (wait) await ready(page);
   const faults = async () => {
     // Reports travel through the browser's queues; what happened before this question must be in the answer.
-    await page.evaluate((ms) => new Promise((done) => setTimeout(done, ms)), REPORT_MS);
+    await page.evaluate(() => new Promise((done) => setTimeout(done)));
     return found;
   };
   return { page, context, faults };
+}
+
+/** Adds a page or a context to `intercepted` as soon as a test routes its requests. */
+function noteInterception(target) {
+  const route = target.route.bind(target);
+  target.route = (...given) => {
+    intercepted.add(target);
+    return route(...given);
+  };
+}
+
+/** Runs in the page. Counts the downloads and the changes of full screen that the page has started and that haven't ended. */
+function trackPendingWork() {
+  const pending = (globalThis.pendingWork = { downloads: 0, screens: 0 });
+  const track = (owner, name, kind) => {
+    const original = owner[name];
+    owner[name] = function (...given) {
+      const promise = original.apply(this, given);
+      const end = () => (pending[kind] -= 1);
+      pending[kind] += 1;
+      promise.then(end, end);
+      return promise;
+    };
+  };
+  track(globalThis, "fetch", "downloads");
+  track(Response.prototype, "text", "downloads");
+  track(Element.prototype, "requestFullscreen", "screens");
+  track(Document.prototype, "exitFullscreen", "screens");
+}
+
+/** Waits until the assertions in `check` hold, for what the page does in its own time. Fails with the last assertion that didn't. */
+export async function until(check) {
+  const deadline = Date.now() + PATIENCE;
+  for (;;) {
+    try {
+      return await check();
+    } catch (error) {
+      if (error.code !== "ERR_ASSERTION" || Date.now() > deadline) throw error;
+    }
+    await pause(20);
+  }
 }
 
 /** Lets a page find in its browser that the last visit ended in this view: "tools" or "simple". */
@@ -176,6 +233,13 @@ export async function ready(page) {
   await page.evaluate(() => globalThis.orrery.ready);
   // The pictures are painted once more when their fonts have come.
   await page.evaluate(() => document.fonts.ready.then(() => {}));
+  await painted(page);
+}
+
+/** Does something that makes the page load itself again, and waits for the new page. The old one would still claim to be ready. */
+export async function reloadedBy(page, act) {
+  await Promise.all([page.waitForEvent("load"), act()]);
+  await ready(page);
 }
 
 /** Waits until the address holds the run as it is: it is written a moment after the last change. */
@@ -188,7 +252,6 @@ export async function reload(page) {
   await addressed(page);
   await page.reload();
   await ready(page);
-  await painted(page);
 }
 
 function watch(page, origin) {
@@ -254,9 +317,26 @@ export async function refusal(page, name, ...given) {
   );
 }
 
-/** Two frames later everything that an act has changed is on the screen. */
+/**
+ * Waits until everything that an action has changed is on the screen: two frames in a row in which the page isn't waiting for a
+ * download or for the full screen.
+ */
 export function painted(page) {
-  return page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done()))));
+  const awaitsDownloads = !intercepted.has(page) && !intercepted.has(page.context());
+  return page.evaluate(
+    async ([awaitsDownloads, patience]) => {
+      const isBusy = (pending) => pending !== undefined && (pending.screens > 0 || (awaitsDownloads && pending.downloads > 0));
+      const deadline = performance.now() + patience;
+      for (let quietFrames = 0; quietFrames < 2; ) {
+        await new Promise(requestAnimationFrame);
+        quietFrames = isBusy(globalThis.pendingWork) ? 0 : quietFrames + 1;
+        if (quietFrames === 0 && performance.now() > deadline) {
+          throw new Error(`the page is still waiting: ${JSON.stringify(globalThis.pendingWork)}`);
+        }
+      }
+    },
+    [awaitsDownloads, PATIENCE],
+  );
 }
 
 /** Presses keys one after the other, as a person would: each is on the screen before the next. */

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, press, start } from "./harness.mjs";
+import { axe, open, orrery, press, reloadedBy, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -25,7 +25,14 @@ test("a run of a million events opens in slices, with progress, and can be stopp
   const done = () => bar.evaluate((element) => element.value);
   const early = await done();
   await page.waitForFunction((early) => document.querySelector(".opening progress")?.value > early, early);
+  // Hold the next slice back, so that the opening neither ends nor runs out of time while the page is examined.
+  await page.evaluate(() => {
+    const { setTimeout } = globalThis;
+    globalThis.setTimeout = (act, ...rest) => (new Error().stack.includes(".wasm") ? 0 : setTimeout(act, ...rest));
+    globalThis.releaseTimers = () => (globalThis.setTimeout = setTimeout);
+  });
   assert.deepEqual(await axe(page), []);
+  await page.evaluate(() => globalThis.releaseTimers());
   await page.getByRole("button", { name: "Stop", exact: true }).click();
   await bar.waitFor({ state: "detached" });
   const event = await orrery(page, "event");
@@ -44,8 +51,7 @@ test("when the memory is full there is a sentence, and a way to start anew", asy
   assert.match(await dialog.textContent(), /ran out of memory/);
   assert.match(await dialog.getByRole("textbox", { name: "Report" }).inputValue(), /^Orrery stopped: RuntimeError/);
   assert.ok(await dialog.getByRole("button", { name: "Back to the last good step" }).isVisible());
-  await dialog.getByRole("button", { name: "Start anew" }).click();
-  await page.waitForFunction(() => globalThis.orrery && document.documentElement.dataset.boot === "ready");
+  await reloadedBy(page, () => dialog.getByRole("button", { name: "Start anew" }).click());
   assert.equal(await page.getByRole("alertdialog").count(), 0);
   await context.close();
 });

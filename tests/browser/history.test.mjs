@@ -121,9 +121,12 @@ test("files are opened in a picture that scrolls, and bad ones are refused with 
   assert.ok(await room.evaluate((room) => room.scrollWidth > 2 * room.clientWidth && room.scrollLeft > 0));
   assert.ok((await overflow(page)) <= 0);
   assert.deepEqual(await axe(page), []);
-  const began = Date.now();
-  for (let turn = 0; turn < 10; turn++) await dialog.getByRole("button", { name: "Next operation" }).click();
-  assert.ok(Date.now() - began < 5_000);
+  const chosen = new Set();
+  for (let turn = 0; turn < 10; turn++) {
+    await dialog.getByRole("button", { name: "Next operation" }).click();
+    chosen.add(await dialog.locator(".history-chosen").textContent());
+  }
+  assert.equal(chosen.size, 10, "each click chooses another operation");
   const saved = page.waitForEvent("download");
   await dialog.getByRole("button", { name: "Save as SVG" }).click();
   const svg = await readFile(await (await saved).path(), "utf8");

@@ -88,10 +88,17 @@ test("light, dark and projector: one button, and each looks different", async ()
   await context.close();
 });
 
-/** The diagram right after a step, and a while later. */
+/** Opens the page and stops its clock, so that an animation moves only as far as the test says. */
+async function openPaused(reducedMotion) {
+  const opened = await open(site, { reducedMotion, prepare: (page) => page.clock.install({ time: 0 }) });
+  await opened.page.clock.pauseAt(3_600_000);
+  return opened;
+}
+
+/** The diagram two frames after a step, and a while later. */
 async function twoLooks(page, ms) {
   await page.keyboard.press("ArrowRight");
-  await painted(page);
+  await page.clock.runFor(32);
   const look = () => page.$$eval("canvas.diagram, canvas.arena", (all) => all.map((canvas) => canvas.toDataURL()));
   const first = await look();
   await page.clock.runFor(ms);
@@ -99,7 +106,7 @@ async function twoLooks(page, ms) {
 }
 
 test("whoever wants no motion gets none: a step is there at once", async () => {
-  const { page, context } = await open(site, { reducedMotion: true, prepare: (page) => page.clock.install() });
+  const { page, context } = await openPaused(true);
   for (let step = 0; step < 4; step++) {
     const [now, later] = await twoLooks(page, 300);
     assert.deepEqual(now, later);
@@ -108,18 +115,16 @@ test("whoever wants no motion gets none: a step is there at once", async () => {
 });
 
 test("everybody else sees a step happen, and then it is over", async () => {
-  const { page, context } = await open(site, { reducedMotion: false, prepare: (page) => page.clock.install() });
+  const { page, context } = await openPaused(false);
   const [now, later] = await twoLooks(page, 1_000);
   assert.notDeepEqual(now, later);
   // Nothing moves: no frames are asked for.
-  const frames = await page.evaluate(async () => {
-    let asked = 0;
+  await page.evaluate(() => {
     const ask = globalThis.requestAnimationFrame;
-    globalThis.requestAnimationFrame = (tick) => (asked++, ask(tick));
-    await new Promise((done) => setTimeout(done, 300));
-    globalThis.requestAnimationFrame = ask;
-    return asked;
+    globalThis.framesAsked = 0;
+    globalThis.requestAnimationFrame = (tick) => (globalThis.framesAsked++, ask(tick));
   });
-  assert.equal(frames, 0, "the page goes on painting although nothing moves");
+  await page.clock.runFor(300);
+  assert.equal(await page.evaluate(() => globalThis.framesAsked), 0, "the page goes on painting although nothing moves");
   await context.close();
 });

@@ -8,12 +8,11 @@ import { mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
-import { DIST, freePort, launch, open, orrery, press } from "./harness.mjs";
+import { DIST, PATIENCE, freePort, launch, open, orrery, press } from "./harness.mjs";
 
 const PROGRAM = process.env.NGINX_PROGRAM ?? "/usr/sbin/nginx";
 /** Beside the program, wherever its package was unpacked. */
 const TYPES = join(dirname(PROGRAM), "../../etc/nginx/mime.types");
-const WAIT_MS = 5_000;
 
 const skip = existsSync(PROGRAM) && existsSync(TYPES) ? false : "nginx is not installed; `cargo xtask tools` fetches it on Debian";
 
@@ -53,7 +52,7 @@ async function nginx() {
     await rm(folder, { recursive: true });
   };
   const origin = `http://127.0.0.1:${port}`;
-  for (const began = Date.now(); Date.now() - began < WAIT_MS && server.exitCode === null; ) {
+  for (const began = Date.now(); Date.now() - began < PATIENCE && server.exitCode === null; ) {
     if (await fetch(origin).then(({ ok }) => ok, () => false)) return { origin, close };
     await new Promise((done) => setTimeout(done, 20));
   }

@@ -13,7 +13,7 @@ const dialog = (page) => page.getByRole("dialog", { name: "Pictures, print, film
 
 /** What the browser saves when this is done: the file's name and bytes. */
 async function saved(page, act) {
-  const [download] = await Promise.all([page.waitForEvent("download", { timeout: 60_000 }), act()]);
+  const [download] = await Promise.all([page.waitForEvent("download"), act()]);
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
@@ -170,6 +170,8 @@ test("a film of a few steps is a WebM; while it is made it can be given up", asy
   }, bytes.toString("base64"));
   assert.deepEqual(played, [1, 640, 360]);
   await cinema.close();
+  // Without its timer the next film never advances, so it can't be finished before it is canceled.
+  await page.evaluate(() => (globalThis.setInterval = () => 0));
   await record.click();
   await dialog(page).getByRole("progressbar").waitFor();
   await dialog(page).getByRole("button", { name: "Cancel" }).click();

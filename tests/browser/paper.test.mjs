@@ -25,7 +25,7 @@ function words(pdf) {
 for (const view of ["simple", "tools"]) {
   test(`a worksheet is printed with its solution on a second page (${view})`, async () => {
     const { page, context, faults } = await open(site, { view });
-    await page.getByRole("button", { name: "Draw", exact: true }).first().click().catch(() => press(page, "@"));
+    await press(page, "@");
     await page.getByLabel("On a worksheet").selectOption("all blank");
     await painted(page);
     const [sheet, solution, ...more] = words(await page.pdf({ preferCSSPageSize: true }));

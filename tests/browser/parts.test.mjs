@@ -1,7 +1,7 @@
 // The page begins with a part of its program; the tools follow, or do not.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, start } from "./harness.mjs";
+import { open, painted, start } from "./harness.mjs";
 
 const TOOLS = "**/tools-*.wasm";
 const LATE = "check the connection";
@@ -56,10 +56,11 @@ test("a link that needs the tools says why it does not open", async () => {
 });
 
 test("a page that was idle for a while needs no connection", async () => {
-  const { page, faults } = await open(site, { view: null });
-  const texts = await page.waitForResponse(/texts-\w+\.json/);
-  await texts.finished();
-  await page.evaluate(() => new Promise(requestIdleCallback));
+  let texts;
+  const prepare = (page) => void (texts = page.waitForResponse(/texts-\w+\.json/));
+  const { page, faults } = await open(site, { view: null, prepare });
+  await texts;
+  await painted(page);
   await page.context().setOffline(true);
   await page.evaluate(() => (location.hash = "#question=raft/split-vote/1"));
   await page.getByText("A new election").first().waitFor();

@@ -7,12 +7,10 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { DIST, open, painted, start } from "./harness.mjs";
+import { DIST, PATIENCE, open, painted, start } from "./harness.mjs";
 
 /** Number of pages that share the questions. */
 const PAGES = 2;
-/** A page that takes longer than this to come to the next state has stopped. */
-const PATIENCE_MS = 20_000;
 /** What the page says where a changed run does not get to the question. */
 const GONE = "does not come up";
 
@@ -56,7 +54,7 @@ function shown(page, { open = null, told = null, refused = null }) {
         await new Promise(requestAnimationFrame);
       }
     },
-    [open, told, refused, PATIENCE_MS],
+    [open, told, refused, PATIENCE],
   );
 }
 
@@ -129,7 +127,7 @@ async function turn(page, question) {
   assert.deepEqual(right(told), right(turned), "the run is marked in another way than it was told");
 }
 
-test("a question is marked by its run, tells the consequence, and can be turned", { timeout: 600_000 }, async () => {
+test("a question is marked by its run, tells the consequence, and can be turned", async () => {
   const questions = shipped();
   assert.ok(questions.length > 40, `${questions.length} algorithms have questions`);
   const failed = [];

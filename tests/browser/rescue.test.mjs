@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, painted, press, start, where } from "./harness.mjs";
+import { axe, open, orrery, press, reloadedBy, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -31,9 +31,7 @@ test("a bug of ours leaves a report with the link, and a way back to the last go
   assert.ok(report.includes(site.origin + "/" + link), report);
   assert.deepEqual(await axe(page), []);
   await page.evaluate(() => (location.hash = "#s=elsewhere"));
-  await dialog.getByRole("button", { name: "Back to the last good step" }).click();
-  await page.waitForFunction(() => globalThis.orrery && document.documentElement.dataset.boot === "ready");
-  await painted(page);
+  await reloadedBy(page, () => dialog.getByRole("button", { name: "Back to the last good step" }).click());
   const { event, forks, fork } = await where(page);
   assert.deepEqual({ event, forks, fork }, { event: before.event, forks: before.forks, fork: before.fork });
   assert.equal(await page.getByRole("alertdialog").count(), 0);
@@ -52,7 +50,6 @@ test("the report can be reached and left by keyboard, and a second failure adds 
     "the focus is not in the dialog",
   );
   await page.getByRole("button", { name: "Back to the last good step" }).focus();
-  await page.keyboard.press("Enter");
-  await page.waitForFunction(() => globalThis.orrery && document.documentElement.dataset.boot === "ready");
+  await reloadedBy(page, () => page.keyboard.press("Enter"));
   await context.close();
 });

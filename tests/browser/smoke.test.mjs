@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, overflow, start } from "./harness.mjs";
+import { axe, open, overflow, serve, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -56,20 +56,24 @@ test("a chosen theme is there at the next visit, from the first paint on", async
   await context.close();
 });
 
-test("the content security policy refuses what is not the page's own", async () => {
+test("the content security policy refuses what is not the page's own", async (t) => {
   const { page, context, faults } = await open(site);
-  const ran = await page.evaluate(async () => {
+  const other = await serve();
+  t.after(other.close);
+  const ran = await page.evaluate(async (otherOrigin) => {
     const script = document.createElement("script");
     script.textContent = "globalThis.intruder = true";
     document.head.append(script);
     const styled = document.createElement("p");
     styled.setAttribute("style", "color: red");
     document.body.append(styled);
-    const fetched = await fetch("http://127.0.0.2:9/").then(() => true, () => false);
+    const fetched = await fetch(otherOrigin, { mode: "no-cors" }).then(() => true, () => false);
     return { script: globalThis.intruder === true, style: styled.style.color === "red", fetched };
-  });
+  }, other.origin);
   assert.deepEqual(ran, { script: false, style: false, fetched: false });
-  const refused = (await faults()).filter((fault) => fault.startsWith("the content security policy refused"));
-  assert.deepEqual(refused.map((fault) => fault.split(" ")[5]).sort(), ["connect-src", "script-src-elem", "style-src-attr"]);
+  await until(async () => {
+    const refused = (await faults()).filter((fault) => fault.startsWith("the content security policy refused"));
+    assert.deepEqual(refused.map((fault) => fault.split(" ")[5]).sort(), ["connect-src", "script-src-elem", "style-src-attr"]);
+  });
   await context.close();
 });

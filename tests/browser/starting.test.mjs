@@ -59,6 +59,8 @@ const FAILURES = {
 for (const [name, { says, ...options }] of Object.entries(FAILURES)) {
   test(`says what is wrong and what to do: ${name}`, async () => {
     const { page, context } = await open(site, { ...options, wait: false });
+    // On a busy machine, the sentence for a missing first script can show before the real reason is known.
+    await page.waitForFunction(() => document.documentElement.dataset.boot === "failed");
     assert.match(await complaint(page), says);
     const refused = await page.evaluate(() => globalThis.orrery.ready.catch(({ message }) => message));
     assert.match(refused, says, "whoever waits for the page hears the same");
@@ -73,6 +75,8 @@ test("says so too when not even its first script arrives", async () => {
   ]) {
     const { page, context } = await open(site, { prepare, wait: false });
     const line = page.locator("#boot-status");
+    // Rewind the delay, however long the page took to load.
+    await line.evaluate((line) => line.getAnimations().forEach((wait) => (wait.pause(), (wait.currentTime = 0))));
     assert.equal(await line.isVisible(), false, "it may still come");
     await page.evaluate(() => document.getAnimations().forEach((wait) => wait.finish()));
     assert.match(await complaint(page), /^The page could not start: its first script did not arrive or could not run\. Reload it/);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, propertyStatuses, notice, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, propertyStatuses, notice, open, orrery, overflow, painted, press, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -90,7 +90,8 @@ test("a sweep that is stopped keeps what has come", async () => {
   await painted(page);
   const stopped = await state(dialog).textContent();
   assert.match(stopped, /^\d+ of 5000 runs, stopped/);
-  await page.waitForTimeout(400);
+  await until(() => assert.deepEqual(page.workers(), [], "a worker is still running"));
+  await painted(page);
   assert.equal(await state(dialog).textContent(), stopped);
   assert.ok((await rows(dialog)).length > 0);
   // And the next one starts from nothing.

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, painted, press, start } from "./harness.mjs";
+import { axe, open, orrery, painted, press, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -45,11 +45,13 @@ test("the wheel zooms round the pointer and shifts, a drag of the ground shifts"
   await page.keyboard.down("Control");
   await page.mouse.wheel(0, 240);
   await page.keyboard.up("Control");
+  await until(async () => assert.notDeepEqual((await shown(page)).slice(0, 2), [from, to]));
   const [wider, end] = await shown(page);
   assert.ok(end - wider > (to - from) * 1.2, `${from}–${to}, then ${wider}–${end}`);
   const middle = (a, b) => (a + b) / 2;
   assert.ok(Math.abs(middle(wider, end) - middle(from, to)) < 6, "what is in the middle stays there");
   await page.mouse.wheel(0, 200);
+  await until(async () => assert.notEqual((await shown(page))[0], wider));
   const [shifted] = await shown(page);
   assert.ok(shifted > wider, `${wider}, then ${shifted}`);
   await page.mouse.down();

@@ -10,12 +10,12 @@ use std::process::Command;
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-/// Most files of browser tests that are run a second time. If more fail, something is wrong and not slow.
-const MOST_REPEATED: usize = 4;
+/// How long one file of browser tests may take, ms. This only ends a file whose browser never answers, so it leaves
+/// room for a machine that is busy with other work.
+const LONGEST_FILE: u32 = 1_200_000;
 
-/// How long one file of browser tests may take, ms. One whose browser never answers must not use up the time of all
-/// others.
-const LONGEST_FILE: u32 = 480_000;
+/// Number of files of browser tests that run at once. Each waits for frames of its browser a third of the time.
+const FILES_AT_ONCE: u8 = 3;
 
 /// A stage has a name and something to do.
 type Stage = (&'static str, fn() -> TaskResult);
@@ -173,8 +173,7 @@ fn scripts() -> TaskResult {
     node(&["node_modules/typescript/bin/tsc", "--project", "."], "the type check of the scripts")
 }
 
-/// Runs the browser tests. On a machine that is busy with something else a browser may answer too late, so a file with
-/// a failed test is run once more, by itself; that it took two runs is said.
+/// Runs the browser tests.
 fn browser() -> TaskResult {
     let folder = root().join("tests/browser");
     let entries = folder.read_dir().map_err(|error| format!("{} cannot be read: {error}.", folder.display()))?;
@@ -182,40 +181,15 @@ fn browser() -> TaskResult {
     // Named one by one: what `node --test` makes of a folder differs between versions.
     files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     files.sort();
-    // Each waits for frames of its browser a third of the time.
-    let Err(problem) = browser_files(&files, 3) else { return Ok(()) };
-    let failed = fs::read_to_string(failed_files()).unwrap_or_default();
-    let failed: Vec<PathBuf> = failed.lines().map(PathBuf::from).filter(|file| files.contains(file)).collect();
-    if failed.is_empty() || failed.len() > MOST_REPEATED {
-        return Err(problem);
-    }
-    println!("\n{} of {} files had a failed test and run once more, one at a time.", failed.len(), files.len());
-    browser_files(&failed, 1)?;
-    println!("\nThese passed only in the second run:");
-    failed.iter().for_each(|file| println!("  {}", file.display()));
-    Ok(())
-}
-
-fn browser_files(files: &[PathBuf], at_once: u8) -> TaskResult {
     let mut node = Command::new("node");
-    node.args(["--test", &format!("--test-concurrency={at_once}"), &format!("--test-timeout={LONGEST_FILE}")]);
+    node.args(["--test", &format!("--test-concurrency={FILES_AT_ONCE}"), &format!("--test-timeout={LONGEST_FILE}")]);
     node.args(["--test-reporter=spec", "--test-reporter-destination=stdout"]);
-    node.arg("--test-reporter=./tests/browser/failed.mjs");
-    node.arg(format!("--test-reporter-destination={}", failed_files().display()));
-    if at_once > 1 {
-        // A second run would write over the times of the first.
-        node.arg("--test-reporter=./tests/browser/times.mjs");
-        node.arg(format!("--test-reporter-destination={}", Kind::Browser.file().display()));
-    }
+    node.arg("--test-reporter=./tests/browser/times.mjs");
+    node.arg(format!("--test-reporter-destination={}", Kind::Browser.file().display()));
     node.args(files).current_dir(root()).env("CHROMIUM", tools::chromium()?);
     if let Some(nginx) = nginx::nginx() {
         node.env("NGINX_PROGRAM", nginx);
     }
     node.envs(engines::programs());
     run_command(&mut node, "a browser test")
-}
-
-/// File in which the reporter lists test files that had a failed test.
-fn failed_files() -> PathBuf {
-    root().join("target/failed-browser-tests.txt")
 }
