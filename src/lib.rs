@@ -21,6 +21,9 @@ pub mod lesson;
 pub mod lab;
 pub mod document;
 pub mod sweep;
+// Outside the browser, only tests connect a store.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod store;
 
 pub mod session;
 

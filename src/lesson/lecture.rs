@@ -124,9 +124,8 @@ impl Lecture {
 
     /// Reads the file with the lectures that ship, or those that a browser has kept. What cannot be read is left out.
     pub fn read_all(text: &str) -> Vec<Lecture> {
-        let lectures: Vec<Lecture> =
-            if text.len() > MAX_FILE_BYTES { Vec::new() } else { serde_json::from_str(text).unwrap_or_default() };
-        lectures.into_iter().filter_map(|lecture| lecture.validate().ok()).collect()
+        let entries: Vec<serde_json::Value> = serde_json::from_str(text).unwrap_or_default();
+        entries.iter().filter_map(|entry| Lecture::deserialize(entry).ok()?.validate().ok()).collect()
     }
 
     pub fn to_json(&self) -> String {

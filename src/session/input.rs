@@ -5,11 +5,14 @@
 
 use super::message::SessionMessage;
 use super::session::Session;
+use super::tools;
+use super::work::message::WorkMessage;
 
 /// A message to the session, released or not.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Input {
     Released(SessionMessage),
+    Work(WorkMessage),
 }
 
 impl<Message: Into<SessionMessage>> From<Message> for Input {
@@ -23,6 +26,7 @@ impl Input {
     pub fn released(&self) -> Option<&SessionMessage> {
         match self {
             Input::Released(message) => Some(message),
+            _ => None,
         }
     }
 }
@@ -32,6 +36,7 @@ impl Session {
     pub(crate) fn handle(&mut self, input: Input) {
         match input {
             Input::Released(message) => self.update(message),
+            Input::Work(message) => tools::apply_to_work(self, message),
         }
     }
 }

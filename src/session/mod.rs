@@ -28,6 +28,9 @@ mod shown;
 mod tools;
 mod view;
 mod watch;
+// Outside the browser, only tests save work.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod work;
 mod write;
 
 #[doc(hidden)]
@@ -116,6 +119,13 @@ pub use watch::changed::OriginalRunView;
 pub use watch::summary::{SummaryView, ViewingHistory};
 pub use watch::touch::{MenuChoice, RequestValue, SelectionMenu};
 pub use watch::view::{MilestoneView, SuggestionView, WatchView};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use work::autosave::{connect_store, save_changes};
+pub(crate) use work::message::WorkMessage;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use work::message::{FileRequest, ItemKind};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use work::view::{ItemList, ItemRow, StoreStatus};
 pub use write::act::{WriteMessage, WritingPanel};
 pub use write::change::{MissingSetting, with_equivalent_program};
 pub use write::colours::{ColouredNames, HighlightKind};

@@ -24,6 +24,7 @@ use crate::session::shown::{Shown, View};
 use crate::session::tools;
 use crate::session::view::event_filter::EventFilter;
 use crate::session::view::lens::LensView;
+use crate::session::work::autosave::SavedWork;
 use crate::session::write::act::WritingPanel;
 use crate::session::{PanelMessage, PlaybackMessage, RunMessage};
 use crate::sim::{BuiltinScenario, Plan};
@@ -102,6 +103,8 @@ pub struct Workspace {
     pub reading: ReadingPanel,
     /// The program that the person is writing, and the saved ones.
     pub writing: WritingPanel,
+    /// The connection to the store, with the saved drawings and unfinished questions.
+    pub(crate) work: SavedWork,
     /// Whether undone forks are shared with a run.
     pub shares_undone: bool,
     /// Lessons, and what was done in them.
@@ -128,6 +131,7 @@ impl Workspace {
             drawing: DrawingPanel::default(),
             reading: ReadingPanel::default(),
             writing: WritingPanel::default(),
+            work: SavedWork::default(),
             shares_undone: false,
             learning: Learning::default(),
             lectures: LectureLibrary::default(),

@@ -9,6 +9,8 @@ use super::message::SessionMessage;
 use super::questions::asked::QuestionMessage;
 use super::session::Session;
 use super::view::panel::PanelMessage;
+use super::work::autosave;
+use super::work::message::{WorkMessage, update_work};
 use crate::{catalog, document, explore};
 
 /// Entry points into the code of the tools.
@@ -17,9 +19,10 @@ struct Tools {
     apply: fn(&mut Session, SessionMessage),
     /// After any message: lessons and challenges judge what was done.
     after_message: fn(&mut Session, &SessionMessage),
+    update_work: fn(&mut Session, WorkMessage),
 }
 
-const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, after_message: refresh_tools };
+const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, after_message: refresh_tools, update_work };
 
 thread_local! {
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
@@ -46,6 +49,13 @@ pub(super) fn apply(session: &mut Session, message: SessionMessage) {
     }
 }
 
+/// Applies a message about the user's saved work. The page holds such messages back until the tools are loaded.
+pub(super) fn apply_to_work(session: &mut Session, message: WorkMessage) {
+    if let Some(tools) = TOOLS.get() {
+        (tools.update_work)(session, message);
+    }
+}
+
 /// Lets the tools react to any message. Does nothing before they are loaded, when no lesson or challenge can be open.
 pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
     if let Some(tools) = TOOLS.get() {
@@ -54,6 +64,7 @@ pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
 }
 
 fn refresh_tools(session: &mut Session, message: &SessionMessage) {
+    autosave::follow_message(session, message);
     session.notify_change_outcome(message);
     session.regrade_lesson(message);
     session.rejudge_challenge(message);
@@ -97,9 +108,9 @@ fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
         SessionMessage::Events(message) => {
             session.update_tool(|workspace| workspace.events.update(message, &workspace.shown))
         }
-        SessionMessage::Draw(message) => {
-            session.update_tool(|workspace| workspace.drawing.update(message, &workspace.shown))
-        }
+        SessionMessage::Draw(message) => session.update_tool(|workspace| {
+            workspace.drawing.update_and_save(message, &workspace.shown, &mut workspace.work.drawings)
+        }),
         SessionMessage::Read(message) => session.update_reading(message),
         SessionMessage::Write(message) => session.update_writing(message),
         SessionMessage::Playback(_)

@@ -32,9 +32,9 @@ use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::{
-    CheckMessage, Density, ExploreMessage, Input, Keymap, LectureMessage, LessonMessage, OpenMessage, Panel,
-    PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, SweepMessage,
-    ViewMessage, WriteMessage, has_algorithm,
+    CheckMessage, Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PlaybackMessage,
+    PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, SweepMessage, ViewMessage, WriteMessage,
+    has_algorithm,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -90,6 +90,7 @@ pub struct App {
     pub(super) text_version: u32,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
     pub(super) waiting_for_tools: Vec<Input>,
+    is_store_connected: bool,
     jobs: BackgroundJobs,
     /// Listeners on the document; dropped with the component, never before.
     _listeners: Vec<Listener>,
@@ -104,15 +105,6 @@ pub fn is_first_visit() -> bool {
     let is_loaded = |question: QuestionRef| question.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
     let opens_question = run.is_empty() || address::parse_question(&run).is_some_and(is_loaded);
     opens_question && browser::opens_in_calm_view(false) && !browser::is_embedded() && !browser::is_presenting()
-}
-
-/// Messages that bring back the lessons, programs and lectures which the browser has stored.
-fn restore_messages() -> [Input; 3] {
-    [
-        LessonMessage::Recall(browser::stored_lessons()).into(),
-        WriteMessage::RestoreSaved(browser::stored_programs()).into(),
-        LectureMessage::RestoreSaved(browser::stored_lectures()).into(),
-    ]
 }
 
 /// Puts the page into its element.
@@ -132,8 +124,8 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut session = Session::landing();
-        if tools::loaded().is_some() {
-            restore_messages().into_iter().for_each(|message| session.handle(message));
+        if let Some(tools) = tools::loaded() {
+            (tools.connect_store)(&mut session);
         }
         session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
         let run = browser::run_in_address();
@@ -200,6 +192,7 @@ impl Component for App {
             rendered_at: 0.0,
             text_version: 0,
             waiting_for_tools: Vec::new(),
+            is_store_connected: tools::loaded().is_some(),
             jobs: BackgroundJobs::default(),
             _listeners: listeners,
             pixel_ratio: browser::pixel_ratio(),
@@ -216,6 +209,11 @@ impl Component for App {
         }
         if is_first_render {
             self.load_tools(ctx);
+            self.connect_store();
+            if self.session.borrow().workspace.writing.saved.open_name.is_some() {
+                // The saved program may be newer than the address.
+                ctx.link().send_message(AppMessage::WriteAddress);
+            }
             self.start_animation(ctx);
             crash_page::set_recovery_fragment(&self.session.borrow().fragment());
             self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
@@ -411,6 +409,7 @@ impl App {
             self.waiting_for_tools.push(input);
             return self.load_tools(ctx);
         }
+        self.connect_store();
         let input = match input {
             Input::Released(SessionMessage::Run(RunMessage::Open(text))) => {
                 RunMessage::Opening(OpenMessage::Begin(text)).into()
@@ -438,6 +437,10 @@ impl App {
             )
         );
         let keeps_tooltip = message.is_some_and(tooltip::stays_after);
+        let edits_program = matches!(
+            message,
+            Some(SessionMessage::Write(WriteMessage::SetText(_) | WriteMessage::ApplyCorrection | WriteMessage::Undo))
+        );
         let was_code_docked = self.session.borrow().view.looks.code;
         self.focus.remember_focused();
         self.session.borrow_mut().handle(input);
@@ -450,6 +453,10 @@ impl App {
             self.set_hover(None, None);
         }
         self.follow_session(ctx, changes_address);
+        if edits_program {
+            // A reload recognizes the saved program by the text in the address, so the address must not lag behind.
+            ctx.link().send_message(AppMessage::WriteAddress);
+        }
     }
 
     /// Brings the address and the background jobs in step with a session that has changed.
@@ -494,9 +501,19 @@ impl App {
         match load_result {
             Ok(()) => {
                 texts::prefetch_when_idle();
-                restore_messages().into_iter().chain(waiting).for_each(|message| self.perform(ctx, message));
+                self.connect_store();
+                self.follow_session(ctx, true);
+                waiting.into_iter().for_each(|message| self.perform(ctx, message));
             }
             Err(error) => self.perform(ctx, PanelMessage::Say(error).into()),
+        }
+    }
+
+    /// Loads the user's saved work as soon as the tools are here, which a script may have loaded without the page.
+    fn connect_store(&mut self) {
+        if let Some(tools) = tools::loaded().filter(|_| !self.is_store_connected) {
+            (tools.connect_store)(&mut self.session.borrow_mut());
+            self.is_store_connected = true;
         }
     }
 

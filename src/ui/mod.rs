@@ -30,6 +30,7 @@ mod message;
 mod audience;
 mod tools;
 mod watch;
+mod work;
 mod workbench;
 mod write;
 

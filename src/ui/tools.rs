@@ -21,6 +21,7 @@ use super::canvas::canvases::Canvases;
 use super::canvas::export;
 use super::challenge;
 use super::watch;
+use super::work;
 use super::workbench;
 use super::workers::jobs::ToolJobs;
 use super::workers::{check_runner, jobs, sweep_runner};
@@ -59,6 +60,8 @@ pub struct Tools {
     /// Draws a frame of the workbench's pictures. Returns the number of events by which playback must advance, and
     /// whether another frame is needed.
     pub tick: fn(&mut Canvases, &Session, f64) -> (u32, bool),
+    /// Loads the user's saved work, and saves it from now on.
+    pub connect_store: fn(&mut Session),
     /// Starts and stops searches and sweeps as the session wants.
     pub sync_jobs: fn(&mut ToolJobs, &SharedSession, &Callback<Input>),
     pub fill_print_sheet: fn(&Session) -> Option<()>,
@@ -127,6 +130,7 @@ fn install() -> &'static Tools {
     session::load_tools();
     sheets::adopt_styles(STYLES);
     sheets::adopt_styles(watch::STYLES);
+    sheets::adopt_styles(work::STYLES);
     &Tools {
         top_strip: workbench::top_strip,
         workbench: workbench::page,
@@ -140,6 +144,7 @@ fn install() -> &'static Tools {
         watch_button_rects: write::button_rects,
         update: workbench::update,
         tick: Canvases::tick,
+        connect_store: work::connect,
         sync_jobs: jobs::sync_tool_jobs,
         fill_print_sheet: export::fill_print_sheet,
         svg: api::picture_svg,

@@ -15,6 +15,7 @@ use super::layout::{side, split, touch_bar, tracks};
 use super::learn;
 use super::panels::panels;
 use super::widgets::memo;
+use super::work;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{ActMessage, Input, PanelMessage, SelectionMessage, Shown};
@@ -130,6 +131,7 @@ pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Ht
     html! {
         <>
             { progress_notice(&full_session, dispatch) }
+            { work::warning(&full_session, dispatch) }
             { panels::panel(&full_session, ctx.link(), dispatch, key_settings, app.film.as_ref().map(Film::progress), canvas_inputs) }
         </>
     }

@@ -2,6 +2,7 @@
 //!
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
+use crate::session::WorkMessage;
 use crate::session::input::Input;
 
 /// A command that sends any message, released or not.
@@ -14,5 +15,26 @@ pub struct InputCommand {
 
 /// All commands of this kind.
 pub fn input_commands() -> Vec<InputCommand> {
-    vec![]
+    vec![
+        InputCommand {
+            name: "Show your saved work",
+            synonyms: &["my programs", "my drawings", "unfinished questions", "storage"],
+            input: WorkMessage::Show.into(),
+        },
+        InputCommand {
+            name: "Export everything",
+            synonyms: &["backup", "back up my work", "export all"],
+            input: WorkMessage::Export.into(),
+        },
+        InputCommand {
+            name: "Import a backup",
+            synonyms: &["restore my work", "import everything"],
+            input: WorkMessage::ChooseBackup.into(),
+        },
+        InputCommand {
+            name: "Download this program",
+            synonyms: &["save as .orr", "orr file"],
+            input: WorkMessage::DownloadProgram(None).into(),
+        },
+    ]
 }

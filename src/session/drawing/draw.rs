@@ -105,7 +105,7 @@ impl Default for DrawingPanel {
 
 impl DrawingPanel {
     /// Sets the text and parses it. Invalid text leaves the picture as it was.
-    fn set_text(&mut self, text: String) {
+    pub(super) fn set_text(&mut self, text: String) {
         match read_text(&text) {
             Ok(run) => (self.run, self.refused) = (Rc::new(run), None),
             Err(error) => self.refused = Some(format!("{error}.")),

@@ -4,4 +4,5 @@ pub mod draw;
 pub mod export;
 pub mod marking;
 pub mod reading;
+pub mod saved;
 pub mod worksheet;

@@ -8,7 +8,8 @@ use crate::lesson::{Lecture, LessonWork};
 use crate::program::is_program;
 use crate::recorded::{FieldNames, RecordedForm, Source, field_names};
 use crate::session::session::Session;
-use crate::session::{HistoryMessage, Panel};
+use crate::session::{HistoryMessage, Panel, WorkMessage};
+use crate::store::is_backup;
 
 /// Most names of fields that are offered.
 const MAX_FIELD_NAMES: usize = 40;
@@ -149,6 +150,9 @@ impl Session {
         if let ReadMessage::Files(files) = &message
             && let [(_, text)] = files.as_slice()
         {
+            if is_backup(text) {
+                return self.handle(WorkMessage::Import(text.clone()).into());
+            }
             if is_program(text) {
                 self.view.panel = Panel::None;
                 return self.open_text(text);

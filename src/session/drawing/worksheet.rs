@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::draw::{DrawMessage, DrawingPanel};
+use super::saved::SavedDrawing;
 use crate::lesson::{pack_link, unpack_link};
 use crate::recorded::{CountingRule, LogicalClock, read_text};
 use crate::scene::drawing::Blanks;
@@ -71,6 +72,15 @@ impl Session {
         ];
         for message in messages {
             self.update_tool(|tools| tools.drawing.update(message, &tools.shown));
+        }
+        // The link has no answers, so they come from the last time that the user worked on this worksheet.
+        let sheet = SavedDrawing::of(&self.workspace.drawing);
+        let is_same = |saved: &&SavedDrawing| {
+            (&saved.text, saved.clock, saved.counting, saved.blanks)
+                == (&sheet.text, sheet.clock, sheet.counting, sheet.blanks)
+        };
+        if let Some(saved) = self.workspace.work.drawings.items().iter().find(is_same) {
+            self.workspace.drawing.restore(saved);
         }
         self.view.panel = Panel::Draw;
         self.playback.playing = false;

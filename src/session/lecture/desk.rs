@@ -92,6 +92,20 @@ impl LectureLibrary {
         serde_json::to_string(&self.own).unwrap_or_default()
     }
 
+    /// Replaces the person's own lectures by those from the store, and keeps the same lecture selected.
+    pub(in crate::session) fn load_own(&mut self, lectures: Vec<Lecture>) {
+        let old = std::mem::replace(&mut self.own, lectures);
+        let Some(LectureId::Own(index)) = self.selected else { return };
+        let new_index = old.get(usize::from(index)).and_then(|selected| {
+            // If another tab has edited it, it is a new item that still has the same title or the same steps.
+            let is_edited = |lecture: &Lecture| {
+                !old.contains(lecture) && (lecture.title == selected.title || lecture.steps == selected.steps)
+            };
+            self.own.iter().position(|lecture| lecture == selected).or_else(|| self.own.iter().position(is_edited))
+        });
+        self.selected = new_index.and_then(|index| u16::try_from(index).ok()).map(LectureId::Own);
+    }
+
     pub(in crate::session) fn bump_revision(&mut self) {
         self.revision += 1;
     }

@@ -153,6 +153,7 @@ impl Session {
             LessonMessage::Check => self.with_beat(Session::check_beat),
             LessonMessage::Forget => {
                 self.workspace.learning.progress = Progress::default();
+                self.workspace.learning.learner_name.clear();
                 self.workspace.learning.noted += 1;
                 self.notify("What you have done in lessons is forgotten.".to_owned());
             }

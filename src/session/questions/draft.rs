@@ -1,6 +1,8 @@
 //! A question that somebody is writing: where it asks, its answers, and when each is right. It is graded against the
 //! run at once.
 
+use serde::{Deserialize, Serialize};
+
 use crate::model::{ProcessId, Set};
 use crate::question::{
     Answer, Condition, Event, ExpectedStatus, GivenAnswer, Pattern, PropertyCondition, Question, Variable,
@@ -17,7 +19,8 @@ pub const MAX_DRAFT_ANSWERS: usize = 4;
 const MAX_PROCESSES: usize = 8;
 
 /// Condition under which an answer is right.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Claim {
     /// Right if no other answer is.
     #[default]
@@ -59,7 +62,7 @@ impl Claim {
 }
 
 /// An answer that is being written.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerDraft {
     pub text: String,
     pub claim: Claim,

@@ -6,6 +6,7 @@ pub(in crate::session) mod draft;
 pub(in crate::session) mod drawn_cut;
 pub(in crate::session) mod exercise;
 pub(in crate::session) mod future;
+pub(in crate::session) mod saved;
 pub(in crate::session) mod story;
 pub(in crate::session) mod turn;
 pub(in crate::session) mod view;

@@ -1,5 +1,6 @@
 //! What the person does on the page *Write*: typing, choosing a program, looking at a line, going back.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::document::Density;
@@ -10,7 +11,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples::{EXAMPLE_PROGRAMS, algorithm_name_in};
-use crate::session::write::kept::{SavedProgram, SavedPrograms};
+use crate::session::write::kept::{SavedPrograms, StoredProgram};
 use crate::session::{BranchMessage, LessonMessage, Panel};
 use crate::sim::Plan;
 
@@ -75,16 +76,18 @@ pub struct WritingPanel {
     pub(in crate::session) draft: Option<ProgramDraft>,
     pub(in crate::session) is_choosing_program: bool,
     pub saved: SavedPrograms,
+    /// For each saved program whose run doesn't follow its text yet, that text, by the program's name.
+    pub(in crate::session) saved_drafts: BTreeMap<String, String>,
     /// Program that was deleted last, with its index.
-    pub(in crate::session) last_deleted: Option<(usize, SavedProgram)>,
+    pub(in crate::session) last_deleted: Option<(usize, StoredProgram)>,
     /// Line that is being edited. Consecutive edits in it are undone together.
     pub(in crate::session) edited_line: Option<u16>,
     /// Job number of the search that this page started.
     pub(in crate::session) search_number: Option<u32>,
     /// Plan, with its program, that this search is about.
     pub(in crate::session) searched_plan: Option<Rc<Plan>>,
-    /// Text that did not parse when another program was opened, kept for undo.
-    pub(in crate::session) abandoned_draft: Option<String>,
+    /// Name of the program that didn't parse when another one was opened, kept for undo.
+    pub(in crate::session) left_draft: Option<String>,
     pub(in crate::session) found_bug: Option<FoundBug>,
 }
 
@@ -124,7 +127,7 @@ impl Session {
             WriteMessage::ApplyCorrection => self.apply_correction(),
             WriteMessage::OpenExample(index) => {
                 if let Some(example) = EXAMPLE_PROGRAMS.get(index) {
-                    self.save_program();
+                    self.leave_program();
                     self.workspace.writing.saved.open_name = None;
                     self.open_program(example.text);
                     self.workspace.writing.is_choosing_program = true;
@@ -135,7 +138,8 @@ impl Session {
                 let removed = self.workspace.writing.saved.remove(index);
                 if let Some(program) = removed {
                     self.notify(format!("“{}” is deleted. Undo brings it back.", program.name));
-                    self.workspace.writing.last_deleted = Some((index, program));
+                    let writing = &mut self.workspace.writing;
+                    writing.last_deleted = Some((index, writing.with_draft(program)));
                 }
             }
             WriteMessage::SelectLine(line) => {
@@ -154,7 +158,10 @@ impl Session {
                 self.causality.explained = None;
                 self.toggle_explanation(property);
             }
-            WriteMessage::RestoreSaved(text) => self.workspace.writing.saved.load_json(&text),
+            WriteMessage::RestoreSaved(text) => {
+                self.workspace.writing.saved.load_json(&text);
+                self.workspace.writing.saved_drafts.clear();
+            }
         }
     }
 
@@ -176,16 +183,9 @@ impl Session {
 
     /// Opens a program with its initial run.
     fn open_program(&mut self, text: &str) {
-        let draft_text = self.invalid_draft().map(|draft| draft.text.clone());
         self.open_text(text);
         self.record_ahead();
         self.show_program();
-        if draft_text.is_some() {
-            self.workspace.writing.abandoned_draft = draft_text;
-            self.notify(
-                "Your text could not be read yet, so it is not among your programs. Undo brings it back.".to_owned(),
-            );
-        }
     }
 
     /// Shows the program of the run that has just been opened.
@@ -196,31 +196,40 @@ impl Session {
     }
 
     fn open_saved_program(&mut self, index: usize) {
-        let Some(program) = self.workspace.writing.saved.list.get(index).cloned() else { return };
-        self.save_program();
-        self.open_program(&program.run);
-        let writing = &mut self.workspace.writing;
-        (writing.saved.open_name, writing.is_choosing_program) = (Some(program.name), false);
-    }
-
-    /// Saves the person's own program with its run. Unchanged examples are not saved.
-    pub(in crate::session) fn save_program(&mut self) {
-        if self.workspace.writing.saved.open_name.is_none() || self.recording().plan().program.is_none() {
+        let saved = &self.workspace.writing.saved;
+        let Some(program) = saved.list.get(index).cloned() else { return };
+        if saved.open_name.as_ref() == Some(&program.name) && program.text().as_deref() == Some(self.program_text()) {
+            (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
+            self.workspace.writing.is_choosing_program = false;
             return;
         }
-        let (name, run) = (algorithm_name_in(self.program_text()).to_owned(), self.fragment());
-        if !run.is_empty() {
-            self.workspace.writing.saved.save(&name, run);
+        self.leave_program();
+        let serial = self.run.opened;
+        self.open_text(&program.run);
+        // If its link is damaged, the previous program is still shown and must not be saved under this name.
+        if self.run.opened != serial {
+            self.record_ahead();
+            self.show_program();
+            self.continue_saved_program(program.name);
         }
     }
 
     fn set_program_text(&mut self, text: String) {
         self.workspace.writing.is_choosing_program = false;
-        (self.workspace.writing.last_deleted, self.workspace.writing.abandoned_draft) = (None, None);
+        (self.workspace.writing.last_deleted, self.workspace.writing.left_draft) = (None, None);
         if algorithm_name_in(&text) != algorithm_name_in(self.program_text()) {
             // A counterexample does not apply to another algorithm.
             self.close_found_bug();
         }
+        if text != self.editor_text() {
+            self.keep_program_replaced_by(&text);
+            self.follow_text(text);
+            self.save_edit();
+        }
+    }
+
+    /// Makes the run follow this text, or makes the text a draft if that isn't possible.
+    pub(super) fn follow_text(&mut self, text: String) {
         let running_text = self.program_text().to_owned();
         if text == running_text {
             self.workspace.writing.draft = None;
@@ -251,14 +260,11 @@ impl Session {
         let writing = &mut self.workspace.writing;
         let is_same_edit = line.is_some() && writing.edited_line == line && self.undo_stack.can_undo();
         writing.edited_line = line;
-        // The first change makes it a program of the person's own.
-        writing.saved.open_name.get_or_insert_default();
         if is_same_edit {
             self.replace_run(next);
         } else {
             self.replace_run_with_undo(next);
         }
-        self.save_program();
     }
 
     fn apply_correction(&mut self) {
@@ -275,17 +281,19 @@ impl Session {
     fn undo_writing(&mut self) {
         let writing = &mut self.workspace.writing;
         writing.edited_line = None;
-        if let Some((index, program)) = writing.last_deleted.take() {
-            writing.saved.restore(index, program);
-        } else if let Some(text) = writing.abandoned_draft.take() {
-            writing.saved.open_name = None;
-            self.set_program_text(text);
-        } else if self.invalid_draft().is_some() {
-            self.workspace.writing.draft = None;
+        if writing.undo_delete() {
+            return;
+        }
+        let left_draft = writing.left_draft.take();
+        if let Some(index) = writing.saved.list.iter().position(|program| Some(&program.name) == left_draft.as_ref()) {
+            return self.open_saved_program(index);
+        }
+        if self.invalid_draft().is_some() {
+            self.discard_draft();
         } else {
             self.update_branches(BranchMessage::Undo);
-            self.save_program();
         }
+        self.save_after_undo();
     }
 }
 

@@ -100,11 +100,11 @@ impl Session {
     /// Returns from a counterexample to the run that was searched.
     pub(in crate::session) fn close_found_bug(&mut self) {
         if let Some(bug) = self.workspace.writing.found_bug.take() {
-            let (text, open_name) = (self.program_text().to_owned(), self.workspace.writing.saved.open_name.clone());
+            let (text, open_name) = (self.editor_text().to_owned(), self.workspace.writing.saved.open_name.clone());
             self.open_text(&bug.original_run);
             self.workspace.writing.saved.open_name = open_name;
             // Keep the edits that were made since the search.
-            if text != self.program_text() {
+            if text != self.editor_text() {
                 self.update_writing(super::act::WriteMessage::SetText(text));
             }
         }

@@ -9,4 +9,5 @@ pub(in crate::session) mod examples;
 pub(in crate::session) mod follow;
 pub(in crate::session) mod kept;
 pub(in crate::session) mod lines;
+pub(in crate::session) mod saving;
 pub(in crate::session) mod view;

@@ -294,7 +294,7 @@ impl Session {
             is_choosing_program: writing.is_choosing_program,
             can_undo: draft.is_some()
                 || writing.last_deleted.is_some()
-                || writing.abandoned_draft.is_some()
+                || writing.left_draft.is_some()
                 || self.undo_stack.can_undo(),
             shows_found_bug,
             lines,

@@ -12,10 +12,6 @@ const THEME_KEY: &str = "orrery.theme";
 const SINGLE_KEYS_KEY: &str = "orrery.single-keys";
 const KEYMAP_KEY: &str = "orrery.keys";
 const PRESENT_KEY: &str = "orrery.presenting";
-const LESSONS_KEY: &str = "orrery.lessons";
-const LABS_KEY: &str = "orrery.labs";
-const PROGRAMS_KEY: &str = "orrery.programs";
-const LECTURES_KEY: &str = "orrery.lectures";
 const CODE_DOCKED_KEY: &str = "orrery.code";
 const VIEW_KEY: &str = "orrery.view";
 /// Name of the calm view, in the storage and in the address.
@@ -77,42 +73,6 @@ pub fn stored_keymap() -> String {
 
 pub fn store_keymap(text: &str) {
     write_storage(KEYMAP_KEY, text);
-}
-
-/// Progress in lessons, as text that the browser has kept.
-pub fn stored_lessons() -> String {
-    read_storage(LESSONS_KEY).unwrap_or_default()
-}
-
-pub fn store_lessons(text: &str) {
-    write_storage(LESSONS_KEY, text);
-}
-
-/// Badges earned in the laboratories, one bit each.
-pub fn stored_lab_badges() -> u16 {
-    read_storage(LABS_KEY).and_then(|badges| badges.parse().ok()).unwrap_or(0)
-}
-
-pub fn store_lab_badges(badges: u16) {
-    write_storage(LABS_KEY, &badges.to_string());
-}
-
-/// Programs of the person's own, as text that the browser has kept.
-pub fn stored_programs() -> String {
-    read_storage(PROGRAMS_KEY).unwrap_or_default()
-}
-
-pub fn store_programs(text: &str) {
-    write_storage(PROGRAMS_KEY, text);
-}
-
-/// Lectures of the person's own, as text that the browser has kept.
-pub fn stored_lectures() -> String {
-    read_storage(LECTURES_KEY).unwrap_or_default()
-}
-
-pub fn store_lectures(text: &str) {
-    write_storage(LECTURES_KEY, text);
 }
 
 /// Is the run presented? This outlives a reload of the page and no more.
@@ -206,7 +166,7 @@ fn tab_storage() -> Option<web_sys::Storage> {
     web_sys::window()?.session_storage().ok().flatten()
 }
 
-fn storage() -> Option<web_sys::Storage> {
+pub fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok().flatten()
 }
 

@@ -1,4 +1,4 @@
-//! Preferences that outlive the page: theme, keys, progress in lessons, the chosen view, presentation mode.
+//! Preferences that outlive the page: theme, keys, the chosen view, presentation mode.
 
 use super::browser;
 use crate::session::{PresentMessage, Session, SessionMessage, ViewMessage};
@@ -12,8 +12,6 @@ pub struct PreferenceChanges {
     was_presenting: bool,
     /// Whether the message moves the presentation forward.
     advances_presentation: bool,
-    /// Number of changes to the progress in lessons.
-    lesson_changes: u32,
     was_calm: bool,
 }
 
@@ -27,7 +25,6 @@ impl PreferenceChanges {
             sets_keys: matches!(message, Some(SessionMessage::Keymap(_))),
             was_presenting: session.view.presenting.is_some(),
             advances_presentation: matches!(message, Some(SessionMessage::Present(PresentMessage::On))),
-            lesson_changes: session.workspace.learning.noted,
             was_calm: calm::is_calm(session),
         }
     }
@@ -40,9 +37,6 @@ impl PreferenceChanges {
         }
         if self.sets_keys {
             browser::store_keymap(&session.view.keymap.write());
-        }
-        if session.workspace.learning.noted != self.lesson_changes {
-            browser::store_lessons(&session.workspace.learning.progress.write());
         }
         // A view chosen for a presentation or for writing a program is not stored.
         if calm::is_calm(session) != self.was_calm && !is_presenting && !self.was_presenting && !session.is_writing() {

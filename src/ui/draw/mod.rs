@@ -44,7 +44,7 @@ pub fn page(session: &Session, (shared, colours): (&SharedSession, &Rc<Colours>)
                     { edit_buttons(panel, dispatch) }
                     { text_editor(panel, dispatch) }
                 </div>
-                { side::sidebar(panel, shared, colours, dispatch) }
+                { side::sidebar(session, shared, colours, dispatch) }
             </div>
         </div>
     }

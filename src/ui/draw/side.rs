@@ -9,10 +9,11 @@ use super::paper;
 use crate::paint::colours::Colours;
 use crate::recorded::{CountingRule, Edit, LogicalClock};
 use crate::scene::drawing::Blanks;
-use crate::session::{DrawMessage, DrawingForm, DrawingPanel, Input};
+use crate::session::{DrawMessage, DrawingForm, DrawingPanel, Input, ItemKind, Session};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
+use crate::ui::work;
 
 const CLOCKS: [(Option<LogicalClock>, &str); 5] = [
     (None, "none"),
@@ -27,12 +28,8 @@ const COUNTING_LABELS: [&str; 4] =
 
 const BLANKS_LABELS: [&str; 4] = ["filled in", "all blank", "all but the first of each process", "receipts blank"];
 
-pub fn sidebar(
-    panel: &DrawingPanel,
-    shared: &SharedSession,
-    colours: &Rc<Colours>,
-    dispatch: &Callback<Input>,
-) -> Html {
+pub fn sidebar(session: &Session, shared: &SharedSession, colours: &Rc<Colours>, dispatch: &Callback<Input>) -> Html {
+    let panel = &session.workspace.drawing;
     let clock_choice = CLOCKS.iter().position(|(clock_choice, _)| *clock_choice == panel.clock).unwrap_or(0);
     let counting_choice = CountingRule::ALL.iter().position(|rule| *rule == panel.counting).unwrap_or(0);
     let blanks_choice = Blanks::ALL.iter().position(|blanks_choice| *blanks_choice == panel.blanks).unwrap_or(0);
@@ -72,6 +69,7 @@ pub fn sidebar(
                 { text_button(dispatch, DrawMessage::Step.into(), "boxed", html! { "Step through it" }) }
                 { text_button(dispatch, DrawMessage::Ask.into(), "boxed", html! { "Ask others about it" }) }
             </div>
+            { work::item_list(session, ItemKind::Drawing, dispatch) }
         </aside>
     }
 }

@@ -52,7 +52,7 @@ impl Component for Shelves {
 fn page(session: &Session, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     match session.workspace.explore.page {
         ExplorePage::Concepts => concepts(session, dispatch),
-        ExplorePage::Labs => lab::cards(dispatch),
+        ExplorePage::Labs => lab::cards(session.workspace.labs.badges, dispatch),
         ExplorePage::Commands => all_commands(session, shared, dispatch),
         _ => html! { for shelf in session.shelves() { { draw_shelf(shelf, shared, dispatch) } } },
     }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
 use super::layout::header::on_click_send;
-use crate::lab::{Lab, LabKind, LabTexts, TOO_LATE_BADGE};
+use crate::lab::{Badges, Lab, LabKind, LabTexts, TOO_LATE_BADGE};
 use crate::session::{Input, LabMessage, Panel, PanelMessage, TooLateMessage};
 
 thread_local! {
@@ -25,8 +25,8 @@ thread_local! {
 const NARROW_WINDOW_QUERY: &str = "(max-width: 600px)";
 
 /// Cards of all laboratories.
-pub fn cards(dispatch: &Callback<Input>) -> Html {
-    html! { <Laboratories session={None::<SharedSession>} dispatch={dispatch.clone()} /> }
+pub fn cards(badges: Badges, dispatch: &Callback<Input>) -> Html {
+    html! { <Laboratories session={None::<SharedSession>} {badges} dispatch={dispatch.clone()} /> }
 }
 
 /// The open laboratory, over the whole page.
@@ -44,13 +44,16 @@ struct Laboratories {
 struct Props {
     /// Without a session it shows the cards.
     session: Option<SharedSession>,
+    /// The badges that the cards show.
+    #[prop_or_default]
+    badges: Badges,
     dispatch: Callback<Input>,
 }
 
 /// The session changes behind its shared pointer, so it never counts as equal.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.session.is_none() && other.session.is_none()
+        self.session.is_none() && other.session.is_none() && self.badges == other.badges
     }
 }
 
@@ -85,23 +88,18 @@ impl Component for Laboratories {
         true
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
         // The focused button may be gone; the keys work only while the focus is in the laboratory.
         if browser::has_lost_focus() {
             browser::focus("panel-first");
         }
-        let Some(session) = &ctx.props().session else { return };
-        let (stored, earned) = (browser::stored_lab_badges(), session.borrow().workspace.labs.badges);
-        if earned & !stored != 0 {
-            browser::store_lab_badges(stored | earned);
-        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { session, dispatch } = ctx.props();
+        let Props { session, badges, dispatch } = ctx.props();
         match (LAB_TEXTS.get(), session) {
             (Some(lab_texts), Some(session)) => page::page(&session.borrow(), lab_texts, &self.drag, dispatch),
-            (Some(lab_texts), None) => card_list(lab_texts, dispatch),
+            (Some(lab_texts), None) => card_list(lab_texts, *badges, dispatch),
             (None, _) if self.has_failed => html! {
                 <p role="status">
                     { "The laboratories could not be loaded. Try again when you are connected. " }
@@ -118,8 +116,7 @@ fn understood_badge(lab_texts: &LabTexts, is_understood: bool) -> Html {
 }
 
 /// Cards of all laboratories, each with its first figure.
-fn card_list(lab_texts: &LabTexts, dispatch: &Callback<Input>) -> Html {
-    let badges = browser::stored_lab_badges();
+fn card_list(lab_texts: &LabTexts, badges: Badges, dispatch: &Callback<Input>) -> Html {
     let card = |id: &str, picture: Html, open_message: LabMessage, is_understood: bool| {
         let text = |index| lab_texts.nth(id, index);
         html! {

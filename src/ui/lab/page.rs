@@ -16,7 +16,7 @@ use crate::ui::layout::header::{on_click_send, theme_button};
 /// The open laboratory.
 pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
-    let badges = browser::stored_lab_badges() | session.workspace.labs.badges;
+    let badges = session.workspace.labs.badges;
     let screen = Rc::new(lab.screen(texts, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
     let (title, is_presenting) = (texts.nth(lab.kind.id(), 0), session.view.presenting.is_some());
     let onkeydown = {

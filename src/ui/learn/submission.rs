@@ -83,7 +83,8 @@ pub fn lesson_summary(session: &Session, view: &LessonEndView, link: &Scope<App>
             if let Some(address) = address {
                 <h4>{ "Hand it in" }</h4>
                 <label><span class="label">{ "Your name, if your teacher wants it" }</span>
-                    <input class="field" type="text" maxlength={MAX_LEARNER_NAME_CHARS.to_string()} autocomplete="name" oninput={on_name} /></label>
+                    <input class="field" type="text" maxlength={MAX_LEARNER_NAME_CHARS.to_string()} autocomplete="name"
+                        ~defaultValue={session.workspace.learning.learner_name.clone()} oninput={on_name} /></label>
                 <p class="lesson-doors"><button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()))}>
                     { icon(GlyphKind::IconCopy) }{ "Copy the link to hand in" }</button></p>
             }

@@ -9,6 +9,7 @@ use crate::session::{Input, PASTED, ReadMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
+use crate::ui::work;
 
 pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.reading;
@@ -45,6 +46,8 @@ pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -
                         { text_button(dispatch, ReadMessage::Clear.into(), "boxed", html! { "Choose something else" }) }
                     </div>
                 </section>
+            } else {
+                { work::section(session, dispatch) }
             }
         </div>
     }

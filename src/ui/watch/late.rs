@@ -4,7 +4,6 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::lab::TOO_LATE_BADGE;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
 use crate::ui::browser::browser;
@@ -13,7 +12,7 @@ use crate::ui::widgets::icon::icon;
 
 const SLIDER_ID: &str = "late-step";
 
-/// The strip. It is a component because after rendering it takes the focus and stores the earned badge.
+/// The strip. It is a component because after rendering it takes the focus.
 pub struct TooLateStrip;
 
 #[derive(Properties, PartialEq)]
@@ -39,12 +38,9 @@ impl Component for TooLateStrip {
         true
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
         if is_first || browser::has_lost_focus() {
             focus_slider();
-        }
-        if ctx.props().view.is_solved {
-            browser::store_lab_badges(browser::stored_lab_badges() | TOO_LATE_BADGE);
         }
     }
 

@@ -17,6 +17,7 @@ use crate::ui::browser::browser;
 use crate::ui::browser::files::PendingFiles;
 use crate::ui::browser::texts;
 use crate::ui::tools;
+use crate::ui::work::Saving;
 
 /// Jobs that are under way. Dropping one stops it.
 #[derive(Default)]
@@ -35,8 +36,7 @@ pub struct BackgroundJobs {
 pub struct ToolJobs {
     sweep_runner: Option<SweepRunner>,
     check_runner: Option<CheckRunner>,
-    /// Revisions of the person's programs and lectures that were last written to the browser's storage.
-    stored_revisions: (u32, u32),
+    saving: Saving,
     /// Whether the run was being presented at the last sync.
     was_presenting: bool,
 }
@@ -99,14 +99,8 @@ fn prefetch_for_lecture(dispatch: Callback<Input>) {
 /// Starts the sweep and the search that the session wants, and stops what it does not want any more.
 pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<Input>) {
     check_api::notify_subscribers(session);
+    jobs.saving.sync(session, dispatch);
     let state = session.borrow();
-    let (programs, lectures) = (&state.workspace.writing.saved, &state.workspace.lectures);
-    if std::mem::replace(&mut jobs.stored_revisions.0, programs.revision) != programs.revision {
-        browser::store_programs(&programs.to_json());
-    }
-    if std::mem::replace(&mut jobs.stored_revisions.1, lectures.revision) != lectures.revision {
-        browser::store_lectures(&lectures.own_to_json());
-    }
     notes::sync_window(&state);
     let is_presenting = state.view.presenting.is_some();
     if !std::mem::replace(&mut jobs.was_presenting, is_presenting) && is_presenting {

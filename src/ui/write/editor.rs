@@ -1,14 +1,16 @@
 //! Editor of a program: a transparent text area over layers of the same size, which show highlighted lines, values,
 //! syntax colours and wavy underlines.
 
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::session::{HighlightKind, Input, LineMapping, LineTone, LineView, WriteMessage, WriteView};
+use crate::session::{HighlightKind, Input, LineMapping, LineTone, LineView, WorkMessage, WriteMessage, WriteView};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
+use crate::ui::work;
 
 /// Number of columns that are surely visible. If a line and its value need more, the value is put after the line, so
 /// that it does not cover it.
@@ -18,6 +20,8 @@ const VISIBLE_COLUMNS: usize = 60;
 pub const EDITOR_ID: &str = "program";
 /// Time from the last keystroke until the text is sent to the session, ms.
 const SUBMIT_DELAY_MS: u32 = 400;
+/// The same delay while the page is closing, ms. It only runs out if the user stays after all.
+const CLOSING_DELAY_MS: u32 = 10_000;
 /// Spaces of one level.
 const INDENT: &str = "    ";
 
@@ -43,6 +47,7 @@ pub struct Editor {
     submit_timer: Option<Timeout>,
     /// Line that was brought into sight last.
     revealed_line: Option<u16>,
+    _closing_listeners: Vec<EventListener>,
 }
 
 pub enum Message {
@@ -50,6 +55,8 @@ pub enum Message {
     Key(KeyboardEvent),
     /// Sends the typed text to the session now.
     Submit,
+    /// The page is about to close or reload.
+    Closing,
 }
 
 impl Component for Editor {
@@ -64,6 +71,7 @@ impl Component for Editor {
             text,
             submit_timer: None,
             revealed_line: None,
+            _closing_listeners: work::on_closing(ctx.link().callback(|()| Message::Closing)),
         }
     }
 
@@ -89,6 +97,15 @@ impl Component for Editor {
             Message::Submit => {
                 if self.submit_timer.take().is_some() {
                     ctx.props().dispatch.emit(WriteMessage::SetText(self.text.clone()).into());
+                }
+                false
+            }
+            Message::Closing => {
+                if self.submit_timer.is_some() {
+                    let link = ctx.link().clone();
+                    self.submit_timer =
+                        Some(Timeout::new(CLOSING_DELAY_MS, move || link.send_message(Message::Submit)));
+                    ctx.props().dispatch.emit(WorkMessage::SaveUnsubmitted(self.text.clone()).into());
                 }
                 false
             }

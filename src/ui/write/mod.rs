@@ -10,7 +10,7 @@ pub use run::{button_rects, set_picture_options, watch_parts};
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, ProgramErrorView, WriteMessage, WriteView};
+use crate::session::{Input, ProgramErrorView, WorkMessage, WriteMessage, WriteView};
 use crate::ui::app::App;
 use crate::ui::browser::sheets;
 use crate::ui::layout::header::on_click_send;
@@ -53,6 +53,9 @@ fn footer(view: &WriteView, dispatch: &Callback<Input>) -> Html {
             if !view.is_choosing_program { <button type="button" class="wide" onclick={on_click_send(dispatch, WriteMessage::ToggleList)}>{ "Programs" }</button> }
             if view.can_undo || !view.is_choosing_program {
                 <button type="button" class="wide" disabled={!view.can_undo} onclick={on_click_send(dispatch, WriteMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+            }
+            if !view.is_choosing_program {
+                <button type="button" class="wide" title="Download this program as an .orr file" onclick={on_click_send(dispatch, WorkMessage::DownloadProgram(None))}>{ "Download" }</button>
             }
             <reference::Reference />
             <p>{ view.hint.clone() }</p>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::editor::EDITOR_ID;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    EXAMPLE_PROGRAMS, ExampleProgram, Input, Panel, PanelMessage, SavedProgram, Session, WriteMessage,
+    EXAMPLE_PROGRAMS, ExampleProgram, Input, ItemKind, ItemList, ItemRow, Panel, PanelMessage, Session, WriteMessage,
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
@@ -28,11 +28,11 @@ pub fn program_list(session: &Session, dispatch: &Callback<Input>) -> Html {
             </li>
         }
     };
-    let own_program = |(index, program): (usize, &SavedProgram)| {
-        let name = program.name.clone();
+    let own_program = |(index, ItemRow { title: name, remark }): (usize, ItemRow)| {
+        let remark = if remark.is_empty() { "yours".to_owned() } else { remark };
         html! {
             <li key={format!("own {name}")}>
-                <button type="button" onclick={on_click_send(dispatch, WriteMessage::OpenSaved(index))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
+                <button type="button" onclick={on_click_send(dispatch, WriteMessage::OpenSaved(index))}><b>{ name.clone() }</b><span>{ remark }</span></button>
                 <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={on_click_send(dispatch, WriteMessage::DeleteSaved(index))}>{ icon(GlyphKind::IconClose) }</button>
             </li>
         }
@@ -41,7 +41,7 @@ pub fn program_list(session: &Session, dispatch: &Callback<Input>) -> Html {
         <div key="programs" class="programs">
             if !stored.list.is_empty() {
                 <h2>{ "Your programs" }</h2>
-                <ul>{ for stored.list.iter().enumerate().map(own_program) }</ul>
+                <ul>{ for ItemList::of(session, ItemKind::Program).rows.into_iter().enumerate().map(own_program) }</ul>
                 <h2>{ "Examples" }</h2>
             }
             <ul>{ for EXAMPLE_PROGRAMS.iter().enumerate().map(example) }</ul>

@@ -1,0 +1,96 @@
+//! Saved drawings: each change of the drawing is saved, and starting another drawing leaves the old one in the list.
+
+use serde::{Deserialize, Serialize};
+
+use super::draw::{DrawMessage, DrawingPanel};
+use crate::model::Map;
+use crate::recorded::{CountingRule, LogicalClock, read_text};
+use crate::scene::drawing::Blanks;
+use crate::session::response::Response;
+use crate::session::shown::Shown;
+use crate::store::{Shelf, is_replacement};
+
+/// The most characters of a drawing's text that stand in for a missing title.
+const MAX_SUMMARY_CHARS: usize = 48;
+
+/// A drawing with its settings, and the answers if it is a worksheet.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct SavedDrawing {
+    pub text: String,
+    pub clock: Option<LogicalClock>,
+    pub counting: CountingRule,
+    pub blanks: Blanks,
+    pub cuts: bool,
+    /// Timestamps that the user has filled in, by event.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub answers: Vec<(u32, String)>,
+}
+
+impl SavedDrawing {
+    pub fn of(panel: &DrawingPanel) -> SavedDrawing {
+        SavedDrawing {
+            text: panel.text.clone(),
+            clock: panel.clock,
+            counting: panel.counting,
+            blanks: panel.blanks,
+            cuts: panel.cuts,
+            answers: panel.answers.iter().map(|(event, text)| (*event, text.clone())).collect(),
+        }
+    }
+
+    /// The drawing's title, or the beginning of its text if it has none.
+    pub fn title(&self) -> String {
+        let title = read_text(&self.text).map(|run| run.title).ok().filter(|title| !title.is_empty());
+        title.unwrap_or_else(|| {
+            let lines: Vec<&str> = self.text.lines().map(str::trim).filter(|line| !line.is_empty()).take(9).collect();
+            lines.join(", ").chars().take(MAX_SUMMARY_CHARS).collect()
+        })
+    }
+}
+
+impl DrawingPanel {
+    /// Shows a saved drawing. Answers to events that it doesn't have are left out.
+    pub(in crate::session) fn restore(&mut self, saved: &SavedDrawing) {
+        self.set_text(saved.text.clone());
+        (self.clock, self.counting, self.blanks, self.cuts) = (saved.clock, saved.counting, saved.blanks, saved.cuts);
+        let answers = saved.answers.iter().filter(|(event, _)| (*event as usize) < self.run.events.len());
+        (self.answers, self.begun) = (answers.cloned().collect::<Map<_, _>>(), None);
+        if self.blanks != Blanks::None {
+            self.choose_next_blank(None);
+        }
+    }
+
+    /// Applies a message, and saves what it changes.
+    pub(in crate::session) fn update_and_save(
+        &mut self,
+        message: DrawMessage,
+        shown: &Shown,
+        shelf: &mut Shelf<SavedDrawing>,
+    ) -> Response {
+        if message == DrawMessage::Show
+            && self.text.is_empty()
+            && let Some(latest) = shelf.items().first()
+        {
+            self.restore(latest);
+        }
+        let starts_another = matches!(message, DrawMessage::Show | DrawMessage::FromRun | DrawMessage::New);
+        let is_undo = matches!(message, DrawMessage::Undo | DrawMessage::Redo);
+        let may_replace = is_undo || matches!(message, DrawMessage::Type(_));
+        let (before, title_before) = (SavedDrawing::of(self), self.run.title.clone());
+        let response = self.update(message, shown);
+        let after = SavedDrawing::of(self);
+        let is_new_text = after.text != before.text;
+        let same_text = shelf.items().iter().find(|saved| saved.text == after.text);
+        if let Some(saved) = same_text.filter(|_| is_new_text && (starts_another || is_undo)) {
+            self.restore(saved);
+            return response;
+        }
+        // Changing the settings of an example doesn't make it the user's own work.
+        let is_work = is_new_text || !after.answers.is_empty() || shelf.items().contains(&before);
+        if after != before && is_work && !starts_another && !after.text.trim().is_empty() {
+            let is_replaced = may_replace && is_replacement(&before.text, &after.text, title_before != self.run.title);
+            shelf.save(Some(&before).filter(|_| !is_replaced), after);
+        }
+        response
+    }
+}

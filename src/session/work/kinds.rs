@@ -1,0 +1,131 @@
+//! The kinds of work that are saved: how each is stored, and where the session keeps it.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value, json};
+
+use crate::lesson::{Lecture, Progress, clean_learner_name};
+use crate::model::digest_of;
+use crate::session::drawing::saved::SavedDrawing;
+use crate::session::questions::saved::SavedQuestion;
+use crate::session::session::{Session, Workspace};
+use crate::session::write::kept::StoredProgram;
+use crate::store::{Section, Shape};
+
+/// One kind of work.
+pub struct Kind {
+    pub section: Section,
+    /// What one item and several items are called, for a kind that is a list.
+    pub nouns: Option<(&'static str, &'static str)>,
+    /// A number that is cheap to compute, and changes whenever the work does.
+    pub revision: fn(&Workspace) -> u64,
+    pub get: fn(&Workspace) -> Value,
+    /// Replaces the session's work by a readable value.
+    pub set: fn(&mut Session, &Value),
+}
+
+/// Every kind of work. Earlier releases use the same keys and values, so these can only gain optional fields.
+pub static KINDS: [Kind; 7] = [
+    Kind {
+        section: list("orrery.programs", read_item::<StoredProgram>, Some("name")),
+        nouns: Some(("program", "programs")),
+        revision: |workspace| workspace.writing.saved.revision.into(),
+        get: |workspace| json!(workspace.writing.stored_programs()),
+        set: set_programs,
+    },
+    Kind {
+        section: list("orrery.drawings", read_item::<SavedDrawing>, None),
+        nouns: Some(("drawing", "drawings")),
+        revision: |workspace| workspace.work.drawings.revision().into(),
+        get: |workspace| json!(workspace.work.drawings.items()),
+        set: |session, value| session.workspace.work.drawings.load(from_json(value)),
+    },
+    Kind {
+        section: list("orrery.lectures", read_lecture, None),
+        nouns: Some(("lecture", "lectures")),
+        revision: |workspace| workspace.lectures.revision.into(),
+        get: |workspace| json!(workspace.lectures.own),
+        set: |session, value| session.workspace.lectures.load_own(from_json(value)),
+    },
+    Kind {
+        section: list("orrery.questions", read_item::<SavedQuestion>, None),
+        nouns: Some(("unfinished question", "unfinished questions")),
+        revision: |workspace| workspace.work.questions.shelf.revision().into(),
+        get: |workspace| json!(workspace.work.questions.shelf.items()),
+        set: |session, value| session.workspace.work.questions.shelf.load(from_json(value)),
+    },
+    Kind {
+        section: Section { key: "orrery.lessons", shape: Shape::Table { read: read_progress } },
+        nouns: None,
+        revision: |workspace| workspace.learning.noted.into(),
+        get: |workspace| progress_json(&workspace.learning.progress),
+        set: |session, value| session.workspace.learning.progress = Progress::read(&value.to_string()),
+    },
+    Kind {
+        section: Section { key: "orrery.labs", shape: Shape::Flags },
+        nouns: None,
+        revision: |workspace| workspace.labs.badges.into(),
+        get: |workspace| workspace.labs.badges.into(),
+        set: |session, value| session.workspace.labs.badges = from_json(value),
+    },
+    Kind {
+        section: Section { key: "orrery.learner", shape: Shape::Text },
+        nouns: None,
+        revision: |workspace| digest_of(&workspace.learning.learner_name),
+        get: |workspace| workspace.learning.learner_name.as_str().into(),
+        set: |session, value| session.workspace.learning.learner_name = clean_learner_name(&from_json::<String>(value)),
+    },
+];
+
+const fn list(
+    key: &'static str,
+    read_item: fn(&Value) -> Option<Value>,
+    unique_field: Option<&'static str>,
+) -> Section {
+    Section { key, shape: Shape::List { read_item, unique_field } }
+}
+
+fn from_json<T: DeserializeOwned + Default>(value: &Value) -> T {
+    T::deserialize(value).unwrap_or_default()
+}
+
+fn read_item<Item: Serialize + DeserializeOwned>(item: &Value) -> Option<Value> {
+    Some(json!(Item::deserialize(item).ok()?))
+}
+
+fn read_lecture(item: &Value) -> Option<Value> {
+    Some(json!(Lecture::read_all(&format!("[{item}]")).pop()?))
+}
+
+fn set_programs(session: &mut Session, value: &Value) {
+    let changed = session.workspace.writing.load_programs(from_json(value));
+    if let Some(name) = changed.filter(|_| session.is_writing()) {
+        session.refuse(format!(
+            "“{name}” was changed or deleted in another tab. If you keep editing here, your text is saved as a \
+             separate program."
+        ));
+    }
+}
+
+fn progress_json(progress: &Progress) -> Value {
+    serde_json::from_str(&progress.write()).unwrap_or_default()
+}
+
+/// The readable part of stored progress. [`Progress::read`] takes all or nothing, so this tries each lesson on its own,
+/// and then each part of a lesson that fails.
+fn read_progress(value: &Value) -> Value {
+    let whole = Progress::read(&value.to_string());
+    if !whole.is_empty() {
+        return progress_json(&whole);
+    }
+    let can_read = |lesson: &str, parts: &Value| !Progress::read(&json!({ lesson: parts }).to_string()).is_empty();
+    let readable = |(lesson, parts): (&String, &Value)| {
+        if can_read(lesson, parts) {
+            return Some((lesson.clone(), parts.clone()));
+        }
+        let readable_part = |part: &Value| if can_read(lesson, &json!([part])) { part.clone() } else { Value::Null };
+        Some((lesson.clone(), parts.as_array()?.iter().map(readable_part).collect()))
+    };
+    let lessons: Map<String, Value> = value.as_object().into_iter().flatten().filter_map(readable).collect();
+    progress_json(&Progress::read(&Value::from(lessons).to_string()))
+}

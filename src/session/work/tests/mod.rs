@@ -1,0 +1,129 @@
+//! Tests of saved work, with several tabs on one simulated browser storage.
+
+mod backup;
+mod cases;
+mod sequences;
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use super::autosave::{connect_store, save_changes};
+use super::message::{ItemKind, WorkMessage};
+use super::view::{ItemList, StoreStatus};
+use crate::session::input::Input;
+use crate::session::{EXAMPLE_PROGRAMS, LectureField, LectureMessage, RunMessage, Session, WriteMessage};
+use crate::store::{Backend, StorageError};
+
+/// A browser's storage, which can be full or refuse access.
+#[derive(Default)]
+struct Storage {
+    texts: RefCell<BTreeMap<String, String>>,
+    /// While the storage is full, no text in it can grow.
+    is_full: Cell<bool>,
+    is_refused: Cell<bool>,
+    write_count: Cell<u32>,
+}
+
+impl Storage {
+    fn text(&self, key: &str) -> String {
+        self.texts.borrow().get(key).cloned().unwrap_or_default()
+    }
+
+    fn put(&self, key: &str, text: &str) {
+        self.texts.borrow_mut().insert(key.to_owned(), text.to_owned());
+    }
+}
+
+impl Backend for Storage {
+    fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
+        if self.is_refused.get() { Err(StorageError::Refused) } else { Ok(self.texts.borrow().get(key).cloned()) }
+    }
+
+    fn write(&self, key: &str, text: &str) -> Result<(), StorageError> {
+        if self.is_full.get() && text.len() > self.text(key).len() {
+            return Err(StorageError::Full);
+        }
+        self.put(key, text);
+        self.write_count.set(self.write_count.get() + 1);
+        Ok(())
+    }
+}
+
+/// A tab of the browser. Like the page, it saves after every message.
+struct Tab {
+    session: Session,
+    storage: Rc<Storage>,
+}
+
+impl Tab {
+    fn open(storage: &Rc<Storage>) -> Tab {
+        let mut session = Session::landing();
+        connect_store(&mut session, storage.clone());
+        Tab { session, storage: storage.clone() }
+    }
+
+    fn send(&mut self, input: impl Into<Input>) {
+        self.session.handle(input.into());
+        save_changes(&mut self.session);
+    }
+
+    fn reload(&mut self) {
+        let address = self.session.fragment();
+        *self = Tab::open(&self.storage);
+        self.send(RunMessage::Open(address));
+    }
+
+    /// Opens the first example, and gives it a name of its own.
+    fn begin_program(&mut self, name: &str) {
+        self.send(WriteMessage::OpenExample(0));
+        self.send(WriteMessage::SetText(EXAMPLE_PROGRAMS[0].text.replace("Greeting", name)));
+    }
+
+    fn type_line(&mut self, line: &str) {
+        self.send(WriteMessage::SetText(format!("{}{line}\n", self.session.editor_text())));
+    }
+
+    fn begin_lecture(&mut self, title: &str) {
+        self.send(LectureMessage::New);
+        self.send(LectureMessage::SetField(LectureField::Title, title.to_owned()));
+    }
+
+    fn titles(&self, kind: ItemKind) -> Vec<String> {
+        ItemList::of(&self.session, kind).rows.into_iter().map(|row| row.title).collect()
+    }
+
+    fn program_texts(&self) -> Vec<String> {
+        let writing = &self.session.workspace.writing;
+        writing.saved.list.iter().map(|program| writing.typed_text(program).unwrap()).collect()
+    }
+
+    fn lecture_titles(&self) -> Vec<String> {
+        self.session.workspace.lectures.own.iter().map(|lecture| lecture.title.clone()).collect()
+    }
+
+    fn status(&self) -> StoreStatus {
+        StoreStatus::of(&self.session)
+    }
+
+    fn notice(&self) -> &str {
+        self.session.feedback.notice.as_ref().map_or("", |notice| &notice.text)
+    }
+
+    fn refresh(&mut self) {
+        self.send(WorkMessage::Refresh);
+    }
+
+    /// Records the choice of an answer in a part of a lesson.
+    fn answer(&mut self, lesson: &str, part: usize, choice: u16) {
+        let work = serde_json::from_value(serde_json::json!({ "answer": { "choice": choice } })).unwrap();
+        let learning = &mut self.session.workspace.learning;
+        learning.progress.record_work(lesson, part, work);
+        learning.noted += 1;
+        save_changes(&mut self.session);
+    }
+
+    fn done(&self, lesson: &str) -> usize {
+        self.session.workspace.learning.progress.done(lesson)
+    }
+}

@@ -1,0 +1,9 @@
+//! The user's saved work in the page: its list, the warning when it can't be saved, and the browser's storage.
+
+mod list;
+mod saving;
+
+pub use list::{item_list, section, warning};
+pub use saving::{Saving, connect, on_closing};
+
+pub const STYLES: &str = include_str!("../../../static/work.css");

@@ -1,0 +1,209 @@
+// The user's work survives reloads, other tabs, and storage that is full, refused, or damaged, and it can be backed up.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { axe, notice, open, overflow, painted, press, ready, start } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const DRAWING = "title: My figure\nX: x1\nY: y1\nx1 -> y1: mine";
+
+const openWrite = (options) => open(site, { path: "/#write", view: "simple", height: 657, ...options });
+const editor = (page) => page.locator("#program");
+
+async function click(page, name) {
+  await page.getByRole("button", { name, exact: typeof name === "string" }).first().click();
+  await painted(page);
+}
+
+async function edit(page, change) {
+  await editor(page).fill(change(await editor(page).inputValue()));
+  await editor(page).blur();
+  await painted(page);
+}
+
+const nameProgram = (page, name) => edit(page, (text) => text.replace("Greeting", name));
+
+/** Reloads at once, without waiting for anything to be saved. */
+async function reloadNow(page) {
+  await page.reload();
+  await ready(page);
+  await painted(page);
+}
+
+/** The titles in the list of all work. */
+async function savedTitles(page) {
+  await click(page, "Open");
+  const titles = await page.locator(".work .work-open b").allInnerTexts();
+  await press(page, "Escape");
+  return titles;
+}
+
+/** The name and the text of the file that an action downloads. */
+async function downloaded(page, action) {
+  const [download] = await Promise.all([page.waitForEvent("download"), action()]);
+  return { name: download.suggestedFilename(), text: readFileSync(await download.path(), "utf8") };
+}
+
+async function importBackup(page, text) {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), click(page, "Import a backup")]);
+  await chooser.setFiles({ name: "backup.json", mimeType: "application/json", buffer: Buffer.from(text) });
+}
+
+test("two tabs keep each other's programs, and a deletion reaches both", async () => {
+  const { page, context, faults } = await openWrite();
+  const other = await context.newPage();
+  await other.goto(`${site.origin}/#write`);
+  await ready(other);
+  await nameProgram(page, "Homework one");
+  await other.getByRole("button", { name: "Delete Homework one" }).waitFor();
+  await nameProgram(other, "Homework two");
+  await click(page, "Programs");
+  await click(page, "Delete Homework two");
+  await click(page, "Undo");
+  await click(page, /^Homework one/);
+  await reloadNow(page);
+  assert.deepEqual((await savedTitles(page)).sort(), ["Homework one", "Homework two"]);
+
+  await click(other, "Programs");
+  await click(page, "Open");
+  await page.locator(".work").getByRole("button", { name: "Delete Homework one" }).click();
+  await other.getByRole("button", { name: "Delete Homework one" }).waitFor({ state: "detached" });
+  await edit(other, (text) => `${text}# more\n`);
+  await reloadNow(other);
+  assert.deepEqual(await savedTitles(other), ["Homework two"]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a reload keeps the last keystrokes and a program with errors, and makes no copy", async () => {
+  const { page, context, faults } = await openWrite();
+  await nameProgram(page, "Draft");
+  for (const line of ["# first", "on PING from q", "# still broken"]) {
+    await editor(page).focus();
+    await page.keyboard.press("Control+End");
+    await page.keyboard.insertText(`${line}\n`);
+    const text = await editor(page).inputValue();
+    await reloadNow(page);
+    assert.equal(await editor(page).inputValue(), text);
+  }
+  assert.match(await page.locator(".script-strip").innerText(), /Line \d+/);
+  assert.deepEqual(await savedTitles(page), ["Draft"]);
+  const text = await editor(page).inputValue();
+  assert.deepEqual(await downloaded(page, () => click(page, "Download")), { name: "draft.orr", text });
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a reload keeps a drawing, and a worksheet's answer that is still being typed", async () => {
+  const { page, context, faults } = await open(site, { view: "simple" });
+  await click(page, "Draw");
+  await page.locator(".draw-text textarea").fill(DRAWING);
+  await reloadNow(page);
+  await click(page, "Draw");
+  assert.equal(await page.locator(".draw-text textarea").inputValue(), DRAWING);
+  await click(page, "Let me fill in the timestamps");
+  await page.waitForFunction(() => location.hash.startsWith("#worksheet="));
+  await page.getByLabel("Timestamp of x1").fill("1,0");
+  await reloadNow(page);
+  await page.getByText("1 of 2 are right.").waitFor();
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a reload keeps a half-written question", async () => {
+  const { page, context, faults } = await open(site, { view: "simple" });
+  await click(page, "Draw");
+  await click(page, "Ask others about it");
+  await click(page, /^Ask something/);
+  const field = page.getByLabel("The question", { exact: true });
+  await field.fill("Which event comes first?");
+  await reloadNow(page);
+  await press(page, "/");
+  await page.getByRole("combobox", { name: "Search" }).fill("saved work");
+  await press(page, "Enter");
+  await click(page, "Which event comes first?");
+  assert.equal(await field.inputValue(), "Which event comes first?");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("full storage is reported, leaving asks first, and the work is saved once there is room", async () => {
+  const { page, context, faults } = await openWrite();
+  await page.evaluate(() => {
+    let filler = "";
+    for (let size = 1 << 23; size >= 1; size >>= 1) {
+      try {
+        localStorage.setItem("filler", filler + "x".repeat(size));
+        filler += "x".repeat(size);
+      } catch {
+        // A smaller piece may still fit.
+      }
+    }
+  });
+  await nameProgram(page, "Mine");
+  assert.match(await page.locator(".work-warning").innerText(), /aren't saved because this browser's storage is full/);
+  assert.deepEqual(await axe(page), []);
+  const isAsked = () => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  assert.equal(await isAsked(), true);
+  await page.evaluate(() => localStorage.removeItem("filler"));
+  await edit(page, (text) => `${text}# more\n`);
+  assert.deepEqual([await page.locator(".work-warning").count(), await isAsked()], [0, false]);
+  await reloadNow(page);
+  assert.deepEqual(await savedTitles(page), ["Mine"]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("with storage refused, the work can be exported and imported in another browser", async () => {
+  const refuse = () =>
+    Object.defineProperty(globalThis, "localStorage", {
+      get() {
+        throw new DOMException("Access is denied.", "SecurityError");
+      },
+    });
+  const home = await openWrite({ prepare: (page) => page.addInitScript(refuse) });
+  await nameProgram(home.page, "Mine");
+  assert.match(await home.page.locator(".work-warning").innerText(), /doesn't let Orrery store anything/);
+  await click(home.page, "Close");
+  await click(home.page, "Draw");
+  await home.page.locator(".draw-text textarea").fill(DRAWING);
+  await click(home.page, "Back to the run");
+  await click(home.page, "Search");
+  await home.page.getByRole("combobox", { name: "Search" }).fill("backup");
+  const file = await downloaded(home.page, () => home.page.getByRole("option", { name: "Export everything" }).click());
+  assert.equal(file.name, "orrery-backup.json");
+
+  const { page, context, faults } = await openWrite();
+  await nameProgram(page, "Other");
+  await click(page, "Open");
+  await importBackup(page, file.text.slice(0, 100));
+  await page.getByText(/Nothing was imported because the file is damaged/).waitFor();
+  await importBackup(page, file.text);
+  await page.getByText("Imported 1 program and 1 drawing.").waitFor();
+  await reloadNow(page);
+  assert.deepEqual((await savedTitles(page)).sort(), ["Mine", "My figure", "Other"]);
+  assert.deepEqual([...(await faults()), ...(await home.faults())], []);
+  await Promise.all([context.close(), home.context.close()]);
+});
+
+test("a damaged entry is reported, and costs neither itself nor the good ones", async () => {
+  const { page, context, faults } = await openWrite({ width: 390, height: 844, theme: "dark" });
+  await nameProgram(page, "Good");
+  await page.evaluate(() => localStorage.setItem("orrery.programs", localStorage.getItem("orrery.programs").replace("[", '[{"name":7},')));
+  await reloadNow(page);
+  assert.match(await page.locator(".work-warning").innerText(), /can't read 1 saved item/);
+  await edit(page, (text) => `${text}# more\n`);
+  const names = () => page.evaluate(() => JSON.parse(localStorage.getItem("orrery.programs")).map(({ name }) => name));
+  assert.deepEqual(await names(), ["Good", 7]);
+  await click(page, "Show your work");
+  assert.deepEqual([await axe(page), await overflow(page)], [[], 0]);
+  await click(page, "Delete unreadable data");
+  assert.deepEqual([await names(), await notice(page), await page.locator(".work-problem").count()], [["Good"], "", 0]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
