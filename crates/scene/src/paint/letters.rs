@@ -1,8 +1,8 @@
 //! Outlines of letters for the native painters: a PNG and a PDF hold the shapes of the fonts, not their names.
 //!
 //! The fonts are those of `static/fonts`, with the weights that pictures use and without ligatures. Their letters are
-//! as wide as [`FontTable`] says. They include the Greek and Cyrillic letters of the same families, each scaled to the
-//! width that the layout assumes for unknown letters.
+//! as wide as [`FontTable`] says. They also include Latin Extended-A from the same families, and their Greek and
+//! Cyrillic letters, each scaled to the width that the layout assumes for unknown letters.
 
 use std::sync::OnceLock;
 
@@ -132,7 +132,7 @@ mod tests {
             .flat_map(|weight| [Font::new(1000.0), Font::new(1000.0).mono()].map(|font| font.weight(weight)))
         {
             let face = faces()[font_file_index(font)].as_ref().expect("a bundled font can be read");
-            for letter in "AgW1→·éφЖ".chars() {
+            for letter in "AgW1→·éφЖŁőřŞğșľ".chars() {
                 let glyph = face.glyph_index(letter).expect("a letter of the page");
                 let advance = f32::from(face.glyph_hor_advance(glyph).unwrap_or(0));
                 let (actual, expected) =

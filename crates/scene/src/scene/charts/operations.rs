@@ -4,7 +4,7 @@
 use crate::history::{History, Inconsistency, LinearizationPoints, Operation, OperationOutcome};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, ItemGroup, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
-use crate::scene::draw::text::{Font, FontWeight, TextMeasure, fit};
+use crate::scene::draw::text::{Font, FontWeight, TextMeasure, fit, shorten_name};
 use crate::scene::draw::theme::{Hue, Tone};
 
 /// Default distance from one call or answer to the next, px; then its minimum and maximum.
@@ -156,7 +156,7 @@ impl HistoryDrawer<'_> {
         {
             let y = self.lane_y(client);
             list.line(pt(self.scale.left, y), pt(self.right_edge(), y), Stroke::new(Tone::Hairline, 1.0));
-            let name = fit(self.input.measure, name, Font::LANE, MAX_NAME_WIDTH);
+            let name = shorten_name(self.input.measure, name, Font::LANE, MAX_NAME_WIDTH);
             list.text(Text::new(name, pt(MARGIN, y + Font::LANE.baseline_offset()), Font::LANE, Tone::Ink0));
         }
     }

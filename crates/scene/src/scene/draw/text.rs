@@ -3,7 +3,7 @@
 //! Layout runs natively (tests, exports, the command) and in the browser, and both must place the same label at the
 //! same pixel. So widths come from a table of the bundled fonts, and the painters switch kerning off.
 
-use super::font_widths::{INTER, INTER_EM, MONO, MONO_ADVANCE};
+use super::font_widths::{INTER, INTER_EM, INTER_LATIN_LIKE, MONO, MONO_ADVANCE};
 use super::path::{Point, Rect};
 use std::borrow::Cow;
 
@@ -110,8 +110,18 @@ fn inter_width(c: char, weight: FontWeight) -> f32 {
             let t = f32::from(weight.value() - 400) / 300.0;
             (f32::from(regular) + (f32::from(bold) - f32::from(regular)) * t) / INTER_EM
         }
-        None => fallback_width(c),
+        None => latin_like(c).map_or_else(|| fallback_width(c), |like| inter_width(like, weight)),
     }
+}
+
+/// ASCII character that is as wide as this accented Latin letter.
+fn latin_like(c: char) -> Option<char> {
+    let index = match c as usize {
+        code @ 0x100..0x180 => code - 0x100,
+        code @ 0x218..0x21c => code - 0x218 + 0x80,
+        _ => return None,
+    };
+    Some(char::from(INTER_LATIN_LIKE[index]))
 }
 
 fn mono_width(c: char) -> f32 {
@@ -133,7 +143,21 @@ pub fn fit_name<'a>(measure: &dyn TextMeasure, name: &'a str, font: Font, width:
         return (font, Cow::Borrowed(name));
     }
     let font = Font { size: (font.size * width / full_width).max(MIN_SIZE.min(font.size)), ..font };
-    (font, fit(measure, name, font, width + 0.5))
+    (font, shorten_name(measure, name, font, width + 0.5))
+}
+
+/// Shortens a name by replacing its middle with an ellipsis, because similar names often differ only at the end.
+pub(crate) fn shorten_name<'a>(measure: &dyn TextMeasure, name: &'a str, font: Font, max_width: f32) -> Cow<'a, str> {
+    if measure.width(name, font) <= max_width {
+        return Cow::Borrowed(name);
+    }
+    let starts: Vec<usize> = name.char_indices().map(|(at, _)| at).collect();
+    let shortened = |kept: usize| {
+        let (head, tail) = (&name[..starts[kept.div_ceil(2)]], &name[starts[starts.len() - kept / 2]..]);
+        format!("{}…{}", head.trim_end(), tail.trim_start())
+    };
+    let fitting = (2..starts.len()).map(shortened).take_while(|text| measure.width(text, font) <= max_width);
+    fitting.last().map_or_else(|| fit(measure, name, font, max_width), Cow::Owned)
 }
 
 /// The text if it fits `max_width`, else its beginning and an ellipsis, else an empty string.

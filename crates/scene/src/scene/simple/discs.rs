@@ -6,7 +6,7 @@ use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
-use crate::scene::draw::text::{Font, FontWeight, fit, fit_name};
+use crate::scene::draw::text::{Font, FontWeight, fit_name, shorten_name};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::symbols::role::{draw_role_disc, draw_role_sign};
@@ -128,7 +128,7 @@ pub fn draw_process(
         list.rect(area.inflate(2.0), 9.0, Some(Fill::Solid(Tone::Panel)), None);
         list.rect(area, 8.0, Some(fill), Some(edge));
         let (font, name) = (name_font, process.to_string());
-        let name = fit(input.measure, &name, font, area.w - 0.4 * radius);
+        let name = shorten_name(input.measure, &name, font, area.w - 0.4 * radius);
         list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
         return draw_fault_sign(list, input, host, at + pt(0.5 * area.w, -0.82 * radius), scale);
     }
