@@ -246,9 +246,9 @@ pub struct LinkArguments {
 #[derive(Debug, clap::Args)]
 pub struct DrawArguments {
     /// svg: a picture; tikz, mermaid, plantuml: for documents in these languages; text: as a person writes it; lines:
-    /// JSON lines.
-    #[arg(long, value_name = "FORM", value_enum, default_value_t)]
-    pub form: DrawingForm,
+    /// JSON lines. The default follows the extension of the output file (.tex, .mmd, .puml, .txt, .jsonl), or is svg.
+    #[arg(long, value_name = "FORM", value_enum)]
+    pub form: Option<DrawingForm>,
     /// Writes the timestamps of this clock at the events.
     #[arg(long, value_name = "CLOCK", value_parser = one_of(values::CLOCKS))]
     pub stamps: Option<LogicalClock>,

@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::io::Write;
+use std::path::Path;
 
 use crate::paint::colours::Colours;
 use crate::recorded::{ClockRule, Language, RecordedRun, write_lines, write_sequence, write_text};
@@ -53,9 +54,22 @@ fn sheet(options: &DrawArguments) -> DrawingSheet {
     }
 }
 
+/// The form that a file's extension stands for; `None` if it's a picture or unknown.
+pub fn text_form_of_path(path: &str) -> Option<DrawingForm> {
+    Some(match Path::new(path).extension()?.to_str()?.to_lowercase().as_str() {
+        "tex" | "tikz" => DrawingForm::Tikz,
+        "mmd" | "mermaid" => DrawingForm::Mermaid,
+        "puml" | "plantuml" | "pu" | "iuml" => DrawingForm::Plantuml,
+        "txt" => DrawingForm::Text,
+        "jsonl" | "ndjson" => DrawingForm::Lines,
+        _ => return None,
+    })
+}
+
 /// The text of the drawing; `None` if it is a picture.
 fn drawing_text(run: &RecordedRun, options: &DrawArguments) -> Option<String> {
-    Some(match options.form {
+    let form = options.form.or_else(|| text_form_of_path(options.out.as_deref()?));
+    Some(match form.unwrap_or_default() {
         DrawingForm::Text => write_text(run),
         DrawingForm::Lines => write_lines(run).iter().map(|line| format!("{line}\n")).collect(),
         DrawingForm::Mermaid => write_sequence(run, Language::Mermaid),

@@ -2,6 +2,7 @@
 
 use std::io::Write;
 
+use crate::document::full_title;
 use crate::paint::colours::Colours;
 use crate::scene::diagram::turn::upward;
 use crate::scene::draw::display_list::DisplayList;
@@ -13,7 +14,9 @@ use crate::scene::words::sentence;
 use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, outside};
 
 use super::arguments::{RenderArguments, TimeDirection};
+use super::draw::text_form_of_path;
 use super::error::CommandError;
+use super::outcome::print_stderr;
 use super::picture::FinishedPicture;
 use super::source;
 use super::values::PictureView;
@@ -25,6 +28,9 @@ const PX_PER_STEP: f32 = 26.0;
 
 /// Draws the run.
 pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), CommandError> {
+    if let Some(path) = options.out.as_deref().filter(|path| text_form_of_path(path).is_some()) {
+        print_stderr(&format!("orrery: {path} will hold SVG; “orrery draw” writes the format that its name suggests"));
+    }
     let (session, title) = open_session(options)?;
     let (name, event) = (session.card().name.to_owned(), session.playback.event);
     let description = sentence::event(session.recording(), event);
@@ -45,7 +51,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
         list: &list,
         colours: &colours,
         background: (!export_options.clear).then_some(Tone::Canvas),
-        title: &format!("{name}: {title}, step {event}"),
+        title: &format!("{}, step {event}", full_title(&name, &title)),
         description: &description,
         pixel_ratio: export_options.sharpness,
     };

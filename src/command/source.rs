@@ -51,7 +51,9 @@ pub fn load_document(
                     Warning::EarlierRules { .. } => {
                         print_stderr(&format!("orrery: {warning} (--current-rules applies them)"))
                     }
-                    Warning::Remarks { count, first } => print_remarks(&options.subject, *count, first),
+                    Warning::Remarks { .. } => {
+                        print_stderr(&format!("orrery: {}: {warning}", display_name(&options.subject)))
+                    }
                     _ => print_stderr(&format!("orrery: {warning}")),
                 }
             }
@@ -223,16 +225,6 @@ fn error_lines(path: &str, text: &str, error: &ProgramError) -> Vec<String> {
     }
     let carets = "^".repeat(usize::from(length).clamp(1, MAX_QUOTED_CHARS));
     vec![sentence, format!("    {source_line}"), format!("    {}{carets}", " ".repeat(offset))]
-}
-
-/// Prints the first remark on gaps or skipped parts of a recorded run, and how many more there are.
-fn print_remarks(subject: &str, count: usize, first_remark: &str) {
-    let more = match count {
-        1 => String::new(),
-        2 => " There is one more such place.".to_owned(),
-        count => format!(" There are {} more such places.", count - 1),
-    };
-    print_stderr(&format!("orrery: {}: {first_remark}{more}", display_name(subject)));
 }
 
 /// Error of a document, with the name of the file or link.

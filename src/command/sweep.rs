@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc;
 use std::{panic, thread};
 
+use crate::document::full_title;
 use crate::model::{Map, Time};
 use crate::sim::{PropertyInfo, seed};
 use crate::sweep::{Distribution, EventTime, FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
@@ -135,7 +136,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         serde_json::to_writer(&mut *out, &SummaryLine { summary: Summary { unmet_assumptions: unmet, ..summary } })?;
         writeln!(out)?;
     } else {
-        write_summary(&totals, &summary, properties, &format!("{}: {}", algorithm.card().name, document.title), out)?;
+        write_summary(&totals, &summary, properties, &full_title(algorithm.card().name, &document.title), out)?;
     }
     Ok(if totals.violated() > 0 { ExitOutcome::Violation } else { ExitOutcome::Success })
 }

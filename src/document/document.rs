@@ -17,6 +17,11 @@ use crate::trace::{BranchTree, Decision, MAX_BRANCHES};
 pub const DEFAULT_EVENT_LIMIT: u32 = 10_000;
 /// Title of a record that has none.
 pub const UNTITLED: &str = "Recorded run";
+
+/// Title of a run after the name of its algorithm. A recorded run without a title would say the same thing twice.
+pub(crate) fn full_title(algorithm: &str, title: &str) -> String {
+    if algorithm == title { title.to_owned() } else { format!("{algorithm}: {title}") }
+}
 /// Greatest distance by which a process is moved in the arena, in thousandths of its size.
 const MAX_MOVE_PERMILLE: i16 = 1_000;
 

@@ -105,7 +105,8 @@ pub enum Warning {
     ScenarioChanged { title: &'static str },
     #[error("it keeps the rules that it was made with; corrected since then: {corrections}")]
     EarlierRules { corrections: String },
-    #[error("{} does not fit together; the first: {first}", remarks_subject(*count))]
+    /// The remarks of one kind about a recorded run: how many there are, and the first of them.
+    #[error("{first}{}", similar_remarks_suffix(*count))]
     Remarks { count: usize, first: String },
     #[error("it holds {count} executions: each is a fork of its own, and two of them can be compared")]
     Executions { count: usize },
@@ -124,9 +125,13 @@ impl Warning {
     }
 }
 
-/// Subject of the sentence of [`Warning::Remarks`].
-fn remarks_subject(count: usize) -> String {
-    if count == 1 { "one place of the record".to_owned() } else { format!("in {count} places the record") }
+/// Sentence that counts the remarks of a kind after the first, if there are any.
+fn similar_remarks_suffix(count: usize) -> String {
+    match count {
+        0 | 1 => String::new(),
+        2 => " There is 1 more note like this.".to_owned(),
+        count => format!(" There are {} more notes like this.", count - 1),
+    }
 }
 
 /// “, and 2 mistakes more”, if there are any.

@@ -24,6 +24,7 @@ mod link;
 
 #[doc(hidden)]
 pub use crate::former::document::*;
+pub(crate) use document::full_title;
 pub use document::{DEFAULT_EVENT_LIMIT, Document, DocumentBranch, DocumentView, OpenedDocument, UNTITLED};
 pub use error::{DocumentError, Warning};
 pub use exercise::{Density, Exercise, MAX_NOTE_CHARS, MAX_NOTES, MAX_QUESTIONS};
@@ -38,7 +39,7 @@ pub use shorthand::{enable_shorthand, read_script};
 
 use std::sync::Arc;
 
-use orrery_core::internal::{RecordInput, read_inputs};
+use orrery_core::internal::{RecordInput, read_inputs, remark_kinds};
 
 use crate::model::strip_bom;
 use crate::program::is_program;
@@ -106,6 +107,22 @@ pub(crate) fn open_inputs(
     open_executions(read_inputs(inputs, names)?)
 }
 
+/// One warning for each kind of remark about these runs.
+fn remark_warnings(runs: &[RecordedRun]) -> Vec<Warning> {
+    /// Greatest number of kinds that are shown. It's far more than an ordinary file has.
+    const MAX_KINDS: usize = 30;
+    let kinds = remark_kinds(runs);
+    let (shown, hidden) = kinds.split_at(kinds.len().min(MAX_KINDS));
+    let warning = |first: String, others: usize| Warning::Remarks { count: others + 1, first };
+    let mut warnings: Vec<Warning> =
+        shown.iter().map(|kind| warning(kind.first.to_string(), kind.others.len())).collect();
+    if !hidden.is_empty() {
+        let count: usize = hidden.iter().map(|kind| 1 + kind.others.len()).sum();
+        warnings.push(warning(format!("Only {MAX_KINDS} kinds of notes are shown. Notes not shown: {count}."), 0));
+    }
+    warnings
+}
+
 /// Makes a document of the first execution, with the remaining ones in its `others`.
 fn open_executions(runs: Vec<RecordedRun>) -> Result<OpenedDocument, DocumentError> {
     let execution_count = runs.len();
@@ -113,10 +130,7 @@ fn open_executions(runs: Vec<RecordedRun>) -> Result<OpenedDocument, DocumentErr
     if execution_count > 1 {
         warnings.push(Warning::Executions { count: execution_count });
     }
-    let remarks = || runs.iter().flat_map(|run| &run.remarks);
-    if let Some(first) = remarks().next() {
-        warnings.push(Warning::Remarks { count: remarks().count(), first: first.to_string() });
-    }
+    warnings.extend(remark_warnings(&runs));
     let mut runs = runs.into_iter();
     let Some(mut run) = runs.next() else { return Err(RecordedError::Empty.into()) };
     run.others = runs.map(Arc::new).collect();

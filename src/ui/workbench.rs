@@ -16,6 +16,7 @@ use super::learn;
 use super::panels::panels;
 use super::widgets::memo;
 use super::work;
+use crate::document::full_title;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{ActMessage, Input, PanelMessage, SelectionMessage, Shown};
@@ -70,7 +71,7 @@ pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Html {
                 { memoised(header::properties_row) }
             }
             <main class={compare::stage_class(session)} onwheel={link.callback(AppMessage::Wheel)}>
-                <h1 class="unseen">{ format!("{}: {}", session.card().name, session.run.title) }</h1>
+                <h1 class="unseen">{ full_title(session.card().name, &session.run.title) }</h1>
                 { pane(CanvasId::Arena, &app.arena, "arena", session.arena_label()) }
                 { pane(CanvasId::Diagram, &app.diagram, "diagram", diagram_label) }
                 if !pictures_only {

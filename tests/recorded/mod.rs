@@ -2,6 +2,9 @@
 
 mod edge_cases;
 mod diagrams;
+mod diagram_command;
+mod diagram_order;
+mod diagram_text;
 mod edit;
 mod forms;
 mod logs;

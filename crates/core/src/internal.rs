@@ -5,4 +5,5 @@
 
 pub use crate::former::contract::HasBehaviour;
 pub use crate::recorded::input::{RecordInput, read_inputs};
+pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::sim::stored::{StoredItem, versions_value};

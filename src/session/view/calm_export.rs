@@ -1,5 +1,6 @@
 //! Export of the calm view as a picture: its sentence, the run up to the playhead, and the answers of its question.
 
+use crate::document::full_title;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, ItemGroup};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Theme;
@@ -95,7 +96,7 @@ impl Shown {
     }
 
     fn calm_title(&self) -> String {
-        format!("{}: {}", self.algorithm_heading(), self.run.title)
+        full_title(&self.algorithm_heading(), &self.run.title)
     }
 
     fn calm_step_sentence(&self, event: u32) -> String {

@@ -1,5 +1,6 @@
 //! Pictures of a moment, the same for the screen, for a file and for paper.
 
+use crate::document::full_title;
 use crate::scene::arena::arena;
 use crate::scene::draw::display_list::{DisplayList, Stroke};
 use crate::scene::draw::path::pt;
@@ -161,7 +162,7 @@ impl Shown {
     fn header_and_footer(&self, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
         let (width, scale) = (options.width as f32, options.colours().enlargement());
         let header = if options.words {
-            let title = format!("{}: {}", self.card().name, self.run.title);
+            let title = full_title(self.card().name, &self.run.title);
             let sentence = format!("Step {event}. {}", sentence::event(self.recording(), event));
             page_frame::head(&title, &sentence, width, scale)
         } else {

@@ -10,6 +10,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::film::Film;
+use crate::document::full_title;
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::svg::{SvgOptions, element, svg_in};
@@ -60,7 +61,7 @@ fn background_tone(export_options: &ExportOptions) -> Option<Tone> {
 /// The picture as an SVG document that stands alone.
 pub fn svg(full_session: &Session, export_options: &ExportOptions) -> String {
     let (session, list) = (full_session.visible(), full_session.chosen_figure(export_options));
-    let title = format!("{}: {}, step {}", session.card().name, session.run.title, session.playback.event);
+    let title = format!("{}, step {}", full_title(session.card().name, &session.run.title), session.playback.event);
     let description = match full_session.exports_calm_view() {
         true => full_session.calm_heading().1,
         false => sentence::event(session.recording(), session.playback.event),
@@ -166,7 +167,7 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
         print_sheet.append_child(&line).ok().map(drop)
     };
     if !is_calm {
-        line("h1", &format!("{}: {}", session.card().name, session.run.title))?;
+        line("h1", &full_title(session.card().name, &session.run.title))?;
         line(
             "p",
             &format!(

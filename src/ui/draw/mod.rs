@@ -129,6 +129,7 @@ fn text_editor(panel: &DrawingPanel, dispatch: &Callback<Input>) -> Html {
             <ul class="plain" aria-live="polite">
                 if let Some(error) = &panel.refused { <li>{ error.clone() }</li> }
                 for remark in remarks { <li>{ remark.to_string() }</li> }
+                if panel.run.remarks.len() > MAX_REMARKS { <li>{ format!("… and {} more.", panel.run.remarks.len() - MAX_REMARKS) }</li> }
             </ul>
         </div>
     }

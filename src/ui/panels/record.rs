@@ -1,12 +1,13 @@
 //! What a recorded run holds, in place of the card and the settings of an algorithm.
 
+use orrery_core::internal::{RemarkKind, remark_kinds};
 use yew::prelude::*;
 
-use crate::recorded::RecordedRun;
+use crate::recorded::{Recorded, RecordedRun};
 use crate::session::{DrawMessage, Input, ReadMessage, Shown};
 use crate::ui::layout::header::text_button;
 
-/// Greatest number of remarks that are listed.
+/// Greatest number of kinds of remarks that are listed, and of remarks of each kind.
 const MAX_REMARKS: usize = 100;
 
 pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<Input>) -> Html {
@@ -17,10 +18,9 @@ pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<Input>) -> Ht
             <p>{ format!("Events: {event_count}. Messages: {message_count}. Processes: {process_count}.") }</p>
             <p>{ "What happened is given here, and no algorithm says what else could happen. You can still interfere: drop a message, \
                 and whatever depended on it does not happen." }</p>
-            if !run.remarks.is_empty() {
+            if let Some(recorded) = shown.recording().plan().recorded.clone().filter(|_| !run.remarks.is_empty()) {
                 <h4>{ "What does not fit together, or was left out" }</h4>
-                <ul class="plain">for remark in run.remarks.iter().take(MAX_REMARKS) { <li>{ remark.to_string() }</li> }</ul>
-                if run.remarks.len() > MAX_REMARKS { <p class="hint">{ format!("and {} more", run.remarks.len() - MAX_REMARKS) }</p> }
+                <RemarkList {recorded} />
             }
             <div class="verbs">
                 { text_button(dispatch, DrawMessage::FromRun.into(), "boxed", html! { "Draw it, up to this step" }) }
@@ -28,4 +28,27 @@ pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<Input>) -> Ht
             </div>
         </div>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct RemarkListProps {
+    recorded: Recorded,
+}
+
+/// The remarks, grouped by kind. As a component of its own, it groups them once instead of at every step.
+#[function_component]
+fn RemarkList(RemarkListProps { recorded }: &RemarkListProps) -> Html {
+    let kinds = remark_kinds([&*recorded.0]);
+    let mut lines = Vec::new();
+    for RemarkKind { first, others } in kinds.iter().take(MAX_REMARKS) {
+        lines.push(first.to_string());
+        lines.extend(others.iter().take(MAX_REMARKS - 1).map(ToString::to_string));
+        if others.len() >= MAX_REMARKS {
+            lines.push(format!("… and {} more like this.", others.len() + 1 - MAX_REMARKS));
+        }
+    }
+    if kinds.len() > MAX_REMARKS {
+        lines.push(format!("… and {} more of other kinds.", kinds.len() - MAX_REMARKS));
+    }
+    html! { <ul class="plain">for line in lines { <li>{ line }</li> }</ul> }
 }

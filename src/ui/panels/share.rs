@@ -4,6 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
+use crate::document::full_title;
 use crate::paint::path_data;
 use crate::paint::qr::{Code, qr_code};
 use crate::paint::svg::escape;
@@ -177,7 +178,7 @@ fn iframe_html(session: &Session) -> String {
         true => ("&view=watch", run_fragment(session), CALM_IFRAME_SIZE),
         false => ("", session.document_to_share().to_link().unwrap_or_default(), IFRAME_SIZE),
     };
-    let title = escape(&format!("{}: {}", session.card().name, session.visible().run.title));
+    let title = escape(&full_title(session.card().name, &session.visible().run.title));
     let source = escape(&format!("{}?embed=1{view_query}{fragment}", base_url()));
     format!(r#"<iframe src="{source}" width="{width}" height="{height}" style="border: 0" title="{title}"></iframe>"#)
 }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::document::full_title;
 use crate::model::Time;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
@@ -57,7 +58,7 @@ fn results(sweep: &SweepJob, dispatch: &Callback<Input>) -> Html {
     };
     html! {
         <>
-            <h3>{ format!("{}: {}", sweep.job.entry.card.name, sweep.title) }</h3>
+            <h3>{ full_title(sweep.job.entry.card.name, &sweep.title) }</h3>
             <progress max={seed_count.to_string()} value={tally.runs.to_string()} aria-label="Progress of the sweep"></progress>
             <p class="hint" role="status">{ format!("{} of {seed_count} runs, {status_text}{workers_note}.", tally.runs) }</p>
             if tally.runs > 0 {

@@ -16,6 +16,8 @@ use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
 /// Greatest duration of a run in microseconds, about a year, so that adding to its times cannot overflow.
 const MAX_DURATION_MICROS: i64 = 32_000_000 * SECOND as i64;
+/// Greatest number of columns. It's enough to give every event a column of its own.
+const MAX_COLUMNS: u32 = MAX_EVENTS as u32;
 
 /// Reason why a record is not opened.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -90,6 +92,21 @@ impl RunBuilder {
         self.run.remarks.push(Remark { line, text, event, is_mistake: false });
     }
 
+    /// Makes the run happen in the order in which its events were added, by giving each event a column of its own.
+    ///
+    /// The order is expressed as gaps, because the text of a drawing can hold those.
+    pub(super) fn keep_written_order(&mut self) {
+        let RecordedRun { events, messages, processes, .. } = &mut self.run;
+        let mut last_columns = vec![0u32; processes.len()];
+        for (index, event) in (0u32..).zip(events) {
+            let Some(last_column) = last_columns.get_mut(event.process.index()) else { continue };
+            // A receipt that directly follows its sending gets the next column anyway.
+            let mut sendings = event.receives.iter().filter_map(|message| messages[*message as usize].sent);
+            event.gap = if sendings.any(|sent| sent + 1 == index) { 0 } else { index - *last_column };
+            *last_column = index + 1;
+        }
+    }
+
     /// Sorts the events causally and finishes the run. A causal cycle, which a log may have, becomes a remark.
     pub fn build(self) -> Result<RecordedRun, RecordedError> {
         self.finish(false)
@@ -113,6 +130,9 @@ impl RunBuilder {
         }
         let timed = self.is_timed();
         let order = self.sort_causally(&lanes, timed, strict);
+        if self.run.events.iter().any(|event| event.place > MAX_COLUMNS) {
+            return Err(RecordedError::Form(format!("the drawing is wider than the limit of {MAX_COLUMNS} columns")));
+        }
         self.report_clock_skew();
         Ok(self.into_run(&order, timed))
     }
@@ -151,7 +171,7 @@ impl RunBuilder {
             let recorded = &builder.run.events[event as usize];
             let sent = recorded.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
             let sent = sent.map(column_of).max().unwrap_or(0);
-            let column = (previous + 1 + recorded.gap).max(sent + 1);
+            let column = previous.saturating_add(1).saturating_add(recorded.gap).max(sent.saturating_add(1));
             let key = if timed { recorded.time.unwrap_or(0) } else { i64::from(column) };
             builder.run.events[event as usize].place = column;
             ready.push(Reverse((key, lane, event)));

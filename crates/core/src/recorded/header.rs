@@ -29,7 +29,18 @@ pub fn header_json(run: &RecordedRun) -> Value {
     for (name, list) in lists.into_iter().filter(|(_, list)| !list.is_empty()) {
         header[name] = list.into();
     }
+    if has_written_order(run) {
+        header["order"] = WRITTEN_ORDER.into();
+    }
     header
+}
+
+/// Value of the header's `order` field that makes the events happen in the order of their lines.
+const WRITTEN_ORDER: &str = "lines";
+
+/// Whether every event has a column of its own, and would lose it without the gaps.
+fn has_written_order(run: &RecordedRun) -> bool {
+    run.events.iter().any(|event| event.gap > 0) && (1..).zip(&run.events).all(|(column, event)| event.place == column)
 }
 
 /// Cuts, notes and spans of the header, kept until all events are read.
@@ -38,19 +49,29 @@ pub struct HeaderAnnotations {
     cuts: Vec<Value>,
     notes: Vec<Value>,
     spans: Vec<Value>,
+    has_written_order: bool,
 }
 
 impl HeaderAnnotations {
     pub fn take_from(fields: &mut JsonObject<'_, Value>) -> HeaderAnnotations {
+        let has_written_order = fields.get("order").is_some_and(|order| order == WRITTEN_ORDER);
         let mut take_list = |name| match fields.take(name) {
             Some(Value::Array(take_list)) => take_list,
             _ => Vec::new(),
         };
-        HeaderAnnotations { cuts: take_list("cuts"), notes: take_list("notes"), spans: take_list("spans") }
+        HeaderAnnotations {
+            cuts: take_list("cuts"),
+            notes: take_list("notes"),
+            spans: take_list("spans"),
+            has_written_order,
+        }
     }
 
     /// Adds the annotations to the run, with their positions clamped to the lengths of the lanes.
     pub fn add_to(self, builder: &mut RunBuilder) {
+        if self.has_written_order {
+            builder.keep_written_order();
+        }
         let mut lane_lengths = vec![0u32; builder.run.processes.len()];
         for event in &builder.run.events {
             if let Some(lane_length) = lane_lengths.get_mut(event.process.index()) {

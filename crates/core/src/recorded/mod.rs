@@ -26,6 +26,7 @@ mod logs;
 mod names;
 mod objects;
 mod printed;
+pub(crate) mod remarks;
 mod run;
 mod scan;
 mod sequence;
@@ -34,6 +35,7 @@ mod spans;
 mod stamps;
 mod stored;
 mod text;
+mod tikz_rows;
 mod write_lines;
 mod write_sequence;
 mod write_text;
@@ -71,8 +73,12 @@ pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
     if let Some(journal) = fressian::journal_text(&bytes) {
         return Ok(journal);
     }
+    let text = match std::str::from_utf8(&bytes) {
+        Ok(_) => decode_text(bytes),
+        Err(_) => decode_text(bytes.clone()).or_else(|error| sequence::decode_around_diagram(&bytes, error)),
+    };
     // Console output may contain ANSI colour codes.
-    decode_text(bytes).map(|text| if text.contains("\u{1b}[") { strip_ansi(&text).into_owned() } else { text })
+    text.map(|text| if text.contains("\u{1b}[") { strip_ansi(&text).into_owned() } else { text })
 }
 
 /// File format of a recorded run.

@@ -16,6 +16,9 @@ pub enum Arrow {
 /// Longest first, so that no arrow is taken for the beginning of another one.
 const ARROWS: [&str; 5] = ["-->>", "->>", "-->", "->", "→"];
 
+/// Delimiter of a name that contains double quotes.
+pub const TRIPLE_QUOTE: &str = "\"\"\"";
+
 /// Whether a name without quotes ends before this character.
 pub fn ends_name(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, '(' | ')' | '[' | ']' | ',' | ':' | '@' | '#' | '"' | '?' | '→')
@@ -56,8 +59,36 @@ impl<'a> Scanner<'a> {
         Some(Arrow::Lost)
     }
 
-    /// Takes a name: letters, digits and most signs, or anything in double quotes.
+    /// Takes several empty columns, written as `.:12`, and returns their number.
+    pub fn take_counted_gap(&mut self) -> Option<u32> {
+        let after = self.rest.strip_prefix(".:")?;
+        let rest = after.trim_start_matches(|letter: char| letter.is_ascii_digit());
+        let columns = after[..after.len() - rest.len()].parse().ok()?;
+        self.rest = rest;
+        Some(columns)
+    }
+
+    /// Takes a name in triple quotes, where a backslash escapes a quote or another backslash.
+    ///
+    /// Ordinary quotes can't have escapes, because saved drawings have names that end in a backslash.
+    fn take_triple_quoted(&mut self) -> Option<String> {
+        let mut letters = self.rest.strip_prefix(TRIPLE_QUOTE)?.chars();
+        let mut name = String::new();
+        while !letters.as_str().starts_with('"') {
+            match letters.next()? {
+                '\\' if letters.as_str().starts_with(['"', '\\']) => name.extend(letters.next()),
+                letter => name.push(letter),
+            }
+        }
+        self.rest = letters.as_str().strip_prefix(TRIPLE_QUOTE).filter(|_| !name.trim().is_empty())?;
+        Some(name)
+    }
+
+    /// Takes a name: letters, digits and most signs, or anything in double or triple quotes.
     pub fn take_name(&mut self) -> Option<String> {
+        if let Some(name) = self.take_triple_quoted() {
+            return Some(name);
+        }
         if let Some(quoted) = self.rest.strip_prefix('"') {
             let end = quoted.find('"')?;
             self.rest = &quoted[end + 1..];
@@ -135,8 +166,14 @@ pub fn unescape_hashes(text: &str) -> String {
 /// Line without its comment, which begins with `#` at its start or after a blank, outside quotes and parentheses.
 pub fn without_comment(line: &str) -> &str {
     let (mut in_quotes, mut depth, mut previous) = (false, 0u32, ' ');
+    let mut name_end = 0;
     for (offset, letter) in line.char_indices() {
+        let mut scanner = Scanner::new(&line[offset..]);
         match letter {
+            _ if offset < name_end => {}
+            '"' if depth == 0 && !in_quotes && scanner.take_triple_quoted().is_some() => {
+                name_end = line.len() - scanner.rest.len();
+            }
             '"' if depth == 0 => in_quotes = !in_quotes,
             '(' if previous != '\\' && !in_quotes => depth += 1,
             ')' if previous != '\\' && !in_quotes => depth = depth.saturating_sub(1),

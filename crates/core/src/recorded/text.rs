@@ -91,6 +91,8 @@ impl DrawingReader {
             if rest.take("[") {
                 // Skip the label of a span, which is not an event name.
                 let _ = rest.take_name();
+            } else if rest.take_counted_gap().is_some() {
+                // The count is not an event name.
             } else if let Some(event) = rest.take_name() {
                 self.event_names.insert(event, ());
             } else if rest.take_parenthesised().is_none() {
@@ -177,10 +179,10 @@ impl DrawingReader {
         if let Some(role) = role {
             self.builder.run.processes[process.index()].role = role;
         }
-        let mut gap = 0;
+        let mut gap = 0u32;
         for item in items {
             match item {
-                LaneItem::Gap => gap += 1,
+                LaneItem::Gap(columns) => gap = gap.saturating_add(columns),
                 LaneItem::Event { name, description: text, time } => {
                     let event =
                         RecordedEvent { name: name.into(), words: text.into(), time, gap, ..self.blank_event(process) };
@@ -421,10 +423,20 @@ fn bad_time_error(given: &str) -> String {
 
 /// Element of a lane's line.
 enum LaneItem {
-    Gap,
-    Event { name: String, description: String, time: Option<i64> },
-    SpanBegin { label: String, time: Option<i64> },
-    SpanEnd { time: Option<i64> },
+    /// Number of empty columns.
+    Gap(u32),
+    Event {
+        name: String,
+        description: String,
+        time: Option<i64>,
+    },
+    SpanBegin {
+        label: String,
+        time: Option<i64>,
+    },
+    SpanEnd {
+        time: Option<i64>,
+    },
 }
 
 fn parse_lane_item(scanner: &mut Scanner<'_>) -> Result<LaneItem, String> {
@@ -442,9 +454,12 @@ fn parse_lane_item(scanner: &mut Scanner<'_>) -> Result<LaneItem, String> {
         let text = text.ok_or("A span begins with its name: [down, or [(critical section)")?;
         return Ok(LaneItem::SpanBegin { label: text, time: take_time(scanner)? });
     }
+    if let Some(columns) = scanner.take_counted_gap() {
+        return Ok(LaneItem::Gap(columns));
+    }
     if scanner.rest.starts_with('.') && scanner.rest[1..].chars().next().is_none_or(|next| !next.is_alphanumeric()) {
         scanner.rest = &scanner.rest[1..];
-        return Ok(LaneItem::Gap);
+        return Ok(LaneItem::Gap(1));
     }
     if scanner.rest.starts_with('(') {
         let text = scanner.take_parenthesised().ok_or("A “(” has no “)”.")?;

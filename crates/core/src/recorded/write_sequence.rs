@@ -1,15 +1,17 @@
 //! Writing a recorded run as a sequence diagram of Mermaid or PlantUML.
 //!
-//! Sequence diagrams show the sending and the receipt of a message at one height. So each lane is written in its order,
-//! and an event waits until the other end of its message is next. Where all wait, because messages cross or overtake
-//! each other, the earliest sending becomes a note, and its arrow stands at the receipt. Spans and cuts are notes where
-//! they begin and end.
+//! Sequence diagrams show the sending and the receipt of a message at one height. So events are written in the order of
+//! the run, but an event waits until the other end of its message is next. Where all wait, because messages cross or
+//! overtake each other, the earliest sending becomes a note, and its arrow stands at the receipt. Spans and cuts are
+//! notes where they begin and end.
+
+use std::collections::BTreeSet;
 
 use super::embedded_source;
 use super::run::RecordedRun;
 use super::sequence::Language;
 use super::write_text::write_text;
-use crate::model::ProcessId;
+use crate::model::{ProcessId, is_control_or_bidi};
 
 /// The run as a sequence diagram.
 pub fn write_sequence(run: &RecordedRun, language: Language) -> String {
@@ -54,50 +56,33 @@ impl DiagramWriter<'_> {
         let mut next_in_lane = vec![0usize; usize::from(process_count)];
         // For each message: whether its arrow is written, and whether the arrow is deferred to the receipt.
         let (mut has_arrow, mut is_deferred) = (vec![false; run.messages.len()], vec![false; run.messages.len()]);
-        let mut remaining = run.events.len();
-        while remaining > 0 {
-            let mut made_progress = false;
-            for process in ProcessId::all(process_count) {
-                while let Some(&event) = run.lane(process).get(next_in_lane[process.index()]) {
-                    let recorded = &run.events[event as usize];
-                    let is_next = |other: u32| {
-                        let process = run.events[other as usize].process;
-                        run.lane(process).get(next_in_lane[process.index()]) == Some(&other)
-                    };
-                    let first_receipt = |message: &u32| run.messages[*message as usize].received.first().copied();
-                    // An arrow can be written once its receipt is next; a receipt waits until the arrow is written or
-                    // deferred.
-                    let can_send = recorded
-                        .sends
-                        .iter()
-                        .all(|message| is_deferred[*message as usize] || first_receipt(message).is_none_or(is_next));
-                    let can_receive = recorded.receives.iter().all(|message| {
-                        let has_sending = run.messages[*message as usize].sent.is_some();
-                        !has_sending || has_arrow[*message as usize] || is_deferred[*message as usize]
-                    });
-                    if !can_send || !can_receive {
-                        break;
-                    }
-                    self.write_gaps_up_to(process, next_in_lane[process.index()]);
-                    self.write_event(event, &mut has_arrow, &is_deferred);
-                    next_in_lane[process.index()] += 1;
-                    remaining -= 1;
-                    made_progress = true;
-                }
-            }
-            if !made_progress {
+        // The next event of each lane, in the order of the run.
+        let mut next_events: BTreeSet<u32> =
+            ProcessId::all(process_count).filter_map(|process| run.lane(process).first().copied()).collect();
+        loop {
+            // An arrow can be written once its receipt is next; a receipt waits until the arrow is written or deferred.
+            let can_send = |message: &u32| {
+                let first_receipt = run.messages[*message as usize].received.first();
+                is_deferred[*message as usize] || first_receipt.is_none_or(|receipt| next_events.contains(receipt))
+            };
+            let is_written = |message: &u32| has_arrow[*message as usize] || is_deferred[*message as usize];
+            let can_receive = |message: &u32| run.messages[*message as usize].sent.is_none() || is_written(message);
+            let candidates = || next_events.iter().map(|event| (*event, &run.events[*event as usize]));
+            let ready = candidates()
+                .find(|(_, recorded)| recorded.sends.iter().all(can_send) && recorded.receives.iter().all(can_receive));
+            let Some((event, recorded)) = ready else {
                 // All lanes are blocked: defer the arrows of the earliest sending, which is written as a note.
-                let blocked_events = ProcessId::all(process_count)
-                    .filter_map(|process| run.lane(process).get(next_in_lane[process.index()]).copied());
-                let is_unwritten = |message: &&u32| !is_deferred[**message as usize] && !has_arrow[**message as usize];
-                let sending = blocked_events
-                    .filter(|event| run.events[*event as usize].sends.iter().any(|message| is_unwritten(&message)))
-                    .min();
-                let Some(event) = sending else { break };
-                for message in &run.events[event as usize].sends {
-                    is_deferred[*message as usize] = true;
-                }
-            }
+                let sending = candidates().find(|(_, recorded)| !recorded.sends.iter().all(is_written));
+                let Some((_, sending)) = sending else { break };
+                sending.sends.iter().for_each(|message| is_deferred[*message as usize] = true);
+                continue;
+            };
+            let position = &mut next_in_lane[recorded.process.index()];
+            self.write_gaps_up_to(recorded.process, *position);
+            self.write_event(event, &mut has_arrow, &is_deferred);
+            *position += 1;
+            next_events.remove(&event);
+            next_events.extend(run.lane(recorded.process).get(*position));
         }
         for process in ProcessId::all(process_count) {
             self.write_gaps_up_to(process, next_in_lane[process.index()]);
@@ -194,20 +179,57 @@ impl DiagramWriter<'_> {
         self.lines.push(format!("{keyword} over p{}: {}", process.0 + 1, self.escape_label(text)));
     }
 
-    /// Text in which the special characters of the language are numeric entities.
+    /// Text in which everything that the language would take for markup is written as a character code.
     fn escape_label(&self, text: &str) -> String {
+        let letters: Vec<char> = text.replace(is_control_or_bidi, " ").trim().chars().collect();
+        let has_keyword = self.language == Language::Mermaid && MERMAID_KEYWORDS.iter().any(|word| text.contains(word));
         let mut out = String::with_capacity(text.len());
-        let mut letters = text.chars().peekable();
-        while let Some(letter) = letters.next() {
-            // PlantUML would read a tag as markup.
-            let begins_tag = letter == '<' && letters.peek().is_some_and(|next| next.is_alphabetic() || *next == '/');
-            match (self.language, letter) {
-                (_, '\n') | (Language::PlantUml, '"') => out.push(' '),
-                (Language::Mermaid, '#' | ';' | '<' | '>') => out.push_str(&format!("#{};", letter as u32)),
-                (Language::PlantUml, '<') if begins_tag => out.push_str("&#60;"),
+        for (index, &letter) in letters.iter().enumerate() {
+            let (previous, next) = (letters[..index].last().copied(), letters.get(index + 1).copied());
+            match self.language {
+                Language::Mermaid if is_mermaid_markup(letter, next) || (letter == ':' && has_keyword) => {
+                    out.push_str(&format!("#{};", u32::from(letter)));
+                }
+                // PlantUML also knows `&#92;`, but some versions crash on it.
+                Language::PlantUml if is_plantuml_markup(previous, letter, next) => {
+                    out.push_str(&format!("<U+{:04X}>", u32::from(letter)));
+                }
                 _ => out.push(letter),
             }
         }
         out
+    }
+}
+
+/// Words that Mermaid treats specially when a colon follows, even in a label.
+const MERMAID_KEYWORDS: [&str; 3] = ["wrap", "style", "classDef"];
+
+/// Whether Mermaid could read this character as part of an entity, a tag, a line break, a directive, or a formula.
+fn is_mermaid_markup(letter: char, next: Option<char>) -> bool {
+    match letter {
+        '#' | ';' | '<' | '>' | '\\' => true,
+        '&' => next.is_some_and(|next| !next.is_whitespace()),
+        '%' | '$' => next == Some(letter),
+        '@' => next == Some('{'),
+        // Quotes around a whole name would be read as its delimiters.
+        '"' => next.is_none(),
+        _ => false,
+    }
+}
+
+/// Whether PlantUML could read this character as Creole markup, as a comment, or as a call of its preprocessor.
+fn is_plantuml_markup(previous: Option<char>, letter: char, next: Option<char>) -> bool {
+    let is_beside = |other: char| previous == Some(other) || next == Some(other);
+    match letter {
+        '\\' | '~' | '"' => true,
+        // Headings, lists, and tables.
+        '=' | '*' | '#' | '|' if previous.is_none() => true,
+        '*' | '/' | '_' | '-' | '[' | '{' => is_beside(letter),
+        '.' => previous.is_none() && next == Some('.'),
+        '\'' => is_beside('/'),
+        '%' | '$' => next.is_some_and(|next| next.is_alphabetic() || next == '_'),
+        '&' => next.is_some_and(|next| next.is_alphabetic() || next == '#'),
+        '<' => next.is_some_and(|next| !next.is_whitespace() && !next.is_ascii_digit() && next != '='),
+        _ => false,
     }
 }

@@ -4,13 +4,15 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use super::run::{RecordedEvent, RecordedRun, Span};
-use super::scan::ends_name;
+use super::run::{MAX_LABEL_CHARS, RecordedEvent, RecordedRun, Span};
+use super::scan::{TRIPLE_QUOTE, ends_name};
 use super::text::MAX_DRAWING_BYTES;
 use crate::model::{ProcessId, is_control_or_bidi};
 
 /// Events in one line of a lane.
 const ITEMS_PER_LINE: usize = 24;
+/// Widest gap that is written as dots. A wider one is written as a count.
+const MAX_GAP_DOTS: u32 = 4;
 
 /// The run as text, if [`read_text`](super::read_text) takes a text of that length.
 pub fn write_short_text(run: &RecordedRun) -> Option<String> {
@@ -47,18 +49,7 @@ pub fn write_text(run: &RecordedRun) -> String {
         push_line(format!("title: {}", escape_text(&run.title)));
     }
     for process in ProcessId::all(run.processes.len() as u16) {
-        let recorded = &run.processes[process.index()];
-        let role =
-            if recorded.role.is_empty() { String::new() } else { format!(" {}", in_parentheses(&recorded.role)) };
-        let items = lane_items(run, process);
-        let mut parts = items.chunks(ITEMS_PER_LINE).map(|items| items.join(" ")).collect::<Vec<_>>();
-        if parts.is_empty() {
-            parts.push(String::new());
-        }
-        for (index, items) in parts.into_iter().enumerate() {
-            let role = if index == 0 { &*role } else { "" };
-            push_line(format!("{}{role}: {items}", quote_name(&recorded.name)).trim_end().to_owned());
-        }
+        lane_lines(run, process).into_iter().for_each(&mut push_line);
     }
     for message in &run.messages {
         let event = |event: u32| event_name(run, event);
@@ -77,7 +68,8 @@ pub fn write_text(run: &RecordedRun) -> String {
     }
     for note in &run.notes {
         let events: Vec<String> = note.events.iter().map(|event| event_name(run, *event)).collect();
-        push_line(format!("note {}: {}", events.join(" "), escape_text(&note.text)).replace("note :", "note:"));
+        let separator = if events.is_empty() { "" } else { " " };
+        push_line(format!("note{separator}{}: {}", events.join(" "), escape_text(&note.text)));
     }
     for cut in &run.cuts {
         let last_events = ProcessId::all(run.processes.len() as u16).zip(&cut.inside);
@@ -88,6 +80,30 @@ pub fn write_text(run: &RecordedRun) -> String {
         push_line(format!("cut{name_suffix}: {}", last_events.join(" ")));
     }
     out
+}
+
+/// The lines of a lane, each short enough to be read again.
+fn lane_lines(run: &RecordedRun, process: ProcessId) -> Vec<String> {
+    let recorded = &run.processes[process.index()];
+    let name = quote_name(&recorded.name);
+    // A role, even an empty one, tells a lane from the statement that has the same name.
+    let is_keyword = ["title", "note", "cut"].contains(&recorded.name.as_str());
+    let header = |role: &str| {
+        if is_keyword || !role.is_empty() { format!("{name} {}:", in_parentheses(role)) } else { format!("{name}:") }
+    };
+    let mut lines = Vec::new();
+    let (mut line, mut item_count) = (header(&recorded.role), 0);
+    for item in lane_items(run, process) {
+        if item_count == ITEMS_PER_LINE || (item_count > 0 && line.len() + 1 + item.len() > MAX_LABEL_CHARS) {
+            lines.push(std::mem::replace(&mut line, header(if is_keyword { &recorded.role } else { "" })));
+            item_count = 0;
+        }
+        line.push(' ');
+        line.push_str(&item);
+        item_count += 1;
+    }
+    lines.push(line);
+    lines
 }
 
 /// The items of a lane as text: events, gaps and the brackets of spans.
@@ -117,7 +133,8 @@ fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
             }
         }
         let Some(event) = lane.get(index as usize).and_then(|event| run.event(*event)) else { continue };
-        items.extend(std::iter::repeat_n(".".to_owned(), event.gap as usize));
+        // A gap only counts if its event is on the same line, so the two are one item.
+        let gap = if event.gap > MAX_GAP_DOTS { format!(".:{} ", event.gap) } else { ". ".repeat(event.gap as usize) };
         let description = if event.words.is_empty() { String::new() } else { in_parentheses(&event.words) };
         let item = match (event.name.is_empty(), description.is_empty()) {
             // An event without a name or a description is referred to by its number in the lane.
@@ -126,7 +143,7 @@ fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
             (false, true) => quote_name(&event.name).into_owned(),
             (false, false) => format!("{} {description}", quote_name(&event.name)),
         };
-        items.push(if event.time.is_some() { item + &time(event.time) } else { item });
+        items.push(format!("{gap}{item}{}", time(event.time)));
     }
     items
 }
@@ -141,17 +158,33 @@ fn event_name(run: &RecordedRun, event: u32) -> String {
 
 /// A name, in quotes where it needs them.
 fn quote_name(name: &str) -> Cow<'_, str> {
-    let is_plain = name.chars().any(char::is_alphanumeric) && !name.contains(ends_name) && !name.contains("->");
-    if is_plain { name.into() } else { format!("\"{}\"", escape_text(name).replace('"', "'")).into() }
+    let has_delimiter = name.contains(ends_name) || name.contains("->") || name.starts_with('.');
+    if name.chars().any(char::is_alphanumeric) && !has_delimiter {
+        return name.into();
+    }
+    let name = on_one_line(name);
+    if !name.contains('"') {
+        return format!("\"{name}\"").into();
+    }
+    format!("{TRIPLE_QUOTE}{}{TRIPLE_QUOTE}", name.replace('\\', "\\\\").replace('"', "\\\"")).into()
 }
 
-/// Text on one line.
+fn on_one_line(text: &str) -> String {
+    text.replace(is_control_or_bidi, " ").trim().to_owned()
+}
+
+/// Text for the end of a line. A `#` is escaped where it would begin a comment, or where it would take the text's own
+/// backslash for its escape.
 fn escape_text(text: &str) -> String {
-    text.chars()
-        .map(|letter| if is_control_or_bidi(letter) { ' ' } else { letter })
-        .collect::<String>()
-        .trim()
-        .replace(" #", " \\#")
+    let (mut out, mut previous) = (String::with_capacity(text.len()), ' ');
+    for letter in on_one_line(text).chars() {
+        if letter == '#' && (previous.is_whitespace() || previous == '\\') {
+            out.push('\\');
+        }
+        out.push(letter);
+        previous = letter;
+    }
+    out
 }
 
 fn in_parentheses(text: &str) -> String {

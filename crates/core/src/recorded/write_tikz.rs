@@ -1,7 +1,10 @@
 //! Writing a recorded run as a picture in TikZ.
 
+use std::collections::BTreeMap;
+
 use super::embedded_source;
 use super::run::{RecordedRun, Span};
+use super::tikz_rows::{Column, Row, Rows, TEXT_WIDTH};
 use super::write_text::write_text;
 use crate::model::ProcessId;
 
@@ -11,6 +14,8 @@ const MIN_LANE_HEIGHT: f32 = 1.5;
 /// Width of a character of a label, and of its longest line, in centimetres.
 const CHAR_WIDTH: f32 = 0.14;
 const MAX_LABEL_WIDTH: f32 = 3.0;
+/// How much wider the name of a lane is than a label of the same length.
+const NAME_SCALE: f32 = 1.3;
 
 /// The run as a TikZ picture for a LaTeX document. `stamps` holds the text below each event; a text of only spaces
 /// becomes an empty box of that width, to be filled in.
@@ -21,17 +26,27 @@ pub fn write_tikz(run: &RecordedRun, stamps: &[String]) -> String {
         lane_height: lane_height(run),
         has_stamps: !stamps.is_empty(),
     };
-    let mut lines = Vec::new();
-    writer.draw_lanes(&mut lines);
-    writer.draw_events(stamps, &mut lines);
-    writer.draw_messages(&mut lines);
-    writer.draw_cuts(&mut lines);
-    let picture = lines.join("\n");
+    let mut rows = writer.break_into_rows(stamps);
+    writer.draw_lanes(&mut rows);
+    writer.draw_events(stamps, &mut rows);
+    writer.draw_messages(&mut rows);
+    writer.draw_cuts(&mut rows);
+    // Widths are estimates, so LaTeX also checks a picture that seems to fit, unless there is plenty of room.
+    let may_be_too_wide = rows.0.len() > 1 || rows.0.iter().any(|row| row.width > 0.75 * TEXT_WIDTH);
+    let pictures: Vec<String> = rows.0.iter().map(|row| picture(&row.commands, may_be_too_wide)).collect();
+    let pictures = pictures.join("\\par\\bigskip\n");
     let engine_hint =
-        if picture.chars().all(is_portable_char) { "" } else { ", and LuaLaTeX with a font that has all letters" };
-    let begin = "\\begin{tikzpicture}[>=stealth, event/.style={circle, fill, inner sep=1.5pt}]";
-    let text = format!("% Needs \\usepackage{{tikz}}{engine_hint}\n{begin}\n{picture}\n\\end{{tikzpicture}}\n");
+        if pictures.chars().all(is_portable_char) { "" } else { ", and LuaLaTeX with a font that has all letters" };
+    let text = format!("% Needs \\usepackage{{tikz}}{engine_hint}\n{pictures}");
     embedded_source::embed_source(text, "%", &write_text(run))
+}
+
+/// A `tikzpicture` with these commands. If it may be too wide, LaTeX is told to shrink it to the width of the line.
+fn picture(commands: &[String], may_be_too_wide: bool) -> String {
+    const BEGIN: &str = "\\begin{tikzpicture}[>=stealth, event/.style={circle, fill, inner sep=1.5pt}]";
+    const SHRINK: &str = "\\noindent\\resizebox{\\ifdim\\width>\\linewidth\\linewidth\\else\\width\\fi}{!}";
+    let picture = format!("{BEGIN}\n{}\n\\end{{tikzpicture}}", commands.join("\n"));
+    if may_be_too_wide { format!("{SHRINK}{{%\n{picture}}}\n") } else { format!("{picture}\n") }
 }
 
 struct TikzWriter<'a> {
@@ -74,19 +89,21 @@ fn text_width(text: &str) -> f32 {
     text.chars().count() as f32 * CHAR_WIDTH
 }
 
+/// How far the label and the timestamp of an event reach to its left and to its right.
+fn label_extents(run: &RecordedRun, stamps: &[String], event: u32) -> (f32, f32) {
+    let stamp = stamps.get(event as usize).map_or(0.0, |stamp| text_width(stamp)) / 2.0;
+    let label_width = text_width(&event_label(run, event)).min(MAX_LABEL_WIDTH);
+    let (left, right) = match label_side(run, event) {
+        Side::Left => (label_width, 0.0),
+        Side::Middle => (label_width / 2.0, label_width / 2.0),
+        Side::Right => (0.0, label_width),
+    };
+    (left.max(stamp), right.max(stamp))
+}
+
 /// Distance of each column from the left, with space for the labels of events and messages.
 fn lay_out_columns(run: &RecordedRun, stamps: &[String]) -> Vec<f32> {
-    // How far the label of an event reaches to its left and to its right.
-    let label_extents = |event: u32| {
-        let stamp = stamps.get(event as usize).map_or(0.0, |stamp| text_width(stamp)) / 2.0;
-        let label_width = text_width(&event_label(run, event)).min(MAX_LABEL_WIDTH);
-        let (left, right) = match label_side(run, event) {
-            Side::Left => (label_width, 0.0),
-            Side::Middle => (label_width / 2.0, label_width / 2.0),
-            Side::Right => (0.0, label_width),
-        };
-        (left.max(stamp), right.max(stamp))
-    };
+    let label_extents = |event: u32| label_extents(run, stamps, event);
     let last_column = run.events.iter().map(|event| event.place).max().unwrap_or(0) as usize;
     let mut events_by_column: Vec<Vec<u32>> = vec![Vec::new(); last_column + 1];
     (0..).zip(&run.events).for_each(|(event, recorded)| events_by_column[recorded.place as usize].push(event));
@@ -143,13 +160,24 @@ impl TikzWriter<'_> {
         previous_x + (next_x - previous_x).min(MIN_COLUMN_WIDTH) / 2.0
     }
 
-    fn draw_lanes(&self, out: &mut Vec<String>) {
-        for (number, process) in (0..).map(ProcessId).zip(&self.run.processes) {
-            let (y, end) = (self.lane_y(number), self.end_x());
-            out.push(format!(
-                "  \\draw (0,{y:.2}) node[left] {{{}}} -- ({end:.2},{y:.2});",
-                escape_latex(&process.name)
-            ));
+    fn break_into_rows(&self, stamps: &[String]) -> Rows {
+        let mut columns: BTreeMap<u32, Column> = BTreeMap::new();
+        for (event, recorded) in (0u32..).zip(&self.run.events) {
+            let (x, (left, right)) = (self.event_x(event), label_extents(self.run, stamps, event));
+            let column = columns.entry(recorded.place).or_insert(Column { x, reach: (x, x) });
+            column.reach = (column.reach.0.min(x - left), column.reach.1.max(x + right));
+        }
+        let name_widths = self.run.processes.iter().map(|process| NAME_SCALE * text_width(&process.name));
+        let name_width = name_widths.fold(0.0, f32::max) + 2.0 * CHAR_WIDTH;
+        Rows::new(&columns.into_values().collect::<Vec<_>>(), self.end_x(), MIN_COLUMN_WIDTH / 2.0, name_width)
+    }
+
+    fn draw_lanes(&self, rows: &mut Rows) {
+        for Row { left, right, commands, .. } in &mut rows.0 {
+            for (number, process) in (0..).map(ProcessId).zip(&self.run.processes) {
+                let (y, name) = (self.lane_y(number), escape_latex(&process.name));
+                commands.push(format!("  \\draw ({left:.2},{y:.2}) node[left] {{{name}}} -- ({right:.2},{y:.2});"));
+            }
         }
         for (number, span) in self.run.spans.iter().enumerate() {
             // Labels of overlapping spans are stacked.
@@ -160,14 +188,19 @@ impl TikzWriter<'_> {
             // A white line erases the lane while its process is down.
             let style = if span.is_down() { "white, line width=2pt" } else { "line width=3pt, black!40" };
             let to = to.max(from + 0.2);
-            out.push(format!("  \\draw[{style}] ({from:.2},{y:.2}) -- ({to:.2},{y:.2});"));
             let text = escape_latex(words);
-            let (label_x, label_y) = ((from + to) / 2.0, y - 0.28 * row - if self.has_stamps { 0.35 } else { 0.0 });
-            out.push(format!("  \\node[below] at ({label_x:.2},{label_y:.2}) {{\\tiny {text}}};"));
+            let label_y = y - 0.28 * row - if self.has_stamps { 0.35 } else { 0.0 };
+            // A span that begins on a break belongs to the row after it.
+            for Row { left, right, commands, .. } in rows.between(from + 0.1, to) {
+                let (from, to) = (from.max(*left), to.min(*right));
+                let label_x = (from + to) / 2.0;
+                commands.push(format!("  \\draw[{style}] ({from:.2},{y:.2}) -- ({to:.2},{y:.2});"));
+                commands.push(format!("  \\node[below] at ({label_x:.2},{label_y:.2}) {{\\tiny {text}}};"));
+            }
         }
     }
 
-    fn draw_events(&self, stamps: &[String], out: &mut Vec<String>) {
+    fn draw_events(&self, stamps: &[String], rows: &mut Rows) {
         for (event, recorded) in (0u32..).zip(&self.run.events) {
             let label = event_label(self.run, event);
             let label_option = if label.is_empty() {
@@ -194,11 +227,11 @@ impl TikzWriter<'_> {
                     format!(", label={{below:{{\\scriptsize {content}}}}}")
                 });
             let (x, y) = (self.event_x(event), self.lane_y(recorded.process));
-            out.push(format!("  \\node[event{label_option}{stamp_option}] (e{event}) at ({x:.2},{y:.2}) {{}};"));
+            rows.push_at(x, format!("  \\node[event{label_option}{stamp_option}] (e{event}) at ({x:.2},{y:.2}) {{}};"));
         }
     }
 
-    fn draw_messages(&self, out: &mut Vec<String>) {
+    fn draw_messages(&self, rows: &mut Rows) {
         let run = self.run;
         for message in &run.messages {
             let text = if message.text.is_empty() {
@@ -212,37 +245,64 @@ impl TikzWriter<'_> {
                         (self.event_x(sent) + 0.62 * MIN_COLUMN_WIDTH, self.lane_y(run.events[sent as usize].process));
                     let cross_node = if message.lost { " node[pos=1] {$\\times$}" } else { "" };
                     let end_y = y + (self.lane_y(to) - y) * 0.62;
-                    out.push(format!("  \\draw[->, dashed] (e{sent}) -- ({x:.2},{end_y:.2}){cross_node}{text};"));
+                    rows.push_at(
+                        self.event_x(sent),
+                        format!("  \\draw[->, dashed] (e{sent}) -- ({x:.2},{end_y:.2}){cross_node}{text};"),
+                    );
                 }
                 (Some(sent), _) => {
                     for received in &message.received {
-                        out.push(format!("  \\draw[->] (e{sent}) --{text} (e{received});"));
+                        self.draw_arrow(sent, *received, &text, rows);
                     }
                 }
                 (None, _) => {
                     for received in &message.received {
                         let y = self.lane_y(run.events[*received as usize].process) + 0.4 * self.lane_height;
                         let x = self.event_x(*received) - 0.6 * MIN_COLUMN_WIDTH;
-                        out.push(format!("  \\draw[->, dashed] ({x:.2},{y:.2}) -- (e{received});"));
+                        rows.push_at(
+                            self.event_x(*received),
+                            format!("  \\draw[->, dashed] ({x:.2},{y:.2}) -- (e{received});"),
+                        );
                     }
                 }
             }
         }
     }
 
-    fn draw_cuts(&self, out: &mut Vec<String>) {
+    /// Draws the arrow between two events. If it crosses breaks, each row gets its piece, and the longest has the label.
+    fn draw_arrow(&self, sent: u32, received: u32, label: &str, rows: &mut Rows) {
+        let position = |event: u32| (self.event_x(event), self.lane_y(self.run.events[event as usize].process));
+        let ((from_x, from_y), (to_x, to_y)) = (position(sent), position(received));
+        let point = |x: f32| format!("({x:.2},{:.2})", from_y + (to_y - from_y) * (x - from_x) / (to_x - from_x));
+        let rows = rows.between(from_x, to_x);
+        let length = |index: &usize| rows[*index].right.min(to_x) - rows[*index].left.max(from_x);
+        let longest = (0..rows.len()).max_by(|a, b| length(a).total_cmp(&length(b)));
+        let last = rows.len() - 1;
+        for (index, row) in rows.iter_mut().enumerate() {
+            let from = if index == 0 { format!("(e{sent})") } else { point(row.left) };
+            let (head, to) = if index == last { ("[->]", format!("(e{received})")) } else { ("", point(row.right)) };
+            let label = if Some(index) == longest { label } else { "" };
+            row.commands.push(format!("  \\draw{head} {from} --{label} {to};"));
+        }
+    }
+
+    fn draw_cuts(&self, rows: &mut Rows) {
         for cut in &self.run.cuts {
             let points = ProcessId::all(self.run.processes.len() as u16).zip(&cut.inside);
-            let points = points.map(|(process, inside)| {
-                format!("({:.2},{:.2})", self.x_after(process, *inside), self.lane_y(process))
-            });
-            let points = points.collect::<Vec<_>>().join(" -- ");
+            let points: Vec<(f32, f32)> =
+                points.map(|(process, inside)| (self.x_after(process, *inside), self.lane_y(process))).collect();
             let name = if cut.name.is_empty() {
                 String::new()
             } else {
                 format!(" node[below] {{\\scriptsize {}}}", escape_latex(&cut.name))
             };
-            out.push(format!("  \\draw[very thick, dashed] {points}{name};"));
+            let xs = || points.iter().map(|(x, _)| *x);
+            for row in rows.between(xs().fold(f32::MAX, f32::min), xs().fold(0.0, f32::max)) {
+                // Where the cut crosses a lane in another row, it runs along the edge of this one.
+                let points = points.iter().map(|(x, y)| format!("({:.2},{y:.2})", x.max(row.left).min(row.right)));
+                let points = points.collect::<Vec<_>>().join(" -- ");
+                row.commands.push(format!("  \\draw[very thick, dashed] {points}{name};"));
+            }
         }
     }
 }

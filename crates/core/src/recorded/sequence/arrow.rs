@@ -1,6 +1,7 @@
 //! Parses an arrow line of a sequence diagram: its two ends, its direction and its label.
 
 use super::Dialect;
+use super::statements::strip_keyword;
 
 /// Parsed arrow. Each end is the name of a lane, or empty for the margin of the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -10,6 +11,8 @@ pub struct Arrow {
     pub direction: Direction,
     pub is_lost: bool,
     pub is_dotted: bool,
+    /// Whether the arrow has the style `hidden`, so that it isn't drawn.
+    pub is_hidden: bool,
     /// Delay of the message in the diagram's own units: the 10 of `A ->(10) B`.
     pub delay: u32,
     /// Whether it leaves at the height of the arrow before it.
@@ -36,6 +39,7 @@ struct ArrowToken {
     direction: Direction,
     is_lost: bool,
     is_dotted: bool,
+    is_hidden: bool,
 }
 
 /// Arrows of Mermaid. One that is a prefix of another comes after it.
@@ -108,6 +112,7 @@ pub fn parse_arrow(line: &str, dialect: Dialect) -> Option<Arrow> {
     let (offset, token) = headed_arrow
         .or_else(|| offsets().find_map(|offset| Some((offset, parse_cross_token(&ends[offset..], dialect)?))))?;
     (arrow.direction, arrow.is_lost, arrow.is_dotted) = (token.direction, token.is_lost, token.is_dotted);
+    arrow.is_hidden = token.is_hidden;
     let (left, right) = (ends[..offset].trim(), ends[offset + token.length..].trim());
     let (left, left_delay) = match left.strip_suffix(')').and_then(|rest| rest.rsplit_once('(')) {
         Some((name, delay)) if delay.trim().is_empty() => (name, 0),
@@ -193,12 +198,24 @@ fn unquoted_offsets(text: &str) -> impl Iterator<Item = usize> {
 fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<ArrowToken> {
     for (arrow, direction) in [('→', Direction::Right), ('←', Direction::Left), ('↔', Direction::Both)] {
         if text.starts_with(arrow) {
-            return Some(ArrowToken { length: arrow.len_utf8(), direction, is_lost: false, is_dotted: false });
+            return Some(ArrowToken {
+                length: arrow.len_utf8(),
+                direction,
+                is_lost: false,
+                is_dotted: false,
+                is_hidden: false,
+            });
         }
     }
     if dialect == Dialect::Mermaid {
         let (symbol, direction) = *MERMAID_ARROWS.iter().find(|(symbol, _)| text.starts_with(symbol))?;
-        return Some(ArrowToken { length: symbol.len(), direction, is_lost: false, is_dotted: symbol.contains("--") });
+        return Some(ArrowToken {
+            length: symbol.len(),
+            direction,
+            is_lost: false,
+            is_dotted: symbol.contains("--"),
+            is_hidden: false,
+        });
     }
     let mut rest = text;
     let mut take = |symbols: &[&str]| {
@@ -216,19 +233,21 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
     let count_dashes = |rest: &str| rest.len() - rest.trim_start_matches('-').len();
     let mut dash_count = count_dashes(rest);
     rest = &rest[dash_count..];
-    if dash_count == 0 {
-        return None;
-    }
-    // A colour or a style may come between the dashes: `-[#red]->`.
-    if let Some((style, after)) = rest.strip_prefix('[').and_then(|rest| rest.split_once(']'))
-        && !style.is_empty()
+    // A color or a style may come before, between, or after the dashes: `<[#red]-`, `-[#red]->`, `-[hidden]>`.
+    let mut is_hidden = false;
+    if let Some(inside) = rest.strip_prefix('[').filter(|inside| dash_count > 0 || is_arrow_style(inside))
+        && let Some((style, after)) = inside.split_once(']').filter(|(style, _)| !style.is_empty())
     {
+        is_hidden = style.split(',').any(|part| part.trim().eq_ignore_ascii_case("hidden"));
         rest = after;
-    } else if let Some(colour) = rest.strip_prefix('#').filter(|_| dialect == Dialect::Web) {
+    } else if let Some(colour) = rest.strip_prefix('#').filter(|_| dialect == Dialect::Web && dash_count > 0) {
         rest = colour.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == ';');
     }
     let more_dashes = count_dashes(rest);
     (dash_count, rest) = (dash_count + more_dashes, &rest[more_dashes..]);
+    if dash_count == 0 {
+        return None;
+    }
     let mut take = |symbols: &[&str]| {
         let found = symbols.iter().find_map(|symbol| rest.strip_prefix(symbol));
         rest = found.unwrap_or(rest);
@@ -248,7 +267,13 @@ fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<Arro
         (false, false) => return None,
     };
     let length = text.len() - rest.len();
-    Some(ArrowToken { length, direction, is_lost: is_lost || has_left_cross, is_dotted: dash_count > 1 })
+    Some(ArrowToken { length, direction, is_lost: is_lost || has_left_cross, is_dotted: dash_count > 1, is_hidden })
+}
+
+/// Whether the text in brackets is the style of an arrow, and not the end of a name such as `worker[0]`.
+fn is_arrow_style(text: &str) -> bool {
+    const STYLES: [&str; 7] = ["#", "dotted", "dashed", "plain", "bold", "hidden", "norank"];
+    STYLES.iter().any(|style| strip_keyword(text, style).is_some())
 }
 
 /// Parses an arrow whose only head is a cross, as in `A-xB`. It is tried last, because a name may contain `-x`.
@@ -258,5 +283,5 @@ fn parse_cross_token(text: &str, dialect: Dialect) -> Option<ArrowToken> {
         text.get(..*length)
             .is_some_and(|prefix| prefix.starts_with('-') && prefix.trim_start_matches('-').eq_ignore_ascii_case("x"))
     })?;
-    Some(ArrowToken { length, direction: Direction::Right, is_lost: true, is_dotted: length > 2 })
+    Some(ArrowToken { length, direction: Direction::Right, is_lost: true, is_dotted: length > 2, is_hidden: false })
 }

@@ -22,7 +22,7 @@ pub struct Lane {
 pub fn parse_lane(text: &str, dialect: Dialect) -> Lane {
     let mut text = text.trim().to_owned();
     let mut configured_name = None;
-    if let Some((before, after)) = text.split_once("@{") {
+    if let Some((before, after)) = text.split_once("@{").filter(|_| dialect == Dialect::Mermaid) {
         let (configuration, after) = after.rsplit_once('}').unwrap_or((after, ""));
         configured_name = configured_alias(configuration);
         text = format!("{} {}", before.trim(), after.trim());
@@ -31,12 +31,12 @@ pub fn parse_lane(text: &str, dialect: Dialect) -> Lane {
     if dialect != Dialect::Mermaid {
         (text, order) = strip_styles(&text);
     }
-    let name = |name: &str| plain_text(strip_quotes(name));
+    let name = |name: &str| plain_text(strip_quotes(name), dialect);
     let Some((first, second)) = split_alias(&text) else {
         let short_name = name(&text);
         return Lane {
             display_name: configured_name
-                .map_or_else(|| short_name.clone(), |configured_name| plain_text(&configured_name)),
+                .map_or_else(|| short_name.clone(), |configured_name| plain_text(&configured_name, dialect)),
             alias: short_name,
             order,
         };
@@ -44,7 +44,9 @@ pub fn parse_lane(text: &str, dialect: Dialect) -> Lane {
     // Mermaid has the short name first. In PlantUML it is the one without quotes, or else the second.
     let is_short_first = dialect == Dialect::Mermaid || (second.starts_with('"') && !first.starts_with('"'));
     let (short_name, long_name) = if is_short_first { (first, second) } else { (second, first) };
-    Lane { alias: name(short_name), display_name: name(long_name), order }
+    // A lane that shows only a picture goes by its alias.
+    let display_name = Some(name(long_name)).filter(|shown| !shown.is_empty()).unwrap_or_else(|| name(short_name));
+    Lane { alias: name(short_name), display_name, order }
 }
 
 /// Both names in `A as B`.

@@ -26,6 +26,11 @@ impl DiagramReader {
         if left.is_none() && right.iter().all(Option::is_none) {
             return false;
         }
+        // A hidden arrow only moves lanes apart.
+        if arrow.is_hidden {
+            self.count_skipped("hidden arrow");
+            return true;
+        }
         let destroyed_lane = self.destroyed_lane.take();
         for right in right {
             let (from, to) = if arrow.direction == Direction::Left { (right, left) } else { (left, right) };
@@ -78,14 +83,14 @@ impl DiagramReader {
             // A message to oneself becomes a single event with the text of the message.
             let is_to_self = from == to;
             if let Some(process) = process.filter(|_| !(is_to_self && is_receipt)) {
-                let description = if is_to_self { plain_text(&arrow.text) } else { String::new() };
+                let description = if is_to_self { plain_text(&arrow.text, self.dialect) } else { String::new() };
                 events[index][usize::from(is_receipt)] = Some(self.add_event(process, &description, *line));
             }
         }
         for (PendingMessage { arrow, from, to, line }, [sent, received]) in messages.into_iter().zip(events) {
             if from != to {
                 self.builder.add_message(RecordedMessage {
-                    text: plain_text(&arrow.text).into(),
+                    text: plain_text(&arrow.text, self.dialect).into(),
                     sent,
                     from,
                     to,

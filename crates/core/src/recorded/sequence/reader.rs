@@ -53,6 +53,8 @@ pub struct DiagramReader {
     pub skipped_counts: BTreeMap<&'static str, u32>,
     /// Numbers of the lines that were not understood.
     pub unread_lines: Vec<u32>,
+    /// Lines on which a branch begins that the run doesn't take.
+    pub skipped_branches: Vec<u32>,
     /// Number of statements.
     pub statement_count: usize,
     pub line: u32,
@@ -66,6 +68,9 @@ pub struct DiagramReader {
     /// Lane that ends with the next message to it.
     pub destroyed_lane: Option<String>,
 }
+
+/// Greatest number of line numbers that one remark lists.
+const MAX_LISTED_LINES: usize = 10;
 
 /// Keywords that begin a block in every language.
 const BLOCK_KEYWORDS: [&str; 10] =
@@ -131,13 +136,17 @@ impl DiagramReader {
     pub fn read(script: &Script, dialect: Dialect, lanes: &[String]) -> DiagramReader {
         let mut reader = DiagramReader {
             dialect,
-            builder: RunBuilder::from_run(RecordedRun { title: plain_text(&script.title), ..RecordedRun::default() }),
+            builder: RunBuilder::from_run(RecordedRun {
+                title: plain_text(&script.title, dialect),
+                ..RecordedRun::default()
+            }),
             display_names: BTreeMap::new(),
             aliases: BTreeMap::new(),
             lane_orders: BTreeMap::new(),
             blocks: Vec::new(),
             skipped_counts: BTreeMap::new(),
             unread_lines: Vec::new(),
+            skipped_branches: Vec::new(),
             statement_count: script.statements.len(),
             line: 0,
             multiline_text: None,
@@ -171,19 +180,32 @@ impl DiagramReader {
                 self.skipped_counts.iter().map(|(construct, count)| format!("{count} × {construct}")).collect();
             self.builder.add_remark(0, None, format!("Left out, because it means no message: {}.", parts.join(", ")));
         }
-        if let Some(first_line) = self.unread_lines.first() {
-            let remark = match self.unread_lines.len() {
-                1 => "this line is no part of a sequence diagram, and was left out.".to_owned(),
-                count => {
-                    format!("{count} lines, from this one on, are no part of a sequence diagram; they were left out.")
-                }
-            };
-            self.builder.add_remark(*first_line, None, remark);
-        }
+        let (skipped_branches, unread_lines) = (self.skipped_branches.clone(), self.unread_lines.clone());
+        self.remark_on_lines(&skipped_branches, "this branch was left out, because a run takes only the first branch");
+        self.remark_on_lines(&unread_lines, "this line was left out, because Orrery doesn't understand it");
+        self.builder.keep_written_order();
         self.builder.build()
     }
 
-    fn count_skipped(&mut self, construct: &'static str) {
+    /// Adds one remark on the first of these lines, which also lists the others.
+    fn remark_on_lines(&mut self, lines: &[u32], text: &str) {
+        let mut lines = lines.to_vec();
+        lines.dedup();
+        let Some((first, others)) = lines.split_first() else { return };
+        let mut listed: Vec<String> = others.iter().take(MAX_LISTED_LINES).map(u32::to_string).collect();
+        if others.len() > listed.len() {
+            listed.push(format!("{} more", others.len() - listed.len()));
+        }
+        let also = match listed.as_slice() {
+            [] => String::new(),
+            [only] => format!(" The same goes for line {only}."),
+            [one, other] => format!(" The same goes for lines {one} and {other}."),
+            [most @ .., last] => format!(" The same goes for lines {}, and {last}.", most.join(", ")),
+        };
+        self.builder.add_remark(*first, None, format!("{text}.{also}"));
+    }
+
+    pub fn count_skipped(&mut self, construct: &'static str) {
         *self.skipped_counts.entry(construct).or_default() += 1;
     }
 
@@ -231,13 +253,13 @@ impl DiagramReader {
         });
         match (&mut self.multiline_text, is_end) {
             (Some(MultilineText::Note(_, content) | MultilineText::Title(content)), false) => {
-                content.push(' ');
+                content.push('\n');
                 content.push_str(text);
             }
             (_, false) => {}
             (unfinished, true) => match unfinished.take() {
                 Some(MultilineText::Note(lane_names, content)) => self.add_note(&lane_names, &content),
-                Some(MultilineText::Title(content)) => self.builder.run.title = plain_text(&content),
+                Some(MultilineText::Title(content)) => self.builder.run.title = plain_text(&content, self.dialect),
                 _ => {}
             },
         }
@@ -265,14 +287,23 @@ impl DiagramReader {
                 self.blocks.pop();
             }
             "else" | "option" | "also" => {
-                if let Some(block) = self.blocks.last_mut().filter(|block| !block.runs_all_branches) {
+                if let Some((block, outer_blocks)) = self.blocks.split_last_mut()
+                    && !block.runs_all_branches
+                {
                     block.is_skipping = true;
-                    self.count_skipped("alternative");
+                    if !outer_blocks.iter().any(|outer| outer.is_skipping) {
+                        self.skipped_branches.push(self.line);
+                    }
                 }
             }
             "and" if is_mermaid => {}
             // What follows belongs to another alternative.
-            _ if self.blocks.iter().any(|block| block.is_skipping) => {}
+            _ if self.blocks.iter().any(|block| block.is_skipping) => {
+                // The `end` of a note of several lines must not end the alternative.
+                if !is_mermaid && (is_note || keyword == "ref") && split_at_colon(rest).0.len() == rest.len() {
+                    self.multiline_text = Some(MultilineText::Ignored);
+                }
+            }
             _ if is_note => self.read_note(rest),
             _ => return self.read_declaration(keyword, rest),
         }
@@ -307,7 +338,7 @@ impl DiagramReader {
             "title" if rest.is_empty() && !is_mermaid => {
                 self.multiline_text = Some(MultilineText::Title(String::new()))
             }
-            "title" => self.builder.run.title = plain_text(rest.trim_start_matches([':', ' '])),
+            "title" => self.builder.run.title = plain_text(rest.trim_start_matches([':', ' ']), self.dialect),
             "legend" => self.multiline_text = Some(MultilineText::Ignored),
             "header" | "footer" if rest.is_empty() => self.multiline_text = Some(MultilineText::Ignored),
             "header" | "footer" => {}
@@ -332,7 +363,7 @@ impl DiagramReader {
 
     /// The name by which a lane is shown.
     fn display_name(&self, name: &str) -> String {
-        let name = plain_text(lane::strip_quotes(name));
+        let name = plain_text(lane::strip_quotes(name), self.dialect);
         self.display_names.get(&name).cloned().unwrap_or(name)
     }
 
@@ -372,7 +403,7 @@ impl DiagramReader {
 
     fn add_note(&mut self, lane_names: &[String], text: &str) {
         self.flush_arrows();
-        let text = plain_text(text);
+        let text = plain_text(text, self.dialect);
         if let [only_lane] = lane_names
             && let Some(process) = self.resolve_end(only_lane)
         {
