@@ -150,9 +150,7 @@ impl Session {
         let task = || self.beat_view().filter(|beat| !beat.is_elsewhere).map(|beat| beat.told.unwrap_or(beat.ask));
         match (goal.or_else(task), self.watch_view()) {
             (Some(sentence), _) => (shown.algorithm_heading(), sentence),
-            (None, Some(watched)) => {
-                (format!("{}: {}", shown.algorithm_heading(), watched.context_line), watched.sentence)
-            }
+            (None, Some(watched)) => (full_title(&shown.algorithm_heading(), &watched.context_line), watched.sentence),
             (None, None) => (shown.calm_title(), step_sentence()),
         }
     }

@@ -48,6 +48,8 @@ fn heading(shown: &Shown, view: &WatchView, dispatch: &Callback<Input>) -> Html 
                 { match view.disabled_rules.as_slice() {
                     // At the start of a program the context line would repeat the sentence.
                     [] if view.context_line == view.sentence => String::new(),
+                    // A recorded run without a title is called by the name of its card.
+                    [] if view.context_line == shown.card().name => String::new(),
                     [] => format!(": {}", view.context_line),
                     [rule] => format!(" without the rule “{}”", rule.trim_end_matches('.')),
                     rules => format!(" without {} rules", rules.len()),
