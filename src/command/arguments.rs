@@ -88,6 +88,9 @@ pub enum Command {
         /// One JSON object a link, with what was answered.
         #[arg(long, overrides_with = "json")]
         json: bool,
+        /// Write to this file, in the form that Excel expects (default: standard output).
+        #[arg(short = 'o', value_name = "FILE", value_hint = ValueHint::FilePath)]
+        out: Option<String>,
     },
     /// Prints a script with which a shell completes commands and options.
     Completion { shell: Shell },

@@ -5,6 +5,7 @@ use std::io;
 use crate::check::{NothingPromised, SymmetryError};
 use crate::document::DocumentError;
 use crate::history::HistoryError;
+use crate::lesson::TooManyLinks;
 use crate::model::NotText;
 use crate::sim::PlanError;
 use thiserror::Error;
@@ -97,6 +98,10 @@ pub enum CommandError {
     NothingViolated,
     #[error("{path}: there is no link to a lesson in it; a learner copies one at the end of a lesson")]
     NoLinks { path: String },
+    #[error("{path}: none of its links can be graded")]
+    NoReadableLinks { path: String },
+    #[error("{path}: {error}")]
+    TooManyLinks { path: String, error: TooManyLinks },
     #[error("{path}: there is no log in this folder; logs end in .jsonl, .json, .log, .txt or .fressian")]
     NoLogs { path: String },
     #[error("{path}: with the files before it, it is larger than the limit of {limit} bytes")]

@@ -1,8 +1,11 @@
 //! `orrery mark`: lessons that a class has handed in, graded by the runs.
 
+use std::fs;
 use std::io::Write;
 
-use crate::lesson::{Lessons, SubmissionReport, grade_all, reports_csv};
+use serde::Serialize;
+
+use crate::lesson::{Grade, Gradebook, GradedBeat, Lessons, Row};
 use crate::question::Questions;
 
 use super::error::CommandError;
@@ -12,26 +15,95 @@ use super::outcome::print_stderr;
 /// Longest text with links, in bytes.
 const MAX_INPUT_BYTES: usize = 32 << 20;
 
-pub fn grade_submissions(file: &str, json: bool, out: &mut impl Write) -> Result<(), CommandError> {
+/// One line of the JSON output. A link that can't be graded has the same fields as the others, so that a script which
+/// reads them keeps working.
+#[derive(Serialize)]
+struct JsonRow<'a> {
+    name: &'a str,
+    lesson: &'a str,
+    right: usize,
+    beats: Vec<JsonBeat<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    right_on_first_try: Option<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tries: Option<u64>,
+    line: usize,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    problem: Option<&'a str>,
+}
+
+#[derive(Serialize)]
+struct JsonBeat<'a> {
+    #[serde(flatten)]
+    beat: &'a GradedBeat,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    first_answer: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    first_mark: Option<Grade>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tries: Option<u32>,
+}
+
+pub fn grade_submissions(
+    file: &str,
+    json: bool,
+    output_file: Option<&str>,
+    out: &mut impl Write,
+) -> Result<(), CommandError> {
+    let path = display_name(file).to_owned();
     let text = read_text(file, MAX_INPUT_BYTES)?;
-    let graded = grade_all(&text, &Lessons::shipped(), &Questions::shipped());
-    if graded.is_empty() {
-        return Err(CommandError::NoLinks { path: display_name(file).to_owned() });
+    let mut gradebook =
+        Gradebook::read(&text).map_err(|error| CommandError::TooManyLinks { path: path.clone(), error })?;
+    if gradebook.rows.is_empty() {
+        return Err(CommandError::NoLinks { path });
     }
-    let mut reports: Vec<SubmissionReport> = Vec::new();
-    for (number, report) in (1..).zip(graded) {
-        match report {
-            Ok(report) => reports.push(report),
-            Err(error) => print_stderr(&format!("orrery: link {number}: {error}")),
+    gradebook.grade(&Lessons::shipped(), &Questions::shipped(), |_| false);
+    for row in &gradebook.rows {
+        if let Some(problem) = row.problem() {
+            print_stderr(&format!("orrery: {path}, line {}: {problem}", row.line));
         }
     }
-    if !json {
-        // `EscapingWriter` would escape the carriage returns of the CSV.
-        return Ok(out.write_all(reports_csv(&reports).replace("\r\n", "\n").as_bytes())?);
+    if gradebook.rows.iter().all(|row| row.graded().is_none()) {
+        return Err(CommandError::NoReadableLinks { path });
     }
-    for report in reports {
-        serde_json::to_writer(&mut *out, &report)?;
-        writeln!(out)?;
+    match gradebook.repeats {
+        0 => {}
+        1 => print_stderr(&format!("orrery: {path}: 1 link repeats an earlier one and has no row of its own")),
+        count => {
+            print_stderr(&format!("orrery: {path}: {count} links repeat earlier ones and have no rows of their own"))
+        }
     }
-    Ok(())
+    let output = match (json, output_file) {
+        (true, _) => gradebook.rows.iter().map(json_line).collect::<Result<String, _>>()?,
+        (false, Some(_)) => gradebook.csv_file(),
+        // Scripts read standard output, so it has neither a byte order mark nor carriage returns.
+        (false, None) => gradebook.csv().replace("\r\n", "\n"),
+    };
+    match output_file {
+        Some(path) => fs::write(path, output).map_err(|error| CommandError::WriteFile { path: path.to_owned(), error }),
+        None => Ok(out.write_all(output.as_bytes())?),
+    }
+}
+
+fn json_line(row: &Row) -> serde_json::Result<String> {
+    let graded = row.graded();
+    let parts = graded.into_iter().flat_map(|graded| graded.report.beats.iter().zip(&graded.first_tries));
+    let beats = parts.map(|(beat, first)| JsonBeat {
+        beat,
+        first_answer: first.as_ref().map(|first| first.answer.as_str()),
+        first_mark: first.as_ref().map(|first| first.mark),
+        tries: first.as_ref().map(|first| first.tries),
+    });
+    let (right_on_first_try, tries) = graded.and_then(|graded| graded.first_try_totals()).unzip();
+    let line = serde_json::to_string(&JsonRow {
+        name: graded.map_or("", |graded| &graded.report.name),
+        lesson: graded.map_or("", |graded| &graded.report.lesson),
+        right: graded.map_or(0, |graded| graded.report.right),
+        beats: beats.collect(),
+        right_on_first_try,
+        tries,
+        line: row.line,
+        problem: row.problem(),
+    })?;
+    Ok(line + "\n")
 }

@@ -42,6 +42,11 @@ impl Lesson {
         order
     }
 
+    /// The algorithms whose built-in questions the lesson asks, by id.
+    pub(crate) fn question_algorithms(&self) -> impl Iterator<Item = String> + '_ {
+        self.beats.iter().filter_map(|beat| beat.ask.as_ref()?.algorithm.clone())
+    }
+
     /// Closing sentences of the lesson: `remember`, or `learns` if that is empty.
     pub fn summary(&self) -> &[String] {
         if self.remember.is_empty() { &self.learns } else { &self.remember }

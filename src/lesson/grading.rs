@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::beat::{Beat, Exercise};
+use super::homework::Homework;
 use super::setup::{Setup, StartedRun};
 use super::task::{Goal, Task, TaskStatus};
 use crate::question::{GivenAnswer, Question, Questions};
@@ -48,17 +49,22 @@ impl Beat {
 
     /// Grades the work by replaying it in a fresh run.
     pub fn grade(&self, work: &Work, questions: &Questions) -> Grade {
-        match self.is_right(work, questions) {
+        self.grade_in(None, work, questions)
+    }
+
+    /// Like [`Beat::grade`], for a step that may belong to homework with a run of its own.
+    pub(super) fn grade_in(&self, homework: Option<&Homework>, work: &Work, questions: &Questions) -> Grade {
+        match self.is_right(homework, work, questions) {
             Some(true) => Grade::Right,
             _ => Grade::Wrong,
         }
     }
 
-    fn is_right(&self, work: &Work, questions: &Questions) -> Option<bool> {
+    fn is_right(&self, homework: Option<&Homework>, work: &Work, questions: &Questions) -> Option<bool> {
         match (self.exercise()?, work) {
             (Exercise::Ask(_) | Exercise::Predict(..), Work::Answer(given)) => {
                 let (setup, question) = self.question(questions)?;
-                let mut run = setup.begin().ok()?.run;
+                let mut run = setup.begin_in(homework).ok()?.run;
                 let stop = question.reach(&mut run)?;
                 question.judge(&run, stop, given).is_right
             }

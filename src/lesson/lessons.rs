@@ -2,6 +2,7 @@
 
 use super::beat::Lesson;
 use super::error::LessonError;
+use super::homework::Homework;
 use crate::model::Map;
 
 /// The lessons that ship, in the order of the course.
@@ -41,7 +42,19 @@ const MAX_FILE_BYTES: usize = 100_000;
 
 /// The lessons that have been read.
 #[derive(Clone, Debug, Default)]
-pub struct Lessons(Map<String, Lesson>);
+pub struct Lessons {
+    files: Map<String, Lesson>,
+    /// Homework that came in a link or a file, by the id of its lesson.
+    homework: Map<String, Homework>,
+}
+
+/// Parses the file of a lesson, without checking its content.
+pub(super) fn read_lesson(text: &str) -> Result<Lesson, LessonError> {
+    if text.len() > MAX_FILE_BYTES {
+        return Err(LessonError::LongFile { limit: MAX_FILE_BYTES });
+    }
+    serde_json::from_str(text).map_err(|error| LessonError::Json { problem: error.to_string() })
+}
 
 impl Lessons {
     /// The built-in lessons: all in native builds, none in the browser, where the page fetches them and passes them to
@@ -57,21 +70,30 @@ impl Lessons {
 
     /// Reads the file of a lesson.
     pub fn add(&mut self, id: &str, text: &str) -> Result<(), LessonError> {
-        if text.len() > MAX_FILE_BYTES {
-            return Err(LessonError::LongFile { limit: MAX_FILE_BYTES });
-        }
-        let lesson: Lesson =
-            serde_json::from_str(text).map_err(|error| LessonError::Json { problem: error.to_string() })?;
+        let lesson = read_lesson(text)?;
         if lesson.id != id {
             return Err(LessonError::OtherId { wanted: id.to_owned(), found: lesson.id.chars().take(80).collect() });
         }
         lesson.check()?;
-        self.0.insert(id.to_owned(), lesson);
+        self.files.insert(id.to_owned(), lesson);
         Ok(())
     }
 
     pub fn get(&self, id: &str) -> Option<&Lesson> {
-        self.0.get(id)
+        self.files.get(id).or_else(|| self.homework(id).map(|homework| &homework.lesson))
+    }
+
+    pub(crate) fn add_homework(&mut self, homework: Homework) {
+        self.homework.insert(homework.lesson.id.clone(), homework);
+    }
+
+    pub(crate) fn homework(&self, id: &str) -> Option<&Homework> {
+        self.homework.get(id)
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn all_homework(&self) -> impl Iterator<Item = &Homework> + '_ {
+        self.homework.values()
     }
 
     /// In the order of the course.

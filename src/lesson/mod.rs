@@ -22,6 +22,11 @@ mod report;
 mod setup;
 mod cut_totals;
 mod task;
+mod gradebook;
+mod homework;
+mod mail;
+mod part;
+mod table;
 
 #[doc(hidden)]
 pub use crate::former::lesson::*;
@@ -33,13 +38,23 @@ pub use challenge::{
 };
 pub use cut_totals::{CutTotals, Tally};
 pub use error::{InvalidLesson, LessonError};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use gradebook::TooManyLinks;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use gradebook::{FirstTry, Graded, RowState};
+pub(crate) use gradebook::{Gradebook, Row};
 pub use grading::{Grade, Work};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use homework::HOMEWORK_LINK_PREFIX;
+pub(crate) use homework::{Homework, HomeworkError};
 pub use lecture::{Lecture, LectureError, LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
 pub use lessons::{LESSON_IDS, LESSON_TITLES, Lessons};
 pub use packed::PackedError;
 pub(crate) use packed::{pack_link, unpack_link};
 pub use progress::Progress;
-pub use report::{GradedBeat, SubmissionReport, grade_all, reports_csv};
+pub use report::{GradedBeat, SubmissionReport, grade_all};
 pub use setup::{Setup, StartedRun};
+pub(crate) use submission::HandIn;
 pub use submission::{LessonWork, MAX_LEARNER_NAME_CHARS, Submission, clean_learner_name, submission_links};
+pub use table::reports_csv;
 pub use task::{ActionKind, Goal, Task, TaskStatus};

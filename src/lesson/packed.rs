@@ -40,7 +40,18 @@ pub fn unpack_body<T: DeserializeOwned>(body: &str) -> Result<T, PackedError> {
     if body.len() > MAX_LINK_CHARS {
         return Err(PackedError::Long);
     }
+    serde_json::from_slice(&inflate(body)?).map_err(|_| PackedError::Damaged)
+}
+
+/// The JSON of the link whose data is at the start of `data`. Whatever follows the compressed stream is ignored.
+pub fn inflate_start(data: &str) -> Result<Vec<u8>, PackedError> {
+    let mut body: String = data.chars().take(MAX_LINK_CHARS).collect();
+    // Base64 is decoded in groups of four characters.
+    body.extend(std::iter::repeat_n('A', body.len().next_multiple_of(4) - body.len()));
+    inflate(&body).map_err(|error| if data.len() > MAX_LINK_CHARS { PackedError::Long } else { error })
+}
+
+fn inflate(body: &str) -> Result<Vec<u8>, PackedError> {
     let bytes = URL_SAFE_NO_PAD.decode(body).map_err(|_| PackedError::Damaged)?;
-    let text = decompress_to_vec_with_limit(&bytes, MAX_INFLATED_BYTES).map_err(|_| PackedError::Damaged)?;
-    serde_json::from_slice(&text).map_err(|_| PackedError::Damaged)
+    decompress_to_vec_with_limit(&bytes, MAX_INFLATED_BYTES).map_err(|_| PackedError::Damaged)
 }

@@ -1,11 +1,12 @@
-//! Graded submissions: a report for the page, and a CSV table for a whole class.
+//! Reports on graded submissions, with each answer in words.
 
 use serde::Serialize;
 
 use super::beat::{Beat, Exercise, Lesson};
+use super::gradebook::{Gradebook, Row};
 use super::grading::{Grade, Work};
 use super::lessons::Lessons;
-use super::submission::{Submission, submission_links};
+use super::submission::Submission;
 use super::task::ActionKind;
 use crate::question::{GivenAnswer, Question, Questions};
 
@@ -73,7 +74,7 @@ impl Beat {
     }
 
     /// What was done, in words.
-    fn work_text(&self, work: &Work, questions: &Questions) -> String {
+    pub(super) fn work_text(&self, work: &Work, questions: &Questions) -> String {
         match work {
             Work::Answer(given) => match self.question(questions) {
                 Some((_, question)) => answer_text(given, question),
@@ -103,41 +104,25 @@ fn answer_text(given: &GivenAnswer, question: &Question) -> String {
     }
 }
 
-/// Grades each link in a text. A link that cannot be graded gives an error.
+/// Grades each link in a text, counting equal links once. A link that cannot be graded gives an error, and a text with
+/// too many links gives nothing but an error.
 pub fn grade_all(text: &str, lessons: &Lessons, questions: &Questions) -> Vec<Result<SubmissionReport, String>> {
-    let grade = |link: &str| {
-        let submission = Submission::from_link(link).map_err(|error| error.to_string())?;
-        let lesson = lessons.get(&submission.work.lesson).ok_or("there is no such lesson")?;
-        Ok(submission.report(lesson, questions))
+    let mut gradebook = match Gradebook::read(text) {
+        Ok(gradebook) => gradebook,
+        Err(error) => return vec![Err(error.to_string())],
     };
-    submission_links(text).map(grade).collect()
-}
-
-/// A row for each learner, as comma-separated values that every spreadsheet opens.
-pub fn reports_csv(reports: &[SubmissionReport]) -> String {
-    let max_beats = reports.iter().map(|report| report.beats.len()).max().unwrap_or(0);
-    let beat_cells = (1..=max_beats).flat_map(|part| [format!("part {part}"), format!("answer {part}")]);
-    let header = ["name", "lesson", "right", "of"].map(str::to_owned).into_iter().chain(beat_cells);
-    let row = |report: &SubmissionReport| -> Vec<String> {
-        let total = report.beats.len().to_string();
-        let summary_cells = [report.name.clone(), report.lesson.clone(), report.right.to_string(), total];
-        let beat_cells = report.beats.iter().flat_map(|beat| [beat.mark.label().to_owned(), beat.answer.clone()]);
-        summary_cells.into_iter().chain(beat_cells).collect()
+    gradebook.grade(lessons, questions, |_| false);
+    let result = |row: &Row| {
+        let report = row.graded().map(|graded| graded.report.clone());
+        report.ok_or_else(|| row.problem().unwrap_or_default().to_owned())
     };
-    let line = |cells: Vec<String>| cells.iter().map(|cell| csv_cell(cell)).collect::<Vec<_>>().join(",") + "\r\n";
-    std::iter::once(line(header.collect())).chain(reports.iter().map(|report| line(row(report)))).collect()
-}
-
-/// Quotes a CSV cell. A leading apostrophe keeps spreadsheets from evaluating a cell that begins like a formula.
-fn csv_cell(cell: &str) -> String {
-    let guard = if cell.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
-    format!("\"{guard}{}\"", cell.replace('"', "\"\""))
+    gradebook.rows.iter().map(result).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::LessonWork;
+    use crate::lesson::{LessonWork, reports_csv};
 
     #[test]
     fn all_links_in_a_text_are_graded_into_a_csv() {

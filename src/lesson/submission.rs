@@ -7,7 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use super::beat::Lesson;
 use super::grading::{Grade, Work};
+use super::homework::HomeworkSource;
 use super::packed::{PackedError, pack_link, unpack_link};
+use super::part::Part;
 use crate::question::Questions;
 
 /// Beginning of the fragment.
@@ -34,26 +36,45 @@ pub struct Submission {
     pub name: String,
 }
 
-/// Submission as its link holds it.
+/// Everything that a submitted link holds. [`Submission`] is the part of it without tries and homework.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct SubmissionBody {
-    lesson: String,
-    work: Vec<Option<Work>>,
+pub struct HandIn {
+    /// Id of the lesson.
+    pub lesson: String,
+    /// The parts, by their index in the lesson's file.
+    pub work: Vec<Option<Part>>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    name: String,
+    pub name: String,
+    /// The homework itself, if the lesson isn't a built-in one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub homework: Option<HomeworkSource>,
+}
+
+impl HandIn {
+    /// Link fragment of the submission; `None` if it would be too long.
+    pub fn to_link(&self) -> Option<String> {
+        pack_link(LINK_PREFIX, self)
+    }
+
+    pub(super) fn from_json(json: &[u8]) -> Result<HandIn, PackedError> {
+        let hand_in: HandIn = serde_json::from_slice(json).map_err(|_| PackedError::Damaged)?;
+        Ok(HandIn { name: clean_learner_name(&hand_in.name), ..hand_in })
+    }
 }
 
 impl Submission {
     /// Link fragment of the submission; `None` if it would be too long.
     pub fn to_link(&self) -> Option<String> {
         let LessonWork { lesson, work } = self.work.clone();
-        pack_link(LINK_PREFIX, &SubmissionBody { lesson, work, name: self.name.clone() })
+        let work = work.into_iter().map(|work| work.is_some().then_some(Part { work, tries: None })).collect();
+        HandIn { lesson, work, name: self.name.clone(), homework: None }.to_link()
     }
 
     /// Reads a fragment or a whole link.
     pub fn from_link(text: &str) -> Result<Submission, PackedError> {
-        let SubmissionBody { lesson, work, name } = unpack_link(LINK_PREFIX, text)?;
+        let HandIn { lesson, work, name, .. } = unpack_link(LINK_PREFIX, text)?;
+        let work = work.into_iter().map(|part| part?.work).collect();
         Ok(Submission { work: LessonWork { lesson, work }, name: clean_learner_name(&name) })
     }
 }
@@ -82,18 +103,13 @@ impl LessonWork {
     }
 }
 
-/// Greatest number of links that are graded at once.
-const MAX_LINKS: usize = 1_000;
-
-/// The links in a text that people have sent: in lines, in mails, or one after the other.
+/// The links that appear unbroken in a text. [`grade_all`](super::grade_all) also reads links that a mail program has
+/// wrapped or encoded.
 pub fn submission_links(text: &str) -> impl Iterator<Item = &str> {
     // Mails and tables put brackets, quotes and commas round a link, and a sentence ends after it.
     let words = text.split(|letter: char| letter.is_whitespace() || "<>()[]\"',;|".contains(letter));
     let is_not_link_char = |letter: char| !letter.is_ascii_alphanumeric() && !"-_=".contains(letter);
-    words
-        .filter(|word| LessonWork::is_link(word))
-        .map(move |link| link.trim_end_matches(is_not_link_char))
-        .take(MAX_LINKS)
+    words.filter(|word| LessonWork::is_link(word)).map(move |link| link.trim_end_matches(is_not_link_char))
 }
 
 /// A learner's name, trimmed, without control characters and cut to its limit.

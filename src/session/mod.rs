@@ -79,6 +79,8 @@ pub use lecture::give::SlideView;
 pub use lecture::view::{LectureRow, LectureView, SpeakerView};
 pub use lecture::votes::VotesView;
 pub use lesson::acts::ActGroup;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use lesson::homework::homework_of;
 pub use lesson::learning::{Learning, LessonMessage};
 pub use lesson::submission::{ClassView, SubmissionView};
 pub use lesson::view::{BeatView, BlankView, CutRow, ExerciseView, LessonEndView, LessonRow};

@@ -245,6 +245,10 @@ impl Component for App {
         match message {
             AppMessage::Session(message) => {
                 let is_tick = matches!(message.released(), Some(SessionMessage::Playback(PlaybackMessage::Tick(_))));
+                if is_tick && !self.session.borrow().playback.playing {
+                    // The frame asked for this before the click that paused the run or opened another one was handled.
+                    return false;
+                }
                 self.perform(ctx, message);
                 if is_tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
                     // Repaint only the canvases: the text changes too fast to be read.

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::app::{App, AppMessage};
 use super::audience;
-use super::browser::browser;
+use super::browser::{browser, clipboard};
 use super::canvas::canvases::CanvasId;
 use super::canvas::export::{self, ExportCommand};
 use super::canvas::film::Film;
@@ -192,15 +192,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             true
         }
         AppMessage::CopyToClipboard(text) => {
-            let link = ctx.link().clone();
-            browser::copy_to_clipboard(&text, move |is_copied| {
-                let notice = if is_copied {
-                    "Copied."
-                } else {
-                    "The browser did not allow copying; select the text and copy it."
-                };
-                link.send_message(AppMessage::Session(PanelMessage::Say(notice.to_owned()).into()));
-            });
+            clipboard::copy(text, "Copied.", &ctx.link().callback(AppMessage::Session));
             false
         }
         AppMessage::OpenFile(file) => {

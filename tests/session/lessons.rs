@@ -306,6 +306,19 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
 }
 
 #[test]
+fn no_goal_is_called_out_of_reach_on_the_way_to_it() {
+    for (lesson, part, solution, _) in WAYS {
+        let mut session = Session::landing();
+        session.update(LessonMessage::OpenAt((*lesson).to_owned(), *part as u16));
+        for act in acts(solution, session.playback.event) {
+            session.update(PlaybackMessage::Seek(act.after));
+            assert_eq!(session.beat_view().expect("a beat").remark, None, "{lesson}, beat {}", part + 1);
+            session.update(ActMessage::Action(act.action));
+        }
+    }
+}
+
+#[test]
 fn an_answer_counts_as_soon_as_it_is_given() {
     let lessons = lessons();
     let lesson = lessons.get("clocks").expect("a lesson");
@@ -379,7 +392,11 @@ fn a_class_is_marked_at_once_and_a_lesson_ends_with_what_was_learnt() {
     let link = session.submission_link("transactions").expect("a link");
     session.update(LessonMessage::PutAway);
     assert_eq!(session.lesson_end(), None);
-    session.update(LessonMessage::Receive(format!("Re: homework\n{link}\n\n{link} and\nhttps://example.org/{link}")));
+    let [carl, dana] = ["Carl", "Dana"].map(|name| {
+        session.update(LessonMessage::SetLearnerName(name.to_owned()));
+        session.submission_link("transactions").expect("a link")
+    });
+    session.update(LessonMessage::Receive(format!("Re: homework\n{carl}\n\n{dana} and\nhttps://example.org/{link}")));
     let view = session.class_view().expect("marked");
     assert_eq!((view.reports.len(), view.pending_count), (3, 0));
     assert_eq!((view.reports[2].name.as_str(), view.reports[2].right), ("Berta Meier", right));

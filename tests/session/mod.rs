@@ -10,6 +10,8 @@ mod exercises;
 mod explore;
 mod finding;
 mod former_names;
+mod grading;
+mod homework;
 mod lens;
 mod keys;
 mod labs;

@@ -122,7 +122,8 @@ impl Session {
 
     /// The shown lesson, question or run as a lecture item, or why it cannot be one.
     fn current_lecture_item(&self) -> Result<LectureItem, &'static str> {
-        if let Some((id, place)) = self.lesson_and_beat() {
+        // Homework isn't stored with the page, so a step can't refer to it by its id.
+        if let Some((id, place)) = self.lesson_and_beat().filter(|(id, _)| crate::lesson::LESSON_IDS.contains(id)) {
             return Ok(LectureItem::Lesson(format!("{id}/{}", place + 1)));
         }
         if let Some(active) = self

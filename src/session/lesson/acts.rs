@@ -34,7 +34,7 @@ impl Shown {
     }
 }
 
-fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(String, Action)> {
+pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(String, Action)> {
     let processes = || ProcessId::all(world.plan().processes);
     let for_each_process = |fault: fn(ProcessId) -> Fault| {
         processes().map(|process| (process.to_string(), Action::Fault(fault(process)))).collect()

@@ -1,13 +1,14 @@
 //! Grading a beat (a step of a lesson): after every act, or when the person asks for it.
 
 use crate::causality::Frontier;
-use crate::lesson::{Exercise, Goal, Lesson, TaskStatus, Work};
+use crate::lesson::{Exercise, Goal, Lesson, Task, TaskStatus, Work};
 use crate::question::notes_in;
-use crate::session::Phase;
 use crate::session::lesson::learning::OpenBeat;
+use crate::session::lesson::reach::is_out_of_reach;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
+use crate::session::{Panel, Phase};
 
 impl Shown {
     /// Reason why a cut is not the requested one.
@@ -26,6 +27,10 @@ impl Shown {
 impl Session {
     /// Grades the open beat again after a message.
     pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage) {
+        if self.view.panel != Panel::Learn {
+            // Once the summary of a lesson is closed, Learn opens with its list again.
+            self.workspace.learning.finished_lesson = None;
+        }
         if matches!(message, SessionMessage::Lesson(_)) || self.workspace.learning.open.is_none() {
             return;
         }
@@ -33,6 +38,9 @@ impl Session {
             session.record_answer(open);
             if message.changes_run() && open.phase == Phase::Open {
                 session.judge_task(open);
+            }
+            if message.changes_run() || matches!(message, SessionMessage::Playback(_)) {
+                session.refresh_reach(open);
             }
             session.stop_at_outcome(open);
             session.refresh_beat_notes(open);
@@ -71,6 +79,21 @@ impl Session {
         self.workspace.learning.lessons().get(&open.lesson_id)
     }
 
+    fn task_of(&self, open: &OpenBeat) -> Option<&Task> {
+        self.lesson_of(open)?.beats.get(open.beat_index)?.task.as_ref()
+    }
+
+    /// Finds out whether the goal of the task can still be reached. The search waits until the run stands still.
+    fn refresh_reach(&self, open: &mut OpenBeat) {
+        let task = self.task_of(open).filter(|task| !matches!(task.until, Goal::Cut { .. }));
+        let event = self.playback.event;
+        open.is_out_of_reach = match task.filter(|_| open.phase == Phase::Open && open.remark.is_none()) {
+            None => false,
+            Some(task) if self.playback.playing => open.is_out_of_reach || event >= task.horizon(open.start_event),
+            Some(task) => is_out_of_reach(task, open, self.recording(), event),
+        };
+    }
+
     /// Records an answer as soon as it is given, without waiting for the deciding event, provided that the run is
     /// unchanged.
     fn record_answer(&mut self, open: &mut OpenBeat) {
@@ -78,11 +101,16 @@ impl Session {
             return;
         };
         let (phase, answer) = (asked.phase, asked.given_answer.clone());
+        if phase == Phase::Open && self.task_of(open).is_none() {
+            // The question is being asked again, so the next answer is a new try.
+            (open.phase, open.last_try) = (Phase::Open, None);
+        }
         let Some(answer) = answer.filter(|_| matches!(phase, Phase::Running | Phase::Told)) else { return };
         if open.phase == Phase::Open
-            && self.recording().decisions().is_empty()
+            && self.recording().decisions() == open.given_moves
             && **self.recording().plan() == *open.plan
         {
+            self.workspace.learning.record_try(open, Work::Answer(answer.clone()));
             self.workspace.learning.record_work(open, Work::Answer(answer));
         }
         open.phase = phase;
@@ -92,6 +120,10 @@ impl Session {
         let lessons = self.workspace.learning.lessons().clone();
         let beat = lessons.get(&open.lesson_id).and_then(|lesson| lesson.beats.get(open.beat_index));
         let Some(Exercise::Do(_, task)) = beat.and_then(|beat| beat.exercise()) else { return };
+        let moves = self.recording().decisions().to_vec();
+        if !moves.is_empty() && !matches!(task.until, Goal::Cut { .. }) {
+            self.workspace.learning.record_try(open, Work::Acts(moves.clone()));
+        }
         open.remark = None;
         match task.judge(self.recording(), &open.plan, open.start_event) {
             TaskStatus::Open => {}
@@ -105,8 +137,7 @@ impl Session {
                 // The notice about the act would compete with the outcome.
                 self.feedback.notice = None;
                 self.playback.playing = self.playback.event < event;
-                let acts = self.recording().decisions().to_vec();
-                self.workspace.learning.record_work(open, Work::Acts(acts));
+                self.workspace.learning.record_work(open, Work::Acts(moves));
             }
         }
     }
@@ -131,9 +162,12 @@ impl Session {
         match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => {
                 let grades = blanks.grade(&self.run.branches.get(0).recording, &open.blank_texts);
+                let filled = Work::Filled(open.blank_texts.clone());
+                if open.blank_texts.iter().any(|text| !text.trim().is_empty()) {
+                    self.workspace.learning.record_try(open, filled.clone());
+                }
                 if grades.iter().all(|right| *right) {
                     open.phase = Phase::Told;
-                    let filled = Work::Filled(open.blank_texts.clone());
                     self.workspace.learning.record_work(open, filled);
                 }
                 open.blank_grades = Some(grades);
@@ -146,6 +180,7 @@ impl Session {
                     .cut
                     .clone()
                     .unwrap_or_else(|| self.recording().causal_order().frontier_at(open.start_event));
+                self.workspace.learning.record_try(open, Work::Cut(cut.0.clone()));
                 if is.is_met_by(self.recording(), open.start_event, &cut.0) {
                     (open.phase, open.remark) = (Phase::Told, None);
                     self.workspace.learning.record_work(open, Work::Cut(cut.0));

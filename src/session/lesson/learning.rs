@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use crate::catalog;
 use crate::lesson::{
-    CHALLENGES_FILE_ID, Exercise, LESSON_IDS, Lesson, LessonWork, Lessons, Progress, StartedRun, Submission,
-    SubmissionReport, Work, clean_learner_name,
+    CHALLENGES_FILE_ID, Exercise, Gradebook, Homework, LESSON_IDS, Lesson, Lessons, Progress, StartedRun, Work,
+    clean_learner_name,
 };
 use crate::model::{ProcessId, Set};
 use crate::question::{self, Question};
@@ -15,7 +15,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{Panel, Phase};
 use crate::sim::Plan;
-use crate::trace::BranchTree;
+use crate::trace::{BranchTree, Decision};
 
 /// Messages to lessons.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,18 +68,11 @@ pub struct Learning {
     pub(in crate::session) pending_beat: Option<(String, Option<usize>)>,
     /// Ids of the files that could not be fetched.
     pub(in crate::session) failed_files: Set<String>,
-    /// Submitted solutions, each with its report once all files are loaded.
-    pub(in crate::session) submissions: Vec<GradedSubmission>,
-    /// Lesson that was gone through to its end, and is summed up.
-    pub(in crate::session) finished_lesson: Option<GradedSubmission>,
+    /// The submissions that a teacher has opened.
+    pub(crate) submissions: Gradebook,
+    /// The id of the lesson whose summary is shown, and the student's own grades in it.
+    pub(in crate::session) finished_lesson: Option<(String, Gradebook)>,
 }
-
-/// Submitted solution, and its report once all files are loaded.
-pub(in crate::session) type GradedSubmission = (Submission, Option<SubmissionReport>);
-
-/// Refusal when a file could not be loaded.
-pub(in crate::session) const LESSON_NOT_LOADED: &str =
-    "The lesson could not be loaded. Try again when you are connected.";
 
 thread_local! {
     /// The built-in lessons, parsed on first use.
@@ -91,16 +84,35 @@ impl Learning {
         self.lessons.get_or_init(|| SHIPPED.with(Rc::clone))
     }
 
+    /// The homework with this lesson id, if it has been opened.
+    pub(crate) fn homework(&self, id: &str) -> Option<&Homework> {
+        self.lessons.get()?.homework(id)
+    }
+
     pub(in crate::session) fn record_work(&mut self, open: &OpenBeat, work: Work) {
         self.progress.record_work(&open.lesson_id, open.beat_index, work);
         self.noted += 1;
     }
 
-    fn add_lesson(&mut self, id: &str, text: &str) -> Result<(), crate::lesson::LessonError> {
-        let mut lessons = self.lessons().clone();
-        Rc::make_mut(&mut lessons).add(id, text)?;
-        self.lessons = OnceCell::from(lessons);
-        Ok(())
+    /// Counts a try at the open beat, unless it only repeats the last one.
+    pub(super) fn record_try(&mut self, open: &mut OpenBeat, work: Work) {
+        let (lesson, beat) = (&open.lesson_id, open.beat_index);
+        match (&open.last_try, &work) {
+            (Some(last), work) if last == work => return,
+            // Undoing moves isn't a new try until the student makes a different move.
+            (Some(Work::Acts(last)), Work::Acts(moves)) if last.starts_with(moves) => return,
+            (Some(Work::Acts(last)), Work::Acts(moves)) if moves.starts_with(last) => {
+                self.progress.extend_try(lesson, beat, work.clone())
+            }
+            _ => self.progress.record_try(lesson, beat, work.clone()),
+        }
+        open.last_try = Some(work);
+        self.noted += 1;
+    }
+
+    pub(super) fn lessons_mut(&mut self) -> &mut Rc<Lessons> {
+        self.lessons();
+        self.lessons.get_mut().expect("the line above has filled the cell")
     }
 }
 
@@ -113,6 +125,8 @@ pub(in crate::session) struct OpenBeat {
     pub run_serial: u32,
     /// Plan with which the run began.
     pub plan: Rc<Plan>,
+    /// The moves that the run had from the beginning. Only the run of a teacher's homework has any.
+    pub given_moves: Vec<Decision>,
     /// Event after which the person may act.
     pub start_event: u32,
     pub phase: Phase,
@@ -124,6 +138,10 @@ pub(in crate::session) struct OpenBeat {
     pub blank_grades: Option<Vec<bool>>,
     /// Reason why an act does not count, or why the cut is wrong.
     pub remark: Option<String>,
+    /// Whether the goal of the task can no longer be reached from the current step.
+    pub is_out_of_reach: bool,
+    /// The latest try since the beat was opened.
+    pub last_try: Option<Work>,
 }
 
 impl Session {
@@ -171,7 +189,7 @@ impl Session {
     pub fn wanted_lessons(&self) -> Vec<&'static str> {
         let learning = &self.workspace.learning;
         let needs_lessons =
-            self.view.panel == Panel::Learn || learning.pending_beat.is_some() || !learning.submissions.is_empty();
+            self.view.panel == Panel::Learn || learning.pending_beat.is_some() || !learning.submissions.rows.is_empty();
         // The search knows challenges by their goals.
         let is_searching = matches!(self.view.panel, Panel::Explore | Panel::Search);
         let lacks_challenges = (needs_lessons || is_searching) && self.workspace.challenges.list().is_empty();
@@ -183,25 +201,23 @@ impl Session {
     /// The algorithms whose questions are needed for a lesson, by id.
     pub(in crate::session) fn algorithms_of_lessons(&self) -> Vec<String> {
         let learning = &self.workspace.learning;
-        let lesson = |id: &String| learning.lessons().get(id);
-        let submitted =
-            learning.submissions.iter().chain(&learning.finished_lesson).map(|(submitted, _)| &submitted.work.lesson);
-        let lesson_ids = learning.pending_beat.iter().map(|awaited| &awaited.0).chain(submitted);
-        let beats = lesson_ids.filter_map(lesson).flat_map(|lesson| &lesson.beats);
+        let pending = learning.pending_beat.iter().filter_map(|(id, _)| learning.lessons().get(id));
+        let gradebooks = learning.finished_lesson.iter().map(|(_, finished)| finished).chain([&learning.submissions]);
+        let gradebooks = gradebooks.filter(|gradebook| !gradebook.rows.is_empty());
+        let submitted = gradebooks.flat_map(|gradebook| gradebook.algorithms(learning.lessons()));
         let lectures = &self.workspace.lectures;
         let lecture_algorithms = lectures.open.iter().flat_map(|open| open.lecture.algorithms());
-        beats.filter_map(|beat| beat.ask.as_ref()?.algorithm.clone()).chain(lecture_algorithms).collect()
+        pending.flat_map(Lesson::question_algorithms).chain(submitted).chain(lecture_algorithms).collect()
     }
 
     fn on_lesson_loaded(&mut self, id: &str, text: Option<&str>) {
         let had_failed = self.has_load_failed();
         let is_loaded = match id {
             CHALLENGES_FILE_ID => self.load_challenges(text),
-            _ => text.is_some_and(|text| self.workspace.learning.add_lesson(id, text).is_ok()),
+            _ => text.is_some_and(|text| Rc::make_mut(self.workspace.learning.lessons_mut()).add(id, text).is_ok()),
         };
         if !is_loaded {
             self.workspace.learning.failed_files.insert(id.to_owned());
-            self.drop_submissions_of(id);
         }
         self.resume_pending_lesson();
         self.reveal_load_failure(had_failed);
@@ -241,7 +257,7 @@ impl Session {
     }
 
     /// Begins this beat, or the first one that is not done.
-    fn open_lesson(&mut self, id: String, beat: Option<usize>) {
+    pub(super) fn open_lesson(&mut self, id: String, beat: Option<usize>) {
         let learning = &self.workspace.learning;
         let Some(lesson) = learning.lessons().get(&id) else {
             if !LESSON_IDS.contains(&id.as_str()) {
@@ -255,8 +271,7 @@ impl Session {
         let order = lesson.beat_order();
         let index = beat.or_else(|| order.iter().copied().find(is_unfinished)).or(order.first().copied()).unwrap_or(0);
         if index >= lesson.beats.len() {
-            let work = LessonWork { work: learning.progress.work_in(&id).to_vec(), lesson: id };
-            let finished = (Submission { work, name: String::new() }, None);
+            let finished = (id.clone(), Gradebook::of(learning.hand_in(&id)));
             (self.workspace.learning.open, self.workspace.learning.finished_lesson) = (None, Some(finished));
             self.view.panel = Panel::Learn;
             self.grade_submissions();
@@ -283,7 +298,9 @@ impl Session {
             Some(Exercise::Fill(setup, blanks)) => (setup.clone(), Some(&blanks.stop), blanks.blanks.len()),
             _ => (question.as_ref().map(|question| question.0.clone()).ok_or("its question is missing")?, None, 0),
         };
-        let StartedRun { entry, plan, mut run } = setup.begin()?;
+        let homework = self.workspace.learning.homework(&lesson.id);
+        let StartedRun { entry, plan, mut run } = setup.begin_in(homework)?;
+        let given_moves = run.decisions().to_vec();
         let unreachable_error = || "the run does not get there".to_owned();
         let start = match start {
             Some(start) => start.reach(&mut run).ok_or_else(unreachable_error)?,
@@ -305,6 +322,7 @@ impl Session {
             beat_index: index,
             run_serial: self.run.opened,
             plan,
+            given_moves,
             start_event: start,
             phase: Phase::Open,
             evidence: None,
@@ -312,6 +330,8 @@ impl Session {
             blank_texts: vec![String::new(); blanks],
             blank_grades: None,
             remark: None,
+            is_out_of_reach: false,
+            last_try: None,
         });
         if let Some((_, question)) = question {
             self.ask_question(Rc::<Question>::new(question), 0);

@@ -2,6 +2,8 @@
 
 pub(in crate::session) mod acts;
 pub(in crate::session) mod follow;
+pub(in crate::session) mod homework;
+mod reach;
 pub(in crate::session) mod submission;
 pub(in crate::session) mod learning;
 pub(in crate::session) mod view;

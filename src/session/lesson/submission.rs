@@ -1,8 +1,8 @@
 //! Submitted solutions: the link that a learner makes, and the view of the teacher who opens one or a whole class.
 
-use crate::lesson::{Beat, Grade, LessonWork, Submission, SubmissionReport, reports_csv, submission_links};
+use crate::lesson::{Grade, Gradebook, HandIn, Row, SubmissionReport};
 use crate::session::Panel;
-use crate::session::lesson::learning::LESSON_NOT_LOADED;
+use crate::session::lesson::learning::Learning;
 use crate::session::session::Session;
 
 /// One submitted solution, in short.
@@ -21,81 +21,74 @@ pub struct ClassView {
     pub reports: Vec<SubmissionReport>,
     /// Number of submissions whose files are still being fetched.
     pub pending_count: usize,
-    /// The reports as comma-separated values.
+    /// The reports as comma-separated values, with first tries and with a row for each link that can't be read.
     pub csv: String,
+}
+
+impl Learning {
+    /// What the student has done in a lesson, ready to be submitted.
+    pub(super) fn hand_in(&self, lesson: &str) -> HandIn {
+        HandIn {
+            lesson: lesson.to_owned(),
+            work: self.progress.parts_of(lesson),
+            name: self.learner_name.clone(),
+            homework: self.homework(lesson).map(|homework| homework.source.clone()),
+        }
+    }
 }
 
 impl Session {
     /// The link by which a lesson is handed in, from `#` on. `None`: nothing was done in it, or too much for a link.
     pub fn submission_link(&self, lesson: &str) -> Option<String> {
-        let learning = &self.workspace.learning;
-        let work = learning.progress.work_in(lesson).to_vec();
-        if work.is_empty() {
-            return None;
-        }
-        Submission { work: LessonWork { lesson: lesson.to_owned(), work }, name: learning.learner_name.clone() }
-            .to_link()
+        Some(self.workspace.learning.hand_in(lesson)).filter(|hand_in| !hand_in.work.is_empty())?.to_link()
     }
 
     /// The first solution that was handed in. [`Session::class_view`] has all, with names and answers.
     pub fn handed_view(&self) -> Option<SubmissionView> {
         let learning = &self.workspace.learning;
-        let (submission, report) = learning.submissions.first()?;
-        let title =
-            learning.lessons().get(&submission.work.lesson).map_or(String::new(), |lesson| lesson.title.clone());
-        let beats =
-            report.as_ref().map(|report| report.beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect());
-        Some(SubmissionView { title, beats })
+        let row = learning.submissions.rows.iter().find(|row| row.problem().is_none())?;
+        let Some(graded) = row.graded() else {
+            let lesson = learning.lessons().get(&row.waiting()?.lesson);
+            return Some(SubmissionView {
+                title: lesson.map(|lesson| lesson.title.clone()).unwrap_or_default(),
+                beats: None,
+            });
+        };
+        let beats = graded.report.beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect();
+        Some(SubmissionView { title: graded.report.lesson.clone(), beats: Some(beats) })
     }
 
     /// All solutions that were handed in.
     pub fn class_view(&self) -> Option<ClassView> {
-        let submissions = &self.workspace.learning.submissions;
-        if submissions.is_empty() {
-            return None;
-        }
-        let reports: Vec<SubmissionReport> = submissions.iter().filter_map(|(_, report)| report.clone()).collect();
-        Some(ClassView { pending_count: submissions.len() - reports.len(), csv: reports_csv(&reports), reports })
+        let gradebook = &self.workspace.learning.submissions;
+        (!gradebook.rows.is_empty()).then(|| ClassView {
+            reports: gradebook.rows.iter().filter_map(Row::graded).map(|graded| graded.report.clone()).collect(),
+            pending_count: gradebook.rows.iter().filter_map(Row::waiting).count(),
+            csv: gradebook.csv(),
+        })
     }
 
     /// Opens and grades all submission links in a text.
     pub(in crate::session) fn open_submissions(&mut self, text: &str) {
-        let (mut submissions, mut errors) = (Vec::new(), Vec::new());
-        for (number, link) in (1..).zip(submission_links(text)) {
-            match Submission::from_link(link) {
-                Ok(submission) if crate::lesson::LESSON_IDS.contains(&submission.work.lesson.as_str()) => {
-                    submissions.push((submission, None))
-                }
-                Ok(_) => errors.push(format!("link {number}: there is no such lesson")),
-                Err(error) => errors.push(format!("link {number}: {error}")),
+        let gradebook = match Gradebook::read(text) {
+            Ok(gradebook) => gradebook,
+            Err(error) => return self.refuse(format!("Not opened: {error}.")),
+        };
+        match gradebook.rows.as_slice() {
+            [] => return self.refuse("Not opened: there is no link to a lesson in it.".to_owned()),
+            [row] if row.problem().is_some() => {
+                return self.refuse(format!("Not opened: {}.", row.problem().unwrap_or_default()));
             }
+            _ => {}
         }
-        if !errors.is_empty() || submissions.is_empty() {
-            let first_error = errors.first().map_or("there is no link to a lesson in it", String::as_str);
-            let others = match errors.len() {
-                0 | 1 => String::new(),
-                error_count => {
-                    format!("; {error_count} of the {} links cannot be read", error_count + submissions.len())
-                }
-            };
-            self.refuse(format!("Not opened: {first_error}{others}."));
-        }
-        if !submissions.is_empty() {
-            self.workspace.learning.submissions = submissions;
-            self.view.panel = Panel::Learn;
-            self.playback.playing = false;
-            self.grade_submissions();
-        }
-    }
-
-    /// Drops the ungraded submissions of a lesson whose files could not be loaded.
-    pub(in crate::session) fn drop_submissions_of(&mut self, lesson: &str) {
-        let submitted = &mut self.workspace.learning.submissions;
-        let old_count = submitted.len();
-        submitted.retain(|(submitted, report)| submitted.work.lesson != lesson || report.is_some());
-        if submitted.len() < old_count {
-            self.refuse(LESSON_NOT_LOADED.to_owned());
-        }
+        let learning = &mut self.workspace.learning;
+        (learning.submissions, learning.finished_lesson) = (gradebook, None);
+        // Files that failed to load earlier get another chance.
+        learning.failed_files.clear();
+        self.workspace.failed_question_files.clear();
+        self.view.panel = Panel::Learn;
+        self.playback.playing = false;
+        self.grade_submissions();
     }
 
     /// Grades the submissions, and a lesson that has just ended, once their lessons and questions are loaded.
@@ -104,28 +97,17 @@ impl Session {
             self.view.questions.has(algorithm) || self.workspace.failed_question_files.contains(algorithm)
         };
         let learning = &self.workspace.learning;
-        let is_graded =
-            learning.submissions.iter().chain(&learning.finished_lesson).all(|(_, report)| report.is_some());
-        if is_graded || !self.algorithms_of_lessons().iter().all(is_fetched) {
+        let has_work = !learning.submissions.rows.is_empty() || learning.finished_lesson.is_some();
+        if !has_work || !self.algorithms_of_lessons().iter().all(is_fetched) {
             return;
         }
+        let questions = self.view.questions.clone();
         let learning = &mut self.workspace.learning;
-        let (mut submitted, mut finished) =
-            (std::mem::take(&mut learning.submissions), learning.finished_lesson.take());
-        let mut incomplete_lesson = None;
-        for (submitted, report) in submitted.iter_mut().chain(&mut finished).filter(|(_, report)| report.is_none()) {
-            let Some(lesson) = self.workspace.learning.lessons().get(&submitted.work.lesson) else { continue };
-            let has_question = |beat: &Beat| beat.ask.is_none() || beat.question(&self.view.questions).is_some();
-            if lesson.beats.iter().all(has_question) {
-                *report = Some(submitted.report(lesson, &self.view.questions));
-            } else {
-                // A missing file must not make an answer count as wrong.
-                incomplete_lesson = Some(lesson.id.clone());
-            }
-        }
-        (self.workspace.learning.submissions, self.workspace.learning.finished_lesson) = (submitted, finished);
-        if let Some(lesson) = incomplete_lesson {
-            self.drop_submissions_of(&lesson);
+        let lessons = learning.lessons().clone();
+        let is_loading = |lesson: &str| !learning.failed_files.contains(lesson);
+        learning.submissions.grade(&lessons, &questions, is_loading);
+        if let Some((_, finished)) = &mut learning.finished_lesson {
+            finished.grade(&lessons, &questions, is_loading);
         }
     }
 }

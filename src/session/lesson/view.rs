@@ -1,14 +1,17 @@
 //! A lesson as the page shows it.
 
-use crate::lesson::{Beat, Exercise, Goal, SubmissionReport, Task};
+use crate::lesson::{Beat, Exercise, Goal, Lesson, SubmissionReport, Task};
 use crate::model::ProcessId;
 use crate::scene::words::sentence;
 use crate::session::Phase;
 use crate::session::lesson::acts::ActGroup;
-use crate::session::lesson::learning::OpenBeat;
+use crate::session::lesson::learning::{Learning, OpenBeat};
 use crate::session::lookup::last_in_cut;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
+
+/// What a task says once its goal can't be reached.
+const OUT_OF_REACH: &str = "The goal is out of reach from here. Step back and make a different move, or click Again.";
 
 /// Lesson in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -133,18 +136,33 @@ impl Shown {
     }
 }
 
+impl Learning {
+    /// A lesson as the list shows it.
+    pub(crate) fn row_of(&self, lesson: &Lesson) -> LessonRow {
+        LessonRow {
+            id: lesson.id.clone(),
+            title: lesson.title.clone(),
+            chapter: lesson.chapter.clone(),
+            minutes: lesson.minutes,
+            learns: lesson.learns.clone(),
+            beats: lesson.beats.len(),
+            done: self.progress.done(&lesson.id).min(lesson.beats.len()),
+        }
+    }
+}
+
 impl Session {
     /// The lesson that has just ended.
     pub fn lesson_end(&self) -> Option<LessonEndView> {
         let learning = &self.workspace.learning;
-        let (submission, report) = learning.finished_lesson.as_ref()?;
-        let lesson = learning.lessons().get(&submission.work.lesson)?;
+        let (id, grades) = learning.finished_lesson.as_ref()?;
+        let lesson = learning.lessons().get(id)?;
         let next = learning.lessons().iter().skip_while(|other| other.id != lesson.id).nth(1);
         Some(LessonEndView {
             lesson_id: lesson.id.clone(),
             title: lesson.title.clone(),
             takeaways: lesson.summary().to_vec(),
-            report: report.clone()?,
+            report: grades.rows.first()?.graded()?.report.clone(),
             next_lesson: next.map(|next| (next.id.clone(), next.title.clone())),
         })
     }
@@ -152,16 +170,7 @@ impl Session {
     /// All loaded lessons, in the order of the course.
     pub fn lesson_list(&self) -> Vec<LessonRow> {
         let learning = &self.workspace.learning;
-        let row = |lesson: &crate::lesson::Lesson| LessonRow {
-            id: lesson.id.clone(),
-            title: lesson.title.clone(),
-            chapter: lesson.chapter.clone(),
-            minutes: lesson.minutes,
-            learns: lesson.learns.clone(),
-            beats: lesson.beats.len(),
-            done: learning.progress.done(&lesson.id).min(lesson.beats.len()),
-        };
-        learning.lessons().iter().map(row).collect()
+        learning.lessons().iter().map(|lesson| learning.row_of(lesson)).collect()
     }
 
     /// The beat of the lesson that is open.
@@ -182,7 +191,7 @@ impl Session {
             situation: String::new(),
             ask: self.beat_prompt(beat),
             told: None,
-            remark: open.remark.clone(),
+            remark: open.remark.clone().or_else(|| open.is_out_of_reach.then(|| OUT_OF_REACH.to_owned())),
             hint: None,
             exercise: ExerciseView::Answer,
         };

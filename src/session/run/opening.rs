@@ -75,7 +75,7 @@ impl Session {
         if Lecture::is_link(text) || Lecture::is_file(text) {
             return self.update_lecture(LectureMessage::Import(text.to_owned()));
         }
-        if self.open_worksheet(text) {
+        if self.open_homework(text) || self.open_worksheet(text) {
             return;
         }
         match document::open_exercise(text) {

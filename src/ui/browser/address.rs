@@ -6,7 +6,7 @@ use yew::html::Scope;
 
 use super::browser;
 use crate::lab;
-use crate::lesson::Attempt;
+use crate::lesson::{Attempt, HOMEWORK_LINK_PREFIX};
 use crate::question::QuestionRef;
 use crate::session::{
     ChallengeMessage, DrawingPanel, LabMessage, LessonMessage, OpenMessage, Panel, QuestionMessage, RunMessage,
@@ -36,7 +36,13 @@ pub fn parse_lesson(fragment: &str) -> Option<LessonMessage> {
 /// The lesson that is shown, or that is to begin as soon as its files are here.
 fn lesson_fragment(session: &Session) -> Option<String> {
     let (id, index) = session.lesson_and_beat()?;
-    Some(format!("{LESSON_PREFIX}{id}/{}", index + 1))
+    Some(format!("{}/{}", lesson_link(session, id), index + 1))
+}
+
+/// Fragment that opens a lesson or homework at the first part that the student hasn't done.
+pub fn lesson_link(session: &Session, id: &str) -> String {
+    let homework = session.workspace.learning.homework(id);
+    homework.map_or_else(|| format!("{LESSON_PREFIX}{id}"), |homework| homework.link.clone())
 }
 
 /// Fragment of the current lesson step, or of the current challenge with the actions taken in it.
@@ -47,7 +53,9 @@ pub fn task_fragment(session: &Session) -> Option<String> {
 /// Whether an address needs `view=watch` for this fragment to open in the calm view. Questions, lessons and
 /// laboratories do not.
 pub fn needs_view_parameter(fragment: &str) -> bool {
-    ![QUESTION_PREFIX, LESSON_PREFIX, lab::LAB_LINK_PREFIX].iter().any(|prefix| fragment.starts_with(prefix))
+    ![QUESTION_PREFIX, LESSON_PREFIX, HOMEWORK_LINK_PREFIX, lab::LAB_LINK_PREFIX]
+        .iter()
+        .any(|prefix| fragment.starts_with(prefix))
 }
 
 /// The question that a fragment names, of those that ship.

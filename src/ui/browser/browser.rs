@@ -229,19 +229,6 @@ pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
     }
 }
 
-/// Puts text on the clipboard, and calls `on_done` with whether that worked.
-pub fn copy_to_clipboard(text: &str, on_done: impl FnOnce(bool) + 'static) {
-    let Some(window) = web_sys::window() else { return on_done(false) };
-    // Outside a secure context there is no clipboard at all.
-    let navigator: wasm_bindgen::JsValue = window.navigator().into();
-    let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into()).ok().filter(|found| found.is_object());
-    let Some(clipboard) = clipboard else { return on_done(false) };
-    let promise = clipboard.unchecked_into::<web_sys::Clipboard>().write_text(text);
-    wasm_bindgen_futures::spawn_local(async move {
-        on_done(wasm_bindgen_futures::JsFuture::from(promise).await.is_ok());
-    });
-}
-
 /// Saves text as a file on the person's machine.
 pub fn download(name: &str, mime_type: &str, text: &str) -> Option<()> {
     let options = web_sys::BlobPropertyBag::new();

@@ -2,6 +2,7 @@
 
 pub mod address;
 pub mod browser;
+pub mod clipboard;
 pub mod crash_page;
 pub mod files;
 pub mod focus;

@@ -5,10 +5,9 @@ use yew::prelude::*;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::sentence::capital;
 use crate::session::{
-    ActGroup, ActMessage, BranchMessage, ChallengeMessage, ChallengeView, Input, PanelMessage, Phase, Session,
-    WatchView,
+    ActGroup, ActMessage, BranchMessage, ChallengeMessage, ChallengeView, Input, Phase, Session, WatchView,
 };
-use crate::ui::browser::browser;
+use crate::ui::browser::{browser, clipboard};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::watch;
 use crate::ui::widgets::icon::icon;
@@ -88,15 +87,7 @@ fn share_button(session: &Session, dispatch: &Callback<Input>) -> Html {
         return html! {};
     };
     let dispatch = dispatch.clone();
-    let on_copy = Callback::from(move |_: MouseEvent| {
-        let dispatch = dispatch.clone();
-        browser::copy_to_clipboard(&link, move |is_copied| {
-            let notice = match is_copied {
-                true => "Copied: a link that shows what you did.",
-                false => "The browser did not allow copying. The address of this page is the link.",
-            };
-            dispatch.emit(PanelMessage::Say(notice.to_owned()).into());
-        });
-    });
+    let notice = "Copied: a link that shows what you did.";
+    let on_copy = Callback::from(move |_: MouseEvent| clipboard::copy(link.clone(), notice, &dispatch));
     html! { <button key="share" type="button" class="wide boxed" onclick={on_copy}>{ icon(GlyphKind::IconShare) }{ "Share" }</button> }
 }

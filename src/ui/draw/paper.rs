@@ -14,7 +14,7 @@ use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::drawing::Blanks;
 use crate::session::{DrawingForm, DrawingPanel, Input, PanelMessage};
 use crate::ui::app::SharedSession;
-use crate::ui::browser::browser;
+use crate::ui::browser::{browser, clipboard};
 use crate::ui::canvas::export::{png_blob, svg_node};
 use crate::ui::panels::share;
 
@@ -65,17 +65,10 @@ pub fn copy_link_callback(shared: &SharedSession, dispatch: &Callback<Input>) ->
     let (shared, dispatch) = (shared.clone(), dispatch.clone());
     Callback::from(move |_: MouseEvent| {
         let link = shared.borrow().workspace.drawing.worksheet_link();
-        let dispatch = dispatch.clone();
-        let show_notice = move |text: &str| dispatch.emit(PanelMessage::Say(text.to_owned()).into());
+        let too_large = "This worksheet is too large for a link: save it as text.";
         match link {
-            Some(link) => browser::copy_to_clipboard(&format!("{}{link}", share::base_url()), move |is_copied| {
-                show_notice(if is_copied {
-                    "Copied."
-                } else {
-                    "The browser did not allow copying; the address of this page is the same link."
-                });
-            }),
-            None => show_notice("This worksheet is too large for a link: save it as text."),
+            Some(link) => clipboard::copy(format!("{}{link}", share::base_url()), "Copied.", &dispatch),
+            None => dispatch.emit(PanelMessage::Say(too_large.to_owned()).into()),
         }
     })
 }

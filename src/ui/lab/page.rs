@@ -8,8 +8,8 @@ use yew::prelude::*;
 use super::figure::{Drag, figure};
 use super::{NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
-use crate::session::{HistoryMessage, Input, LabMessage, Panel, PanelMessage, Session, SessionMessage};
-use crate::ui::browser::{address, browser};
+use crate::session::{HistoryMessage, Input, LabMessage, Panel, Session, SessionMessage};
+use crate::ui::browser::{address, browser, clipboard};
 use crate::ui::draw;
 use crate::ui::layout::header::{on_click_send, theme_button};
 
@@ -58,15 +58,8 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
 }
 
 fn copy_link_callback(link: String, texts: &LabTexts, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
-    let (dispatch, copied_notice, refused_notice) =
-        (dispatch.clone(), texts.nth("copied", 0), texts.nth("copy-refused", 0));
-    Callback::from(move |_| {
-        let dispatch = dispatch.clone();
-        let show_notice = move |is_done| {
-            dispatch.emit(PanelMessage::Say(if is_done { copied_notice } else { refused_notice }.to_owned()).into())
-        };
-        browser::copy_to_clipboard(&(browser::address() + &link), show_notice);
-    })
+    let (dispatch, notice) = (dispatch.clone(), texts.nth("copied", 0));
+    Callback::from(move |_| clipboard::copy(browser::address() + &link, notice, &dispatch))
 }
 
 fn action_message(action: ButtonAction) -> Option<SessionMessage> {

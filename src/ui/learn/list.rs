@@ -3,14 +3,20 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
+use super::summary::name_field;
+use crate::lesson::Homework;
 use crate::session::{Input, LectureId, LectureMessage, LessonMessage, LessonRow, Session};
 use crate::ui::app::{App, AppMessage};
-use crate::ui::browser::browser;
+use crate::ui::browser::{address, browser};
 use crate::ui::layout::header::on_click_send;
+use crate::ui::panels::share;
 
 pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let rows = session.lesson_list();
-    let has_progress = rows.iter().any(|row| row.done > 0);
+    let learning = &session.workspace.learning;
+    let homework: Vec<LessonRow> =
+        learning.lessons().all_homework().map(|homework| learning.row_of(&homework.lesson)).collect();
+    let has_progress = homework.iter().chain(&rows).any(|row| !learning.progress.work_in(&row.id).is_empty());
     html! {
         <div class="lessons">
             <nav class="lesson-doors" aria-label="In this panel">
@@ -21,7 +27,8 @@ pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>)
             if rows.is_empty() {
                 <p role="status">{ if session.wanted_lessons().is_empty() { "The lessons could not be loaded. Try again when you are connected." } else { "The lessons are being loaded." } }</p>
             }
-            <ul>{ for rows.iter().map(|row| lesson_row(session, row, link, dispatch)) }</ul>
+            if has_progress { { name_field(session, dispatch) } }
+            <ul>{ for homework.iter().chain(&rows).map(|row| lesson_row(session, row, link, dispatch)) }</ul>
             if has_progress {
                 <p class="hint">{ "What you do stays in this browser." }
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Forget)}>{ "Forget it" }</button>
@@ -38,19 +45,30 @@ fn lesson_row(session: &Session, row: &LessonRow, link: &Scope<App>, dispatch: &
         _ => "Begin again",
     };
     let message = LessonMessage::Open(row.id.clone());
-    let submission_link = session.submission_link(&row.id).map(|fragment| format!("{}{fragment}", browser::address()));
+    let copy = |fragment: String| {
+        let address = share::base_url() + &fragment;
+        link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()))
+    };
+    let homework = session.workspace.learning.homework(&row.id);
+    let subject = match homework {
+        Some(Homework { code, .. }) => format!("Homework {code}"),
+        None => format!("{} · {} minutes", row.chapter, row.minutes),
+    };
     html! {
         <li key={row.id.clone()}>
             <h3>{ row.title.clone() }</h3>
-            <p class="lesson-facts">{ format!("{} · {} minutes · {} of {} done", row.chapter, row.minutes, row.done, row.beats) }</p>
+            <p class="lesson-facts">{ format!("{subject} · {} of {} done", row.done, row.beats) }</p>
             <ul class="plain">{ for row.learns.iter().map(|sentence| html! { <li>{ sentence.clone() }</li> }) }</ul>
             <p class="lesson-doors">
                 <button type="button" class="boxed" aria-label={format!("{label}: {}", row.title)} onclick={on_click_send(dispatch, message)}>{ label }</button>
-                <button type="button" aria-label={format!("Present it: {}", row.title)}
-                    onclick={on_click_send(dispatch, LectureMessage::Present(LectureId::Lesson(row.id.clone())))}>{ "Present it" }</button>
-                if let Some(address) = submission_link {
-                    <button type="button" aria-label={format!("Copy the link to hand in: {}", row.title)}
-                        onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()))}>{ "Copy the link to hand in" }</button>
+                if homework.is_none() {
+                    <button type="button" aria-label={format!("Present it: {}", row.title)}
+                        onclick={on_click_send(dispatch, LectureMessage::Present(LectureId::Lesson(row.id.clone())))}>{ "Present it" }</button>
+                }
+                <button type="button" aria-label={format!("Copy the lesson's link: {}", row.title)}
+                    onclick={copy(address::lesson_link(session, &row.id))}>{ "Copy the lesson's link" }</button>
+                if let Some(fragment) = session.submission_link(&row.id) {
+                    <button type="button" aria-label={format!("Copy the link to hand in: {}", row.title)} onclick={copy(fragment)}>{ "Copy the link to hand in" }</button>
                 }
             </p>
         </li>

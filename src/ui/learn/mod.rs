@@ -2,9 +2,10 @@
 
 mod beat;
 mod challenges;
-mod submission;
+mod gradebook;
 mod lectures;
 mod list;
+mod summary;
 
 pub use beat::{LessonFocus, answer_buttons, lesson_strip};
 
@@ -16,18 +17,19 @@ use crate::session::{Input, Session};
 
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
 pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
-    match (session.class_view(), session.lecture_view(), session.lesson_end()) {
-        (Some(view), ..) => submission::submissions(&view, dispatch),
-        (None, Some(view), _) => lectures::lecture_details(&view, link, dispatch),
-        (None, None, Some(view)) => submission::lesson_summary(session, &view, link, dispatch),
-        (None, None, None) if session.workspace.challenges.is_list_shown => {
+    let submissions = &session.workspace.learning.submissions;
+    match (session.lecture_view(), session.lesson_end()) {
+        (None, Some(view)) => summary::lesson_summary(session, &view, link, dispatch),
+        _ if !submissions.rows.is_empty() => gradebook::submissions(submissions, dispatch),
+        (Some(view), _) => lectures::lecture_details(&view, link, dispatch),
+        (None, None) if session.workspace.challenges.is_list_shown => {
             html! { <>{ challenges::tabs(session, dispatch) }{ challenges::challenges(session, dispatch) }</> }
         }
-        (None, None, None) => html! {
+        (None, None) => html! {
             <>
                 { challenges::tabs(session, dispatch) }
                 { list::lessons(session, link, dispatch) }
-                { submission::paste_form(dispatch) }
+                { gradebook::paste_form(dispatch) }
                 { lectures::lectures(session, dispatch) }
             </>
         },

@@ -9,7 +9,7 @@ use crate::paint::path_data;
 use crate::paint::qr::{Code, qr_code};
 use crate::paint::svg::escape;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown};
+use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown, homework_of};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{address, browser};
 use crate::ui::calm::is_calm;
@@ -41,6 +41,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             } else {
                 { copy_field(link, link_description(session), "Copy the link", &address, true) }
             }
+            { homework_section(session, link) }
             if undone_fork_count > 0 {
                 <label class="tick"><input type="checkbox" checked={session.workspace.shares_undone} onchange={on_share_undone} />
                     <span>{ "With what you have undone" }</span></label>
@@ -60,6 +61,22 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             <hr/>
             { open_fields(link) }
         </div>
+    }
+}
+
+/// The link that sets the run's own questions as homework, if it has any.
+fn homework_section(shown: &Shown, link: &Scope<App>) -> Html {
+    match homework_of(shown) {
+        None => html! {},
+        Some(Err(error)) => {
+            html! { <p class="hint">{ format!("These questions can't be set as homework: {error}.") }</p> }
+        }
+        Some(Ok(homework)) => html! {
+            <>
+                { copy_field(link, "The same questions as homework", "Copy the homework link", &(base_url() + &homework.link), false) }
+                <p class="hint">{ format!("Students get a link to hand in after the last question. Your table of grades will list it as “{}”.", homework.label()) }</p>
+            </>
+        },
     }
 }
 

@@ -1,0 +1,204 @@
+//! The gradebook: one row for each link that a class has submitted, whether or not it can be read.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use thiserror::Error;
+
+use super::beat::Lesson;
+use super::grading::{Grade, Work};
+use super::homework::Homework;
+use super::lessons::{LESSON_IDS, Lessons};
+use super::mail::{FoundLink, find_links};
+use super::packed::inflate_start;
+use super::report::{GradedBeat, SubmissionReport};
+use super::submission::HandIn;
+use crate::model::digest_of;
+use crate::question::Questions;
+
+/// Greatest number of different links that are graded at once.
+const MAX_LINKS: usize = 10_000;
+
+/// The text has more links than are graded at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
+#[error("there are more than {MAX_LINKS} different links, so none was graded; split them into smaller batches")]
+pub struct TooManyLinks;
+
+/// The submissions of a class.
+#[derive(Default)]
+pub struct Gradebook {
+    pub rows: Vec<Row>,
+    /// Number of links that have no row because they repeat an earlier one.
+    pub repeats: usize,
+    /// The homework that the submissions carry.
+    homework: Lessons,
+}
+
+/// One submitted link.
+pub struct Row {
+    /// The line of the text on which the link begins, from 1.
+    pub line: usize,
+    pub state: RowState,
+}
+
+/// How far a link has been graded.
+pub enum RowState {
+    /// Its lesson or its questions are still being fetched.
+    Waiting(HandIn),
+    Graded(Graded),
+    /// It can't be graded, for this reason.
+    Problem(String),
+}
+
+/// A submission with its grades.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Graded {
+    pub report: SubmissionReport,
+    /// For each part, its first try; `None` if it wasn't tried, or if the link doesn't say.
+    pub first_tries: Vec<Option<FirstTry>>,
+}
+
+/// The first try at a part, and how many tries there were in all.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FirstTry {
+    pub answer: String,
+    pub mark: Grade,
+    pub tries: u32,
+}
+
+/// Grades by lesson, part, and the JSON of the work. Most of a class gives the same few answers.
+type KnownGrades = BTreeMap<(String, usize, String), Grade>;
+
+impl Graded {
+    /// The number of parts that were right on the first try, and the number of all tries. Returns `None` if the link
+    /// has work whose tries weren't counted.
+    pub fn first_try_totals(&self) -> Option<(usize, u64)> {
+        let mut parts = self.report.beats.iter().zip(&self.first_tries);
+        let is_known = parts.all(|(beat, first)| first.is_some() || beat.mark == Grade::Missing);
+        let tried = || self.first_tries.iter().flatten();
+        let right = tried().filter(|first| first.mark == Grade::Right).count();
+        is_known.then(|| (right, tried().map(|first| u64::from(first.tries)).sum()))
+    }
+}
+
+impl Row {
+    pub fn graded(&self) -> Option<&Graded> {
+        if let RowState::Graded(graded) = &self.state { Some(graded) } else { None }
+    }
+
+    pub fn problem(&self) -> Option<&str> {
+        if let RowState::Problem(problem) = &self.state { Some(problem) } else { None }
+    }
+
+    pub fn waiting(&self) -> Option<&HandIn> {
+        if let RowState::Waiting(hand_in) = &self.state { Some(hand_in) } else { None }
+    }
+}
+
+impl Gradebook {
+    /// Reads all links in a text, such as a list of links or a folder's worth of emails.
+    pub fn read(text: &str) -> Result<Gradebook, TooManyLinks> {
+        let mut gradebook = Gradebook::default();
+        let mut seen = BTreeSet::new();
+        for FoundLink { line, data } in find_links(text) {
+            let json = inflate_start(&data);
+            let hand_in = json.as_deref().map_err(|error| *error).and_then(HandIn::from_json);
+            // Two students' links can be cut off to the same stump, so a damaged link only repeats one on its own line.
+            let identity = match json.as_ref().ok().filter(|_| hand_in.is_ok()) {
+                Some(json) => (0, digest_of(json)),
+                None => (line, digest_of(&data)),
+            };
+            if !seen.insert(identity) {
+                gradebook.repeats += 1;
+            } else if gradebook.rows.len() == MAX_LINKS {
+                return Err(TooManyLinks);
+            } else {
+                gradebook.add(line, hand_in.map_err(|error| error.to_string()));
+            }
+        }
+        Ok(gradebook)
+    }
+
+    /// A gradebook with one student's own work.
+    pub fn of(hand_in: HandIn) -> Gradebook {
+        let mut gradebook = Gradebook::default();
+        gradebook.add(1, Ok(hand_in));
+        gradebook
+    }
+
+    fn add(&mut self, line: usize, hand_in: Result<HandIn, String>) {
+        let state = hand_in.and_then(|hand_in| self.admit(hand_in)).map_or_else(RowState::Problem, RowState::Waiting);
+        self.rows.push(Row { line, state });
+    }
+
+    /// Checks that a submission is for a built-in lesson or for the homework that it carries.
+    fn admit(&mut self, mut hand_in: HandIn) -> Result<HandIn, String> {
+        let Some(source) = hand_in.homework.take() else {
+            let is_known = LESSON_IDS.contains(&hand_in.lesson.as_str());
+            return is_known.then_some(hand_in).ok_or_else(|| "there is no such lesson".to_owned());
+        };
+        // The id comes from the content, so a link with changed questions can't pass for the original.
+        hand_in.lesson = source.lesson_id();
+        if self.homework.homework(&hand_in.lesson).is_none() {
+            let homework = Homework::new(source).map_err(|error| format!("its homework can't be read: {error}"))?;
+            self.homework.add_homework(homework);
+        }
+        Ok(hand_in)
+    }
+
+    /// The algorithms whose questions are needed to grade the waiting rows, by id.
+    pub fn algorithms(&self, lessons: &Lessons) -> Vec<String> {
+        let ids: BTreeSet<&String> = self.rows.iter().filter_map(Row::waiting).map(|hand_in| &hand_in.lesson).collect();
+        let waiting = ids.into_iter().filter_map(|id| self.homework.get(id).or_else(|| lessons.get(id)));
+        waiting.flat_map(Lesson::question_algorithms).collect()
+    }
+
+    /// Grades the waiting rows, except for those of lessons for which `is_loading` says that a file is on its way.
+    pub fn grade(&mut self, lessons: &Lessons, questions: &Questions, is_loading: impl Fn(&str) -> bool) {
+        let mut known = KnownGrades::new();
+        for row in &mut self.rows {
+            let Some(hand_in) = row.waiting() else { continue };
+            let homework = self.homework.homework(&hand_in.lesson);
+            let lesson = homework.map(|homework| &homework.lesson).or_else(|| lessons.get(&hand_in.lesson));
+            // A missing file must not make an answer count as wrong.
+            let is_complete = |lesson: &&Lesson| {
+                lesson.beats.iter().all(|beat| beat.ask.is_none() || beat.question(questions).is_some())
+            };
+            row.state = match lesson.filter(is_complete) {
+                Some(lesson) => RowState::Graded(grade(hand_in, lesson, homework, questions, &mut known)),
+                None if lesson.is_none() && is_loading(&hand_in.lesson) => continue,
+                None => {
+                    RowState::Problem("its lesson, or one of the lesson's questions, could not be loaded".to_owned())
+                }
+            };
+        }
+    }
+}
+
+fn grade(
+    hand_in: &HandIn,
+    lesson: &Lesson,
+    homework: Option<&Homework>,
+    questions: &Questions,
+    known: &mut KnownGrades,
+) -> Graded {
+    let (mut beats, mut first_tries) = (Vec::new(), Vec::new());
+    for (index, beat) in lesson.beats.iter().enumerate() {
+        let mut assess = |work: &Work| {
+            let key = (lesson.id.clone(), index, serde_json::to_string(work).unwrap_or_default());
+            let mark = *known.entry(key).or_insert_with(|| beat.grade_in(homework, work, questions));
+            (beat.work_text(work, questions), mark)
+        };
+        let part = hand_in.work.get(index).and_then(Option::as_ref);
+        let work = part.and_then(|part| part.work.as_ref());
+        let (answer, mark) = work.map_or((String::new(), Grade::Missing), &mut assess);
+        let (situation, ask) = beat.situation_and_prompt(questions);
+        beats.push(GradedBeat { situation, ask, answer, mark });
+        first_tries.push(part.and_then(|part| part.tries.as_ref()).map(|tries| {
+            let (answer, mark) = assess(&tries.first);
+            FirstTry { answer, mark, tries: tries.count }
+        }));
+    }
+    let right = beats.iter().filter(|beat| beat.mark == Grade::Right).count();
+    let title = homework.map_or_else(|| lesson.title.clone(), Homework::label);
+    Graded { report: SubmissionReport { name: hand_in.name.clone(), lesson: title, right, beats }, first_tries }
+}

@@ -1,0 +1,71 @@
+//! A student's record for one part of a lesson: the work that counts, the first try, and the number of tries.
+
+use serde::{Deserialize, Serialize};
+
+use super::grading::Work;
+use crate::question::GivenAnswer;
+use crate::trace::Decision;
+
+/// One part of a lesson, as browser storage and submitted links hold it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "WrittenPart", into = "WrittenPart")]
+pub struct Part {
+    /// The latest answer, or the solution of a task.
+    pub work: Option<Work>,
+    /// `None` if the part wasn't tried, or if the work dates from a release that didn't count tries.
+    pub tries: Option<Tries>,
+}
+
+/// How often a part was tried, and what the student did the first time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tries {
+    pub count: u32,
+    pub first: Work,
+}
+
+/// The JSON of a part. Without `tries` and `first` it is the JSON of a [`Work`], which is what earlier releases wrote.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct WrittenPart {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    answer: Option<GivenAnswer>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    acts: Option<Vec<Decision>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cut: Option<Vec<u32>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    filled: Option<Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tries: Option<u32>,
+    /// Left out if it equals the work that counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    first: Option<Work>,
+}
+
+impl From<WrittenPart> for Part {
+    fn from(WrittenPart { answer, acts, cut, filled, tries, first }: WrittenPart) -> Part {
+        let work =
+            answer.map(Work::Answer).or(acts.map(Work::Acts)).or(cut.map(Work::Cut)).or(filled.map(Work::Filled));
+        let first = first.or_else(|| work.clone());
+        let tries = tries.filter(|count| *count > 0).zip(first).map(|(count, first)| Tries { count, first });
+        Part { work, tries }
+    }
+}
+
+impl From<Part> for WrittenPart {
+    fn from(Part { work, tries }: Part) -> WrittenPart {
+        let mut written = WrittenPart {
+            tries: tries.as_ref().map(|tries| tries.count),
+            first: tries.map(|tries| tries.first).filter(|first| Some(first) != work.as_ref()),
+            ..WrittenPart::default()
+        };
+        match work {
+            Some(Work::Answer(answer)) => written.answer = Some(answer),
+            Some(Work::Acts(acts)) => written.acts = Some(acts),
+            Some(Work::Cut(cut)) => written.cut = Some(cut),
+            Some(Work::Filled(filled)) => written.filled = Some(filled),
+            None => {}
+        }
+        written
+    }
+}

@@ -1,0 +1,164 @@
+//! The teacher's view of submitted links: one with its answers, or a whole class as a table.
+
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::lesson::{FirstTry, Grade, Gradebook, Graded, GradedBeat, Row, RowState};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::{Input, LessonMessage};
+use crate::ui::browser::browser;
+use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::icon::icon;
+
+pub fn submissions(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
+    let is_grading = gradebook.rows.iter().any(|row| row.waiting().is_some());
+    let csv = gradebook.csv_file();
+    let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &csv));
+    let only_submission = gradebook.rows.first().and_then(Row::graded).filter(|_| gradebook.rows.len() == 1);
+    html! {
+        <div class="lessons gradebook">
+            <p class="lesson-doors">
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
+                <button type="button" class="boxed" disabled={is_grading} onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a table" }</button>
+            </p>
+            if is_grading {
+                <p role="status">{ "The submissions are being graded." }</p>
+            } else if let Some(graded) = only_submission {
+                { one_submission(graded) }
+            } else {
+                { class_table(gradebook) }
+            }
+        </div>
+    }
+}
+
+/// Form into which a teacher pastes any number of submission links.
+pub fn paste_form(dispatch: &Callback<Input>) -> Html {
+    let dispatch = dispatch.clone();
+    let field = NodeRef::default();
+    let text_area = field.clone();
+    // Grade on a click, not on blur: a teacher leaves the field to copy the next mail.
+    let on_grade = Callback::from(move |_: MouseEvent| {
+        let text = text_area.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+        dispatch.emit(LessonMessage::Receive(text).into());
+    });
+    html! {
+        <details class="receive">
+            <summary id="receive">{ "Mark what a class has handed in" }</summary>
+            <label><span class="label">{ "Paste all links, or the mails with them" }</span>
+                <textarea ref={field} class="field mono" rows="4" spellcheck="false" /></label>
+            <p class="lesson-doors"><button type="button" class="boxed" onclick={on_grade}>{ "Mark them" }</button></p>
+        </details>
+    }
+}
+
+fn one_submission(graded: &Graded) -> Html {
+    let report = &graded.report;
+    let author = if report.name.is_empty() { String::new() } else { format!(", by {}", report.name) };
+    let first_tries = match graded.first_try_totals() {
+        Some((right, _)) => format!(", {right} on the first try."),
+        None => ". This link doesn't record all first tries.".to_owned(),
+    };
+    html! {
+        <>
+            <h3>{ format!("Handed in: {}{author}", report.lesson) }</h3>
+            <p role="status">{ format!("{} of {} right{first_tries}", report.right, report.beats.len()) }</p>
+            { answers(graded) }
+        </>
+    }
+}
+
+fn answers(graded: &Graded) -> Html {
+    let part = |(beat, first): (&GradedBeat, &Option<FirstTry>)| {
+        let history = match first {
+            Some(first) if first.tries == 1 && first.mark == beat.mark => "1 try".to_owned(),
+            Some(FirstTry { answer, mark, tries }) => {
+                let noun = if *tries == 1 { "try" } else { "tries" };
+                format!("{tries} {noun}. The first was {}: {answer}", mark.label())
+            }
+            None if beat.mark == Grade::Missing => String::new(),
+            None => "The first try is unknown.".to_owned(),
+        };
+        html! {
+            <li><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span>
+                <span>{ beat.answer.clone() }<small>{ history }</small></span>{ grade_label(beat.mark) }</li>
+        }
+    };
+    html! { <ol class="handed">{ for graded.report.beats.iter().zip(&graded.first_tries).map(part) }</ol> }
+}
+
+fn grade_label(grade: Grade) -> Html {
+    let glyph = match grade {
+        Grade::Right => Some(GlyphKind::IconTick),
+        Grade::Wrong => Some(GlyphKind::IconClose),
+        Grade::Missing => None,
+    };
+    html! { <b>if let Some(glyph) = glyph { { icon(glyph) } }{ grade.label() }</b> }
+}
+
+fn class_table(gradebook: &Gradebook) -> Html {
+    let problem_count = gradebook.rows.iter().filter_map(Row::problem).count();
+    let problems = match problem_count {
+        0 => "Every link was graded.".to_owned(),
+        1 => "1 link could not be graded.".to_owned(),
+        count => format!("{count} links could not be graded."),
+    };
+    let repeats = match gradebook.repeats {
+        0 => String::new(),
+        1 => " 1 link repeats an earlier one and has no row of its own.".to_owned(),
+        count => format!(" {count} links repeat earlier ones and have no rows of their own."),
+    };
+    let row = |row: &Row| match &row.state {
+        RowState::Graded(graded) => html! { <StudentRow graded={graded.clone()} /> },
+        RowState::Problem(problem) => html! {
+            <tr class="is-unread">
+                <th scope="row">{ icon(GlyphKind::IconClose) }{ format!("Line {}", row.line) }</th>
+                <td colspan="4">{ format!("Not graded: {problem}.") }</td>
+            </tr>
+        },
+        RowState::Waiting(_) => html! {},
+    };
+    html! {
+        <>
+            <h3>{ format!("{} handed in", gradebook.rows.len()) }</h3>
+            <p role="status">{ problems }{ repeats }</p>
+            <table class="class">
+                <thead><tr>
+                    for heading in ["Name", "Lesson", "Right", "Right on first try", "Tries"] { <th scope="col">{ heading }</th> }
+                </tr></thead>
+                <tbody>{ for gradebook.rows.iter().map(row) }</tbody>
+            </table>
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct StudentProps {
+    graded: Graded,
+}
+
+/// A student's totals. The answers are only drawn on request, because a large class has a great many of them.
+#[function_component]
+fn StudentRow(StudentProps { graded }: &StudentProps) -> Html {
+    let is_open = use_state(|| false);
+    let toggled = is_open.clone();
+    let onclick = Callback::from(move |_: MouseEvent| toggled.set(!*toggled));
+    let report = &graded.report;
+    let name = if report.name.is_empty() { "(no name)" } else { &report.name };
+    let (right_at_first, tries) = match graded.first_try_totals() {
+        Some((right, tries)) => (format!("{right} of {}", report.beats.len()), tries.to_string()),
+        None => ("unknown".to_owned(), "unknown".to_owned()),
+    };
+    html! {
+        <>
+            <tr>
+                <th scope="row"><button type="button" aria-expanded={is_open.to_string()} {onclick}>{ icon(GlyphKind::IconNext) }{ name }</button></th>
+                <td>{ report.lesson.clone() }</td>
+                <td>{ format!("{} of {}", report.right, report.beats.len()) }</td>
+                <td>{ right_at_first }</td>
+                <td>{ tries }</td>
+            </tr>
+            if *is_open { <tr><td colspan="5">{ answers(graded) }</td></tr> }
+        </>
+    }
+}
