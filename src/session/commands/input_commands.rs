@@ -2,8 +2,8 @@
 //!
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
-use crate::session::WorkMessage;
 use crate::session::input::Input;
+use crate::session::{Panel, PanelMessage, WorkMessage};
 
 /// A command that sends any message, released or not.
 pub struct InputCommand {
@@ -35,6 +35,21 @@ pub fn input_commands() -> Vec<InputCommand> {
             name: "Download this program",
             synonyms: &["save as .orr", "orr file"],
             input: WorkMessage::DownloadProgram(None).into(),
+        },
+        InputCommand {
+            name: "Set your own questions as homework",
+            synonyms: &["assignment"],
+            input: PanelMessage::Show(Panel::Share).into(),
+        },
+        InputCommand {
+            name: "Copy a lesson's link",
+            synonyms: &["assign a lesson"],
+            input: PanelMessage::Show(Panel::Learn).into(),
+        },
+        InputCommand {
+            name: "Hand in or grade homework",
+            synonyms: &["submissions", "gradebook"],
+            input: PanelMessage::Show(Panel::Learn).into(),
         },
     ]
 }
