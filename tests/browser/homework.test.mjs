@@ -145,7 +145,7 @@ test("the dashes of a summary stand clear of its text, and Learn then opens with
 
 test("a sentence about an algorithm continues on the line of a term", async () => {
   const { page, context, faults } = await open(site);
-  await press(page, "i");
+  await press(page, "a");
   const term = page.locator(".card details.term", { has: page.getByText("majority", { exact: true }) }).first();
   const drop = await term.evaluate((element) => {
     const rest = new Range();
