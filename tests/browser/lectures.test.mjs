@@ -78,8 +78,8 @@ test("what a class has handed in is marked at once", async () => {
   const links = readFileSync(new URL("../../examples/handed-in.txt", import.meta.url), "utf8");
   await page.getByLabel("Paste all links, or the mails with them").fill(links);
   await button(page, "Mark them").click();
-  await page.getByText("Berta: 1 of 11 right, All or nothing").click();
-  await page.getByText("Carl: 0 of 11 right, All or nothing").waitFor();
+  await page.getByRole("row", { name: "Berta All or nothing 1 of 11 unknown unknown" }).getByRole("button").click();
+  await page.getByRole("row", { name: "Carl All or nothing 0 of 11 unknown unknown" }).waitFor();
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::lesson::{Lecture, Progress, clean_learner_name};
 use crate::model::digest_of;
@@ -111,21 +111,7 @@ fn progress_json(progress: &Progress) -> Value {
     serde_json::from_str(&progress.write()).unwrap_or_default()
 }
 
-/// The readable part of stored progress. [`Progress::read`] takes all or nothing, so this tries each lesson on its own,
-/// and then each part of a lesson that fails.
+/// The readable part of stored progress.
 fn read_progress(value: &Value) -> Value {
-    let whole = Progress::read(&value.to_string());
-    if !whole.is_empty() {
-        return progress_json(&whole);
-    }
-    let can_read = |lesson: &str, parts: &Value| !Progress::read(&json!({ lesson: parts }).to_string()).is_empty();
-    let readable = |(lesson, parts): (&String, &Value)| {
-        if can_read(lesson, parts) {
-            return Some((lesson.clone(), parts.clone()));
-        }
-        let readable_part = |part: &Value| if can_read(lesson, &json!([part])) { part.clone() } else { Value::Null };
-        Some((lesson.clone(), parts.as_array()?.iter().map(readable_part).collect()))
-    };
-    let lessons: Map<String, Value> = value.as_object().into_iter().flatten().filter_map(readable).collect();
-    progress_json(&Progress::read(&Value::from(lessons).to_string()))
+    progress_json(&Progress::read(&value.to_string()))
 }
