@@ -3,6 +3,7 @@
 mod check;
 mod check_page;
 mod conformance;
+mod idle_events;
 mod lasso;
 mod memo;
 mod search;

@@ -38,7 +38,8 @@ pub struct SearchQuery {
     pub pace: SchedulingMode,
     /// Whether a message that has arrived stays in flight and can arrive again. Equal messages then count as one.
     pub repeats: bool,
-    /// Whether to leave out events that change nothing: a delivery that is ignored leaves its message in flight.
+    /// Whether to leave out events that change nothing: a delivery that is ignored leaves its message in flight. It
+    /// applies only where it can't change a verdict: to safety properties in any order, when no link keeps order.
     pub elide: bool,
     pub budget: Budget,
     /// Requests that the search may make: the process, the index of the kind of request, and the argument.

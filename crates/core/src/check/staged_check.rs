@@ -20,7 +20,7 @@ use super::schedule::Schedule;
 use super::search::{Search, SearchLimits, SearchOrder, SearchProgress, StopReason};
 use super::symmetry::{Symmetry, SymmetryError};
 use super::transition_system::TransitionSystem;
-use super::world_system::WorldSystem;
+use super::world_system::{WorldSystem, is_safety_property};
 use crate::model::interned;
 use crate::sim::{Action, PropertyKind, World};
 
@@ -494,7 +494,13 @@ fn plan_rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
         }
         for (query, purpose) in queries {
             let is_same_round = |round: &&mut Round| {
-                round.purpose == purpose && (round.query.pace, round.query.budget) == (query.pace, query.budget)
+                // In any order, safety needs far fewer states than liveness, so the two don't share a round.
+                let is_same_kind = |other: &usize| {
+                    is_safety_property(world, request.goals[*other].0) == is_safety_property(world, property)
+                };
+                round.purpose == purpose
+                    && (round.query.pace, round.query.budget) == (query.pace, query.budget)
+                    && (query.pace == SchedulingMode::Clock || round.goals.iter().all(is_same_kind))
             };
             match rounds.iter_mut().find(is_same_round) {
                 Some(round) => round.goals.push(goal),

@@ -23,7 +23,10 @@ pub struct WorldSystem {
     pub(super) query: SearchQuery,
     /// Shortest delay of a message in microseconds, where time matters.
     pub(super) shortest_delay: u64,
+    /// Whether any link keeps its messages in order.
     pub(super) is_fifo: bool,
+    /// Whether handlers that change nothing are left out of the search.
+    skips_idle_handlers: bool,
     pub(super) last_step: Step,
     /// Whether a timer was set and the budget allows none to fire.
     pub(super) has_unfired_timer: Cell<bool>,
@@ -37,7 +40,15 @@ pub struct WorldSystem {
 impl WorldSystem {
     pub fn new(world: World, query: SearchQuery) -> WorldSystem {
         let network = &world.plan().network;
-        let (is_fifo, shortest_delay) = (network.fifo, network.delay.bounds().0);
+        let is_fifo = network.fifo || world.plan().links.iter().filter_map(|link| link.network).any(|link| link.fifo);
+        let shortest_delay = network.delay.bounds().0;
+        // A skipped message stays in flight. That hides no violation of safety, because the message can wait forever,
+        // unless it blocks a FIFO link. But liveness assumes that every message arrives, so the search would be forced
+        // to deliver it later, and would miss the runs in which it arrived without effect.
+        let skips_idle_handlers = query.elide
+            && !is_fifo
+            && query.pace == SchedulingMode::Free
+            && query.goals.iter().all(|(property, _)| is_safety_property(&world, *property));
         let all = ProcessId::all(world.plan().processes);
         let process_digests = all.map(|process| world.process_fingerprint(process)).collect();
         let surroundings_digest = world.surroundings_fingerprint();
@@ -50,6 +61,7 @@ impl WorldSystem {
             query,
             shortest_delay,
             is_fifo,
+            skips_idle_handlers,
             last_step: step,
             has_unfired_timer,
             wait_reasons,
@@ -158,6 +170,11 @@ impl WorldSystem {
     }
 }
 
+/// Whether the property at this index must always hold. An unknown index counts as such a property.
+pub(super) fn is_safety_property(world: &World, property: u8) -> bool {
+    world.algorithm().properties().get(usize::from(property)).is_none_or(|info| info.kind == PropertyKind::Always)
+}
+
 /// Fingerprint of messages by their names, in any order.
 pub(super) fn fingerprint_of_names(names: impl Iterator<Item = u64>) -> u64 {
     let (sum, count) = names.fold((0u64, 0u64), |(sum, count), name| (sum.wrapping_add(name), count + 1));
@@ -219,9 +236,7 @@ impl TransitionSystem for WorldSystem {
 
     /// Predicts a successor from memoized steps, if all goals are about safety. Other goals need the whole world.
     fn predict(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Prediction<StoredState>> {
-        let properties = state.world.algorithm().properties();
-        let mut goals = self.query.goals.iter().filter_map(|(property, _)| properties.get(usize::from(*property)));
-        if goals.any(|property| property.kind != PropertyKind::Always) {
+        if !self.query.goals.iter().all(|(property, _)| is_safety_property(&state.world, *property)) {
             return None;
         }
         let fingerprint = self.memoized_fingerprint(state, choice)?;
@@ -249,13 +264,7 @@ impl TransitionSystem for WorldSystem {
         let surroundings_digest = world.surroundings_fingerprint();
         let has_changed = process_digests != state.process_digests || surroundings_digest != state.surroundings_digest;
         let has_sent = world.serials() > state.world.serials();
-        if self.query.elide
-            && !has_changed
-            && !has_sent
-            && !self.is_fifo
-            && self.query.pace == SchedulingMode::Free
-            && matches!(choice, SearchChoice::Run(_))
-        {
+        if self.skips_idle_handlers && !has_changed && !has_sent && matches!(choice, SearchChoice::Run(_)) {
             return None;
         }
         // Only the last step is recorded, so after several the messages are read from the world.
