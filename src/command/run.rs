@@ -6,7 +6,7 @@ use std::io::Write;
 use crate::document::MAX_EVENTS;
 use crate::model::{Map, ProcessId, Time, Variable};
 use crate::scene::words::{script, sentence};
-use crate::sim::{DeliveryStatus, PropertyKind, PropertyStatus, World};
+use crate::sim::{DeliveryStatus, MAX_PENDING, PropertyKind, PropertyStatus, World};
 use serde::Serialize;
 
 use super::arguments::{RunArguments, RunEnd};
@@ -118,9 +118,14 @@ pub fn run(
     }
     let mut walker = RunWalker::new(recording);
     let mut summary = Summary::default();
+    let mut first_overflow = None;
     loop {
+        let is_full = walker.world().pending().len() >= MAX_PENDING;
         let walked = walker.current_event();
         summary.count_event(&walked);
+        if is_full && walked.step.sent.iter().any(|message| message.fate == DeliveryStatus::Lost) {
+            first_overflow.get_or_insert(walked.event);
+        }
         if json {
             serde_json::to_writer(&mut *out, &event_record(&walked))?;
             writeln!(out)?;
@@ -133,6 +138,12 @@ pub fn run(
     }
     if until.is_some() && events.is_none() && summary.events >= max_events {
         print_stderr(&format!("orrery: the run is longer than {max_events} events and stops there"));
+    }
+    if let Some(event) = first_overflow {
+        print_stderr(&format!(
+            "orrery: at event {event} the run reached its limit of {MAX_PENDING} pending messages and timers; \
+             messages that are sent beyond that limit are lost"
+        ));
     }
     if walker.is_out_of_fuel() {
         print_stderr(

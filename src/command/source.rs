@@ -1,6 +1,6 @@
 //! Sources of a run: the catalogue, a file, or a link.
 
-use orrery_core::internal::RecordInput;
+use orrery_core::internal::{RecordInput, program_warnings};
 
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
@@ -9,7 +9,7 @@ use crate::document::{
 };
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, strip_bom};
-use crate::program::{ProgramError, SourceLocation, is_program};
+use crate::program::{ProgramError, ProgramText, SourceLocation, is_program};
 use crate::recorded::{RecordedError, UNKNOWN_FORMAT_ERROR};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
@@ -70,6 +70,9 @@ pub fn load_document(
     let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
     document.validate().map_err(|error| document_error(&options.subject, error))?;
     name_processes(document.plan.process_names());
+    if let Some(Ok(program)) = document.plan.program.as_ref().map(ProgramText::parse) {
+        program_warnings(&program).iter().for_each(|warning| print_stderr(&format!("orrery: warning: {warning}")));
+    }
     let algorithm = entry.algorithm(&document.plan);
     for id in &document.plan.variants {
         if let Some(why) = algorithm.idle_variant(id, &document.plan) {

@@ -107,7 +107,7 @@ impl Document {
         };
         let mut text = text.map_err(|error| json_error("file", &error))?;
         text.push('\n');
-        check_size(&text, self.plan.recorded.is_some(), "make the run shorter")?;
+        check_size(text.len(), self.plan.recorded.is_some(), "make the run shorter")?;
         Ok(text)
     }
 
@@ -117,9 +117,14 @@ impl Document {
     }
 }
 
+/// Refuses a file that is too large. `bytes` includes any blanks that were trimmed from `text`.
+pub(super) fn check_file_size(text: &str, bytes: usize) -> Result<(), DocumentError> {
+    let is_record = bytes > MAX_FILE_BYTES && bytes <= MAX_RECORD_BYTES && has_recorded_run(text);
+    check_size(bytes, is_record, "this is hardly a run of Orrery")
+}
+
 fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
-    let is_record = text.len() > MAX_FILE_BYTES && text.len() <= MAX_RECORD_BYTES && has_recorded_run(text);
-    check_size(text, is_record, "this is hardly a run of Orrery")?;
+    check_file_size(text, text.len())?;
     let Header { orrery: version, recorded, sections } =
         serde_json::from_str(text).map_err(|error| match error.classify() {
             serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
@@ -171,10 +176,10 @@ fn has_recorded_run(text: &str) -> bool {
     serde_json::from_str(text).is_ok_and(|probe: RecordProbe| probe.recorded.is_some() || in_plan(&probe))
 }
 
-fn check_size(text: &str, is_record: bool, advice: &'static str) -> Result<(), DocumentError> {
+fn check_size(bytes: usize, is_record: bool, advice: &'static str) -> Result<(), DocumentError> {
     let limit = if is_record { MAX_RECORD_BYTES } else { MAX_FILE_BYTES };
-    if text.len() > limit {
-        return Err(DocumentError::TooLong { what: "file", given: text.len(), limit, instead: advice });
+    if bytes > limit {
+        return Err(DocumentError::TooLong { what: "file", given: bytes, limit, instead: advice });
     }
     Ok(())
 }

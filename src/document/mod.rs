@@ -79,7 +79,7 @@ pub fn open_native(text: &str) -> Option<Result<(OpenedDocument, Exercise), Docu
 pub(crate) fn open_native_input(input: &RecordInput<'_>) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
     let text = strip_bom(input.source.text).trim();
     if file::is_orrery_file(text) || (text.starts_with('{') && input.form() == RecordedForm::Text) {
-        return Some(file::read(text));
+        return Some(file::check_file_size(text, input.file_bytes).and_then(|()| file::read(text)));
     }
     let fragment = text.rsplit_once('#').map_or(text, |(_, fragment)| fragment);
     if let Some(code) = fragment.strip_prefix("s=") {

@@ -430,3 +430,12 @@ fn a_seed_may_be_text() {
     assert!(error.to_string().ends_with("a seed is a whole number from 0 to 18446744073709551615"), "{error}");
     assert!(matches!(error, DocumentError::Json { what: "file", .. }));
 }
+
+#[test]
+fn blanks_at_the_end_of_a_file_count_toward_its_size() {
+    let text = Document::of_program("on start:\n    pass\n").unwrap().to_json().unwrap();
+    let padded = |bytes: usize| format!("{text}{}", " ".repeat(bytes - text.len()));
+    assert!(open(&padded(orrery::document::MAX_FILE_BYTES)).is_ok());
+    let error = open(&padded(orrery::document::MAX_FILE_BYTES + 1)).expect_err("it is too large").to_string();
+    assert!(error.contains("8388609") && error.contains("8388608"), "{error}");
+}

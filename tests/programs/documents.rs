@@ -52,7 +52,7 @@ fn what_is_no_program_of_this_language_is_refused_with_its_place() {
     let wrong = file(ProgramText::new("state:\n    n = 0\n\non start:\n    m += 1\n"));
     assert!(wrong.starts_with("plan: program: line 5, column 5: "), "{wrong}");
     let long = file(ProgramText::new("#".repeat(MAX_SOURCE_BYTES + 1)));
-    assert_eq!(long, "plan: program: line 1, column 1: the text has more than 65536 letters; make it shorter");
+    assert_eq!(long, "plan: program: line 1, column 1: the text has more than 65536 bytes; make it shorter");
     let program = document(example("greeting")).plan;
     let other = Document::of_plan("raft", "", program.clone()).to_json();
     assert!(matches!(other, Err(DocumentError::Plan(PlanError::ForeignProgram { .. }))));

@@ -1,5 +1,6 @@
 //! Algorithms that are written as programs, in the real simulator.
 
+mod characters;
 mod diagnostics;
 mod command;
 mod documents;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery::recorded::{EventDetails, Language, RecordedRun, Source, read, write_lines, write_sequence, write_text};
 use orrery::sim::{Plan, recorded};
 use orrery::trace::Recording;
+use orrery_core::internal::sent_serials;
 
 fn one(text: &str) -> RecordedRun {
     read(&[Source { name: "", text }]).unwrap().remove(0)
@@ -53,4 +54,16 @@ fn the_count_of_what_an_event_sends_does_not_wrap() {
     let mut recording = Recording::new(recorded::algorithm(&plan), Rc::new(plan), Vec::new());
     assert!(recording.record_to(2));
     assert_eq!((recording.messages(), recording.row(1).unwrap().sent), (1 << 16, u16::MAX));
+}
+
+#[test]
+fn sentences_and_diagrams_get_all_messages_of_an_event_that_sends_more_than_its_row_can_count() {
+    let ids: Vec<u32> = (0..70_000).collect();
+    let flood = format!(r#"{{"process": "A", "event": "floods", "to": "B", "loses": {ids:?}}}"#);
+    let run = one(&format!("{flood}\n{}", r#"{"process": "A", "event": "tries", "to": "B", "loses": [70000]}"#));
+    let plan = Plan::of_recorded(Arc::new(run));
+    let mut recording = Recording::new(recorded::algorithm(&plan), Rc::new(plan), Vec::new());
+    assert!(recording.record_to(3));
+    let sent = [1, 2].map(|event| sent_serials(&recording, recording.row(event).unwrap()));
+    assert_eq!(sent, [0..70_000, 70_000..70_001]);
 }

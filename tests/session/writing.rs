@@ -32,6 +32,19 @@ fn change(session: &mut Session, from: &str, to: &str) {
     session.update(WriteMessage::SetText(changed));
 }
 
+#[test]
+fn steps_that_miss_a_liveness_property_are_not_called_all_right() {
+    let mut session = exclusion();
+    let program = "state:\n    done = False\non start:\n    send GO to others\non GO:\n    pass\n\
+                   eventually \"it ends\": A.done\n";
+    session.update(WriteMessage::SetText(program.to_owned()));
+    search(&mut session);
+    let heading = view(&session).heading.unwrap();
+    assert!(heading.context_line.starts_with(": a bug, found in "), "{heading:?}");
+    change(&mut session, "pass", "done = True");
+    assert_eq!(view(&session).heading.unwrap().sentence.as_deref(), Some("These steps are all right now."));
+}
+
 /// Presses *Find a bug*, and waits for the end.
 fn search(session: &mut Session) {
     session.update(WriteMessage::FindBug(String::new()));

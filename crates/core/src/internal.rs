@@ -4,6 +4,8 @@
 //! needs is declared `pub` in a `pub(crate)` module and listed here instead.
 
 pub use crate::former::contract::HasBehaviour;
+pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::sim::stored::{StoredItem, versions_value};
+pub use crate::trace::sent::sent_serials;

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use orrery_core::internal::{ProgramWarning, program_warnings};
+
 use crate::model::ProcessId;
 use crate::program::{LineTrace, Program, SourceLocation};
 use crate::scene::words::sentence;
@@ -11,6 +13,7 @@ use crate::session::write::colours::ColouredNames;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples;
 use crate::session::{MenuChoice, PropertyReply, PropertyView, StatusTone, SuggestionView};
+use crate::sim::{PropertyStatus, World};
 
 /// Most processes that a sentence names.
 const MAX_NAMED_PROCESSES: usize = 4;
@@ -345,7 +348,9 @@ impl Session {
             let line = format!(" as it was before line {line} changed");
             return Some(WriteHeading { shows_algorithm: true, context_line: line, sentence: violated });
         }
-        let is_fixed = self.recording().head().violations().is_empty();
+        let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
+        let is_intact = |world: &World| !world.property_statuses().iter().any(is_broken);
+        let is_fixed = writing.found_bug.is_some() && is_intact(self.recording().head()) && is_intact(&self.world());
         match &writing.found_bug {
             Some(bug) => Some(WriteHeading {
                 shows_algorithm: true,
@@ -370,6 +375,10 @@ impl Session {
             lines.iter().filter(|view| view.tone == LineTone::Unused).map(|view| view.line).collect();
         let does_nothing = program.lines_of_handlers().is_empty();
         let is_known = writing.saved.open_name.is_some() || examples::all().any(|known| known.text == program.text);
+        let is_lookalike = |warning: &ProgramWarning| matches!(warning, ProgramWarning::Lookalike { .. });
+        if let Some(warning) = program_warnings(program).into_iter().find(is_lookalike).filter(|_| error.is_none()) {
+            return format!("Warning: {warning}.");
+        }
         match (error, unused.len()) {
             (Some(error), _) => format!("The run follows when line {} can be read.", error.line),
             _ if writing.is_choosing_program => {

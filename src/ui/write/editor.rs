@@ -185,7 +185,9 @@ impl Editor {
         let underline = error_location.map(|location| {
             let chars_before = usize::from(location.column).saturating_sub(1);
             let letters = text.chars().skip(chars_before).take(usize::from(location.length.max(1)));
-            let (indent, word) = (" ".repeat(chars_before), letters.collect::<String>());
+            let blanks =
+                text.chars().chain(std::iter::repeat(' ')).map(|letter| if letter == '\t' { letter } else { ' ' });
+            let (indent, word) = (blanks.take(chars_before).collect::<String>(), letters.collect::<String>());
             html! { <s>{ indent }<u>{ word }</u></s> }
         });
         let value = line_view.map(|line_view| {
@@ -234,12 +236,13 @@ impl Editor {
                 send(WriteMessage::ApplyCorrection);
             }
             "Enter" if !event.shift_key() => {
-                let indent: String = line_prefix.chars().take_while(|letter| *letter == ' ').collect();
+                let indent: String = line_prefix.chars().take_while(|letter| matches!(letter, ' ' | '\t')).collect();
                 let extra_indent = if line_prefix.trim_end().ends_with(':') { INDENT } else { "" };
                 replace_selection(&area, &format!("\n{indent}{extra_indent}"));
             }
             "Tab" if event.shift_key() => {
                 let spaces = line_prefix.chars().take_while(|letter| *letter == ' ').count().min(INDENT.len()) as u32;
+                let spaces = if line_prefix.starts_with('\t') { 1 } else { spaces };
                 let line_start = from - line_prefix.encode_utf16().count() as u32;
                 if spaces > 0 && area.set_selection_range(line_start, line_start + spaces).is_ok() {
                     replace_selection(&area, "");

@@ -1,5 +1,6 @@
 //! Lexer: from source text to lines of names, numbers, quoted texts and punctuation.
 
+use super::characters::continues_name;
 use super::limits::{MAX_LINE_CHARS, MAX_LINES, MAX_SOURCE_BYTES};
 use super::mistake::{ErrorKind, ProgramError, SourceLocation};
 use crate::model::{MILLISECOND, SECOND};
@@ -19,7 +20,7 @@ pub enum Token<'a> {
 /// Logical line: one source line, or several that an open bracket joins.
 #[derive(Clone, Debug)]
 pub struct TokenLine<'a> {
-    /// Indentation, in spaces.
+    /// Width of the indentation, in spaces.
     pub indent: u16,
     pub tokens: Vec<(Token<'a>, SourceLocation)>,
 }
@@ -31,7 +32,7 @@ const PUNCTUATION: [&str; 29] = [
 ];
 
 /// Operators of other languages and of mathematics, each with its replacement in this language.
-const FOREIGN_PUNCTUATION: [(&str, &str); 21] = [
+const FOREIGN_PUNCTUATION: [(&str, &str); 40] = [
     ("++", "+= 1"),
     ("--", "-= 1"),
     ("&&", "and"),
@@ -50,6 +51,25 @@ const FOREIGN_PUNCTUATION: [(&str, &str); 21] = [
     ("×", "*"),
     ("“", "\""),
     ("”", "\""),
+    ("„", "\""),
+    ("‘", "\""),
+    ("’", "\""),
+    ("‚", "\""),
+    ("«", "\""),
+    ("»", "\""),
+    ("‐", "-"),
+    ("‑", "-"),
+    ("–", "-"),
+    ("—", "-"),
+    ("−", "-"),
+    ("∗", "*"),
+    ("÷", "//"),
+    ("∉", "not in"),
+    ("⊆", "<="),
+    ("：", ":"),
+    ("，", ","),
+    ("（", "("),
+    ("）", ")"),
     ("'", "\""),
     ("/", "//"),
     ("!", "not"),
@@ -74,13 +94,16 @@ pub const SECTION_KEYWORDS: [&str; 15] = [
     "show",
 ];
 
+/// Width of a tab in indentation. It only affects error messages, because lines must agree on their tabs.
+const TAB_WIDTH: u16 = 4;
+
 /// Splits a text into lines of tokens. Invalid input is skipped and reported in `errors`.
 pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenLine<'a>> {
     let text_start = SourceLocation { line: 1, column: 1, length: 0 };
     if text.len() > MAX_SOURCE_BYTES {
         errors.push(ProgramError {
             location: text_start,
-            problem: ErrorKind::TooLong { most: MAX_SOURCE_BYTES, of: "letters" },
+            problem: ErrorKind::TooLong { most: MAX_SOURCE_BYTES, of: "bytes" },
         });
         return Vec::new();
     }
@@ -91,10 +114,11 @@ pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenL
     }
     let mut lines: Vec<TokenLine<'a>> = Vec::new();
     let mut open_brackets: Vec<(&'static str, SourceLocation)> = Vec::new();
+    let mut previous_indentation = "";
     for (line_number, line) in (1..).zip(text.lines()) {
         let mut lexer = LineLexer { rest: line, line: line_number, column: 1, tokens: Vec::new() };
         if line.chars().count() > MAX_LINE_CHARS {
-            let problem = ErrorKind::TooLong { most: MAX_LINE_CHARS, of: "letters in this line" };
+            let problem = ErrorKind::TooLong { most: MAX_LINE_CHARS, of: "characters in this line" };
             errors.push(ProgramError { location: lexer.location(1), problem });
             continue;
         }
@@ -114,11 +138,27 @@ pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenL
         match_brackets(&lexer.tokens, &mut open_brackets, errors);
         match lines.last_mut().filter(|_| is_continuation) {
             Some(last) => last.tokens.append(&mut lexer.tokens),
-            None => lines.push(TokenLine { indent: location.column - 1, tokens: lexer.tokens }),
+            None => {
+                let indentation = line.strip_suffix(line.trim_start()).unwrap_or_default();
+                if agree_on_tabs(indentation, previous_indentation) {
+                    previous_indentation = indentation;
+                } else {
+                    let location = SourceLocation { line: line_number, column: 1, length: location.column - 1 };
+                    errors.push(ProgramError { location, problem: ErrorKind::TabIndent });
+                }
+                let indent = indentation.chars().map(|blank| if blank == '\t' { TAB_WIDTH } else { 1 }).sum();
+                lines.push(TokenLine { indent, tokens: lexer.tokens });
+            }
         }
     }
     report_unclosed(&mut lines, &mut open_brackets, errors);
     lines
+}
+
+/// Whether two indentations have their tabs in the same places, as far as the shorter one goes. Only then is it clear
+/// which is deeper, however wide an editor shows a tab.
+fn agree_on_tabs(one: &str, other: &str) -> bool {
+    one.chars().zip(other.chars()).all(|(one, other)| (one == '\t') == (other == '\t'))
 }
 
 /// Reports the outermost unclosed bracket, if any, and drops the tokens of its continuation lines.
@@ -190,10 +230,9 @@ impl<'a> LineLexer<'a> {
             let fail = |location, problem| Err(Box::new(ProgramError { location, problem }));
             match character {
                 '#' => return Ok(()),
-                '\t' if self.tokens.is_empty() => return fail(self.location(1), ErrorKind::TabIndent),
                 character if character.is_whitespace() => _ = self.take(character.len_utf8()),
                 character if character.is_alphabetic() || character == '_' => {
-                    let (name, location) = self.take_while(|character| character.is_alphanumeric() || character == '_');
+                    let (name, location) = self.take_while(continues_name);
                     self.tokens.push((Token::Name(name), location));
                 }
                 '0'..='9' => self.lex_number()?,

@@ -2,6 +2,8 @@
 
 use thiserror::Error;
 
+use super::characters::{code_point, is_invisible};
+
 /// Span in the source of a program. Lines and columns are counted from 1, columns and lengths in characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct SourceLocation {
@@ -47,6 +49,15 @@ fn did_you_mean(suggestion: Option<&String>) -> String {
     suggestion.map_or_else(String::new, |suggestion| format!("; did you mean “{suggestion}”?"))
 }
 
+/// Message about a character that the language doesn't have. Quoting an invisible one would show nothing.
+fn unknown_character(character: char) -> String {
+    if is_invisible(character) {
+        format!("there is an invisible character here ({}); delete it", code_point(character))
+    } else {
+        format!("“{character}” is not a sign of the language")
+    }
+}
+
 /// Kind of a [`ProgramError`]. Its message says how to correct it.
 ///
 /// In the variants, `of` names the kind of thing concerned, `near` is a similar known name, `most` a limit, `sign` an
@@ -58,7 +69,7 @@ pub enum ErrorKind {
     UnsupportedVersion { given: u8 },
     #[error("the text has more than {most} {of}; make it shorter")]
     TooLong { most: usize, of: &'static str },
-    #[error("“{sign}” is not a sign of the language")]
+    #[error("{}", unknown_character(*sign))]
     UnknownCharacter { sign: char },
     #[error("write “{write}” instead of “{sign}”")]
     ForeignPunct { sign: String, write: &'static str },
@@ -70,7 +81,7 @@ pub enum ErrorKind {
     NumberTooLarge,
     #[error("a name cannot begin with a number")]
     NumberInName,
-    #[error("indent with spaces, not with tabs")]
+    #[error("this line mixes tabs and spaces differently from the line above; indent both the same way")]
     TabIndent,
     #[error("this “{sign}” is never closed")]
     UnclosedBracket { sign: &'static str },

@@ -33,6 +33,8 @@ mod execute;
 mod suggestion;
 mod syntax;
 mod parse_expressions;
+mod characters;
+pub(crate) mod warning;
 
 #[cfg(test)]
 mod tests;

@@ -12,17 +12,19 @@ use crate::model::strip_bom;
 /// File that remembers its form, because recognising a form takes several passes over the text.
 pub struct RecordInput<'a> {
     pub source: Source<'a>,
+    /// Size of the whole file, including what was trimmed from its ends.
+    pub file_bytes: usize,
     form: OnceCell<RecordedForm>,
 }
 
 impl<'a> RecordInput<'a> {
     pub fn new(source: Source<'a>) -> RecordInput<'a> {
-        RecordInput { source, form: OnceCell::new() }
+        RecordInput { file_bytes: source.text.len(), source, form: OnceCell::new() }
     }
 
     /// File without a byte order mark and without blanks at its ends.
     pub fn trimmed(name: &'a str, text: &'a str) -> RecordInput<'a> {
-        RecordInput::new(Source { name, text: strip_bom(text).trim() })
+        RecordInput { file_bytes: text.len(), ..RecordInput::new(Source { name, text: strip_bom(text).trim() }) }
     }
 
     /// Form of the text, recognised at the first call.

@@ -157,7 +157,7 @@ pub struct EventRow {
     pub process: ProcessId,
     /// Other end of the link, or [`NO_PROCESS`].
     pub peer: ProcessId,
-    /// Number of messages sent.
+    /// Number of messages sent, up to 65,535. If there are more, `Recording::sent_between` has all of them.
     pub sent: u16,
     pub flags: u16,
     pub kind: EventKind,

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::recording::{MessageRow, Recording};
+use super::sent::sent_serials;
 use crate::model::{MessageId, ProcessId, Set};
 use crate::sim::{DeliveryStatus, EventRow};
 
@@ -124,7 +125,7 @@ impl Recording {
 
     /// Messages that a process sent in an event, with their serials. Copies made by a fault are left out.
     fn sent_by_row(&self, row: &EventRow) -> impl Iterator<Item = (u32, &MessageRow)> {
-        let sent_count = if row.kind.is_fault() { 0 } else { u32::from(row.sent) };
-        (row.first_sent..row.first_sent + sent_count).filter_map(|serial| Some((serial, self.message(serial)?)))
+        let serials = if row.kind.is_fault() { 0..0 } else { sent_serials(self, row) };
+        serials.filter_map(|serial| Some((serial, self.message(serial)?)))
     }
 }

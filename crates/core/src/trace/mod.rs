@@ -12,6 +12,7 @@ mod past;
 mod recording;
 mod influence;
 mod reorder;
+pub(crate) mod sent;
 
 #[doc(hidden)]
 pub use crate::former::trace::*;

@@ -1,6 +1,8 @@
 //! Messages through hidden lanes: a dashed arrow says that one event could have influenced another by way of processes
 //! that are not shown.
 
+use orrery_core::internal::sent_serials;
+
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::Point;
@@ -39,7 +41,7 @@ impl HiddenPath<'_> {
         for &own_event in lane[..until].iter().rev() {
             self.fuel = self.fuel.saturating_sub(1);
             let Some(row) = recording.row(own_event).filter(|_| self.fuel > 0) else { return };
-            let sends = row.first_sent..row.first_sent + u32::from(row.sent);
+            let sends = sent_serials(recording, row);
             let reached_receiver =
                 |serial: u32| recording.message(serial).is_some_and(|sent| sent.id.to == self.to && has_arrived(sent));
             if own_event < event && sends.into_iter().any(reached_receiver) {

@@ -1,6 +1,8 @@
 //! Folded stretches of the step axis: consecutive local events and heartbeats take the width of one step.
 //! The numbers of the axis stay true.
 
+use orrery_core::internal::sent_serials;
+
 use crate::model::{IndicationKind, MessageFamily, Set};
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::{MessageRow, Recording};
@@ -111,7 +113,7 @@ pub(in crate::scene) fn is_quiet(recording: &Recording, row: &EventRow) -> bool 
     let is_plain_kind =
         matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request | EventKind::Local);
     let is_receipt_idle = row.kind != EventKind::Deliver || is_idle(row.message);
-    let sends = row.first_sent..row.first_sent + u32::from(row.sent);
+    let sends = sent_serials(recording, row);
     let is_notable = row.is_interesting() || row.has(notable_flags) || row.mark == Some(IndicationKind::Note);
     is_plain_kind && !is_notable && is_receipt_idle && sends.into_iter().all(is_idle)
 }

@@ -1,5 +1,7 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
+use orrery_core::internal::sent_serials;
+
 use super::{knowledge, recorded};
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::links::CutPolicy;
@@ -8,8 +10,8 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::delivery;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{
-    Action, DeliveryStatus, DynAlgorithm, Effect, EventKind, EventRow, Pending, PendingEvent, Plan, SentMessage, World,
-    flags,
+    Action, DeliveryStatus, DynAlgorithm, Effect, EventKind, EventRow, MAX_PENDING, Pending, PendingEvent, Plan,
+    SentMessage, World, flags,
 };
 use crate::trace::{MessageRow, Recording, ReplayedEvent};
 
@@ -151,7 +153,7 @@ fn initial_sends_suffix(recording: &Recording, sent: &[&MessageRow]) -> String {
 
 /// Messages that an event sent.
 pub(in crate::scene) fn sent_by<'a>(recording: &'a Recording, row: &EventRow) -> Vec<&'a MessageRow> {
-    (row.first_sent..row.first_sent + u32::from(row.sent)).filter_map(|serial| recording.message(serial)).collect()
+    sent_serials(recording, row).filter_map(|serial| recording.message(serial)).collect()
 }
 
 /// Greatest number of message kinds that a sentence names; with more, it counts the messages.
@@ -390,6 +392,9 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
             }
             DeliveryStatus::Delivered => "received",
             DeliveryStatus::Ignored => "received and ignored",
+            DeliveryStatus::Lost if input.recording.world_at(row.sent).pending().len() >= MAX_PENDING => {
+                "lost because the run reached its limit of pending messages and timers"
+            }
             DeliveryStatus::Lost => "lost on its link",
             DeliveryStatus::Cut => "lost where the link is cut",
             DeliveryStatus::ReceiverDown => "lost: the receiver is crashed",
