@@ -200,6 +200,7 @@ impl Session {
             (Some(process), _) => self.apply_through_lens(process, message.clone()),
         }
         self.refresh_question(&message);
+        self.record_to_outcome();
         tools::after_message(self, &message);
         self.record_seen();
         let Some(process) = self.lens.process else {

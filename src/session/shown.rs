@@ -31,6 +31,7 @@ use crate::session::view::options::ViewOptions;
 use crate::session::view::presentation::Presentation;
 use crate::session::view::timestamps::DiagramCache;
 use crate::session::view::zoom::DiagramState;
+use crate::session::watch::ending::EndingCache;
 use crate::session::write::lines::LineCache;
 use crate::session::{Panel, ViewingHistory};
 use crate::sim::{BuiltinScenario, Plan, World};
@@ -120,6 +121,8 @@ pub(super) struct Caches {
     pub diagram: DiagramCache,
     /// Lattice of global states, keyed by playhead, branch and length of the recording.
     pub global_states: StatesCache,
+    /// How the shown branch and its parent end.
+    pub endings: EndingCache,
     /// Comparison of two branches.
     pub comparison: RefCell<Option<Rc<ComparisonCache>>>,
 }

@@ -24,6 +24,7 @@ mod room;
 mod settings;
 mod shipped_questions;
 mod story;
+mod verdicts;
 mod watched;
 mod writing;
 mod script_changes;

@@ -419,10 +419,11 @@ impl CheckJob {
             }
         }
         let property = usize::from(*self.task.properties.get(goal)?);
-        let verdict = if matches!(world.property_statuses().get(property)?, PropertyStatus::Broken { .. }) {
-            "is violated"
-        } else {
-            "holds"
+        let verdict = match world.property_statuses().get(property)? {
+            PropertyStatus::Broken { .. } => "is violated",
+            PropertyStatus::Holds | PropertyStatus::Reached => "holds",
+            PropertyStatus::Open(_) => "hasn't come true yet",
+            PropertyStatus::Blocked(_) => "isn't guaranteed in this run",
         };
         let sentence = match events - applied_count {
             0 => format!("With all rules kept the same schedule can happen, and {name} {verdict}."),

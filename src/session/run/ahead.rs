@@ -98,7 +98,7 @@ impl Session {
         {
             (self.playback.playing, self.playback.event) = (false, last);
             self.playback.steady_state_at = Some((self.run.branch, last));
-            return self.notify(steady_state_notice(" Play goes on all the same."));
+            return self.notify(steady_state_notice(" Click Play to keep watching anyway."));
         }
         self.record_to(target_event.saturating_add(1));
         self.playback.event = target_event.min(self.recording().last());
@@ -131,7 +131,7 @@ impl Session {
 /// Notice for a run that only repeats itself.
 fn steady_state_notice(suffix: &str) -> String {
     format!(
-        "Nothing more happens by itself: {MAX_LOOKAHEAD_EVENTS} events on there is still no decision, change of role, fault or violation. \
-        Hand in a request, or let something fail.{suffix}"
+        "Nothing new happens in the next {MAX_LOOKAHEAD_EVENTS} events: there is no decision, role change, fault, or \
+         violation. Send a request or make something fail.{suffix}"
     )
 }

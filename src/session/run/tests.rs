@@ -55,7 +55,7 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
             (stops + 1, assert!(stops < 100 && session.playback.event < 1_000, "step {}", session.playback.event));
     }
     assert!(
-        stops > 2 && notice_text(&session).starts_with("Nothing more happens by itself"),
+        stops > 2 && notice_text(&session).starts_with("Nothing new happens in the next 10000 events"),
         "{}",
         notice_text(&session)
     );
@@ -66,7 +66,7 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
         session.update(PlaybackMessage::Tick(17));
         assert!(session.playback.event < 1_000, "it plays heartbeats at step {}", session.playback.event);
     }
-    assert!(notice_text(&session).starts_with("Nothing more happens by itself"), "{}", notice_text(&session));
+    assert!(notice_text(&session).starts_with("Nothing new happens in the next"), "{}", notice_text(&session));
     let before = session.playback.event;
     session.update(PlaybackMessage::TogglePlay);
     session.update(PlaybackMessage::Tick(17));

@@ -110,7 +110,11 @@ impl Shown {
                     PropertyStatus::Broken { event, violation } => {
                         let text = match info.kind {
                             PropertyKind::Always => format!("Violated at step {event}: {}", violation.sentence),
-                            PropertyKind::Eventually => format!("Never happened: {}", violation.sentence),
+                            PropertyKind::Eventually if world.is_over() => {
+                                format!("Never happened: {}", violation.sentence)
+                            }
+                            // It has missed its deadline, but the run goes on, so it may still happen.
+                            PropertyKind::Eventually => format!("Overdue: {}", violation.sentence),
                         };
                         let reasons = world.plan().reasons_not_promised(&**world.algorithm(), info);
                         let text = reasons.iter().fold(text, |text, why| format!("{text}. Not promised here: {why}"));

@@ -156,7 +156,8 @@ impl Session {
             }
             SessionMessage::Playback(PlaybackMessage::Tick(_)) => {
                 self.apply(message);
-                if !self.playback.playing {
+                // Playing also stops at a key event, without a notice, and there the run does go on.
+                if !self.playback.playing && self.feedback.notice.is_some() {
                     self.notify_process_idle(process);
                 }
             }
@@ -193,7 +194,7 @@ impl Session {
     }
 
     fn notify_process_idle(&mut self, process: ProcessId) {
-        self.notify(format!("Nothing more happens at {process}."));
+        self.notify(format!("Nothing new happens at {process} in the events that Orrery looked ahead to."));
     }
 
     /// Seeks to the next or previous event of the process that `filter` accepts.

@@ -1,18 +1,20 @@
 //! Milestones of a run that is watched: the important events at which *Play* stops.
 
+use std::ops::RangeInclusive;
+
 use crate::document::Density;
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle, Set};
 use crate::session::lookup::first_interesting_event;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::sim::{EventKind, EventRow, flags};
-use crate::trace::Branch;
+use crate::sim::{EventKind, EventRow, Plan, flags};
+use crate::trace::Recording;
 
 /// Most milestones of a story. More could not be told apart.
 const MAX_MILESTONES: usize = 7;
-/// Least weight of an event that decides something, such as an election or a violation.
-const DECISIVE_WEIGHT: u8 = 6;
+/// Least weight of an event that decides something, such as a decision or an election.
+const DECISIVE_WEIGHT: u8 = 4;
 /// Weight of a change of role.
 const ROLE_CHANGE_WEIGHT: u8 = 3;
 /// Longest playback from one milestone to the next, in seconds.
@@ -24,38 +26,27 @@ impl Shown {
         self.story_of(self.run.branch)
     }
 
-    /// Story of a branch. Only the first branch of a shipped scenario has one.
+    /// Story of a branch. Only the first branch of a shipped scenario has one, and only while it is still the run that
+    /// the story describes: with other settings or an earlier action, it may end differently.
     pub(super) fn story_of(&self, branch: usize) -> Option<Story> {
         let shipped = self.run.shipped.as_ref().filter(|_| branch == 0)?;
-        explore::story(self.run.entry.card.id, shipped.id)
+        let story = explore::story(self.run.entry.card.id, shipped.id)?;
+        let recording = &self.run.branches.get(branch).recording;
+        let is_untouched = recording.decisions().iter().all(|decision| decision.after >= story.ends_at);
+        (is_untouched && follows_plan(recording, &shipped.plan)).then_some(story)
     }
 
-    /// Event at which the story ends. In a run without a story it is the last interesting event.
+    /// Event at which the story ends. In a changed run it is the one that shows the outcome of the change, and in any
+    /// other run without a story it is the last interesting event.
     pub(in crate::session) fn story_end(&self) -> u32 {
-        self.story_end_of(self.run.branch)
-    }
-
-    /// Event at which the story of a branch ends. In a changed run it is the last one that decides something.
-    pub(in crate::session) fn story_end_of(&self, branch: usize) -> u32 {
-        let Branch { recording, parent, .. } = self.run.branches.get(branch);
-        if let Some(story) = self.story_of(branch) {
-            return story.ends_at.min(recording.last());
+        if self.last_change().is_some() {
+            return self.ending_of(self.run.branch).shown_at;
         }
-        let interesting = recording.interesting();
-        let Some((_, last_shared)) = parent else {
-            return interesting.last().copied().unwrap_or_else(|| recording.last());
-        };
-        let after_fork = &interesting[interesting.partition_point(|event| *event <= last_shared + 1)..];
-        let last_with_weight = |min_weight: u8| {
-            after_fork
-                .iter()
-                .rfind(|event| recording.row(**event).is_some_and(|row| milestone_weight(row, true) >= min_weight))
-        };
-        last_with_weight(DECISIVE_WEIGHT)
-            .or_else(|| last_with_weight(ROLE_CHANGE_WEIGHT))
-            .or(after_fork.last())
-            .copied()
-            .unwrap_or_else(|| recording.last())
+        let recording = self.recording();
+        match self.shown_story() {
+            Some(story) => story.ends_at.min(recording.last()),
+            None => recording.interesting().last().copied().unwrap_or_else(|| recording.last()),
+        }
     }
 
     /// Milestones of the story, ascending: the start, the most important events, and the end.
@@ -95,10 +86,18 @@ impl Session {
         self.view.density == Density::Simple && self.questions.active.is_none() && !self.is_in_lesson()
     }
 
+    /// Records a changed run up to its outcome, so that the key events on the way there can be shown and played.
+    pub(in crate::session) fn record_to_outcome(&mut self) {
+        if self.is_watched() && self.last_change().is_some() {
+            let end = self.story_end();
+            self.record_to(end.saturating_add(1));
+        }
+    }
+
     /// The event at which *Play* stops next: a milestone, or beyond the story the next interesting event.
     pub(in crate::session) fn next_milestone(&mut self) -> u32 {
         let event = self.playback.event;
-        if self.is_at_fork_start() {
+        if self.last_change() == Some(event) {
             // After a change, play straight to its outcome.
             return self.story_end().max(event + 1);
         }
@@ -108,6 +107,28 @@ impl Session {
         let next_interesting = first_interesting_event(self.recording(), event + 1);
         next_interesting.unwrap_or_else(|| event.saturating_add(crate::session::session::RECORDED_AHEAD))
     }
+}
+
+/// Whether the recording runs this plan. An older version of the rules counts if the algorithm wasn't corrected since.
+fn follows_plan(recording: &Recording, plan: &Plan) -> bool {
+    let rules_version = recording.plan().rules_version();
+    if rules_version == plan.rules_version() {
+        return **recording.plan() == *plan;
+    }
+    let mut plan = plan.clone();
+    plan.set_rules_version(rules_version);
+    recording.algorithm().corrections(rules_version).is_empty() && **recording.plan() == plan
+}
+
+/// The last event in this range that decides something, or else changes a role, or else is interesting at all.
+/// Messages that arrive and are lost don't count, because heartbeats to a crashed process never stop.
+pub(super) fn last_key_event(recording: &Recording, range: RangeInclusive<u32>) -> Option<u32> {
+    let last_with_weight = |min_weight: u8| {
+        let counts = |row: &EventRow| !row.kind.is_lost_arrival() && milestone_weight(row, true) >= min_weight;
+        let has_weight = |event: u32| recording.row(event).is_some_and(counts);
+        recording.interesting().iter().copied().rfind(|event| range.contains(event) && has_weight(*event))
+    };
+    [DECISIVE_WEIGHT, ROLE_CHANGE_WEIGHT, 0].into_iter().find_map(last_with_weight)
 }
 
 /// Importance of an event to a viewer; 0 is never a milestone.
