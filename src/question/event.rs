@@ -141,7 +141,7 @@ fn message_matches(run: &Recording, serial: u32, kind_name: Option<&str>, verdic
 }
 
 /// Indications of an event: the name and the sentence of each.
-pub(super) fn indications_at(run: &Recording, event: u32) -> Vec<(&'static str, String)> {
+pub(crate) fn indications_at(run: &Recording, event: u32) -> Vec<(&'static str, String)> {
     let step = run.replayed(event).step;
     let indications = step.effects.list.iter().take(step.done).filter_map(|layered| match &layered.effect {
         Effect::Indicate { indication, .. } => Some(run.algorithm().indication(&**indication)),

@@ -25,6 +25,7 @@ pub use answer::{GivenAnswer, GradedAnswer, OfferedValue};
 pub use condition::{Condition, ExpectedStatus, PropertyCondition};
 pub use cut::Cut;
 pub use error::{InvalidQuestion, QuestionError};
+pub(crate) use event::indications_at;
 pub use event::{Event, Pattern};
 pub use form::{Answer, MAX_ANSWERS, Note, Question, QuestionRef};
 pub(crate) use form::{check_count, check_text};

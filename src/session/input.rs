@@ -3,6 +3,7 @@
 //! [`SessionMessage`] and the enums inside it are released, so they can't gain variants. A new message gets a variant
 //! of the private [`Input`] instead.
 
+use super::lecture::place::SpeakerMessage;
 use super::message::SessionMessage;
 use super::session::Session;
 use super::tools;
@@ -13,6 +14,9 @@ use super::work::message::WorkMessage;
 pub enum Input {
     Released(SessionMessage),
     Work(WorkMessage),
+    Speaker(SpeakerMessage),
+    /// Sets the step up to which the run plays after the question that is being written. Empty text means automatic.
+    PlayOnTo(String),
 }
 
 impl<Message: Into<SessionMessage>> From<Message> for Input {
@@ -36,7 +40,7 @@ impl Session {
     pub(crate) fn handle(&mut self, input: Input) {
         match input {
             Input::Released(message) => self.update(message),
-            Input::Work(message) => tools::apply_to_work(self, message),
+            input => tools::handle(self, input),
         }
     }
 }

@@ -78,6 +78,8 @@ pub use lecture::edit::LectureField;
 pub use lecture::give::SlideView;
 pub use lecture::view::{LectureRow, LectureView, SpeakerView};
 pub use lecture::votes::VotesView;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use lecture::{edit::MAX_FIELD_CHARS, notes::SpeakerNotes, place::Bookmark, place::SpeakerMessage};
 pub use lesson::acts::ActGroup;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
@@ -91,6 +93,8 @@ pub use questions::draft::{
     AnswerDraft, AnswerDraftView, Claim, ClaimView, DraftView, MAX_DRAFT_ANSWERS, QuestionDraft,
 };
 pub use questions::drawn_cut::DrawnCut;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use questions::exercise::MAX_SENTENCE_CHARS;
 pub use questions::exercise::{DraftField, ExerciseMessage};
 pub use questions::view::{AnswerKind, AnswerView, QuestionView};
 pub use run::branches::{BranchMessage, BranchTrackView, BranchView};

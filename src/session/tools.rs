@@ -5,24 +5,26 @@
 
 use std::cell::Cell;
 
+use super::input::Input;
 use super::message::SessionMessage;
 use super::questions::asked::QuestionMessage;
 use super::session::Session;
 use super::view::panel::PanelMessage;
 use super::work::autosave;
-use super::work::message::{WorkMessage, update_work};
+use super::work::message::update_work;
 use crate::{catalog, document, explore};
 
 /// Entry points into the code of the tools.
 #[derive(Clone, Copy)]
 struct Tools {
     apply: fn(&mut Session, SessionMessage),
+    /// Handles a message that isn't a released one.
+    handle: fn(&mut Session, Input),
     /// After any message: lessons and challenges judge what was done.
     after_message: fn(&mut Session, &SessionMessage),
-    update_work: fn(&mut Session, WorkMessage),
 }
 
-const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, after_message: refresh_tools, update_work };
+const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, handle: dispatch_input, after_message: refresh_tools };
 
 thread_local! {
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
@@ -49,10 +51,20 @@ pub(super) fn apply(session: &mut Session, message: SessionMessage) {
     }
 }
 
-/// Applies a message about the user's saved work. The page holds such messages back until the tools are loaded.
-pub(super) fn apply_to_work(session: &mut Session, message: WorkMessage) {
-    if let Some(tools) = TOOLS.get() {
-        (tools.update_work)(session, message);
+/// Like [`apply`], for a message that isn't a released one.
+pub(super) fn handle(session: &mut Session, input: Input) {
+    match TOOLS.get() {
+        Some(tools) => (tools.handle)(session, input),
+        None => session.refuse("This part of the page has not arrived yet: try again in a moment.".to_owned()),
+    }
+}
+
+fn dispatch_input(session: &mut Session, input: Input) {
+    match input {
+        Input::Released(message) => session.update(message),
+        Input::Work(message) => update_work(session, message),
+        Input::Speaker(message) => session.update_speaker(message),
+        Input::PlayOnTo(text) => session.set_draft_ending(text),
     }
 }
 
@@ -66,6 +78,7 @@ pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
 fn refresh_tools(session: &mut Session, message: &SessionMessage) {
     autosave::follow_message(session, message);
     session.notify_change_outcome(message);
+    session.continue_lecture_after(message);
     session.regrade_lesson(message);
     session.rejudge_challenge(message);
     session.refresh_too_late();

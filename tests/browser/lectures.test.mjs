@@ -29,9 +29,11 @@ test("a lecture is given from Learn: its question, its steps, its votes", async 
   assert.match(await page.locator(".room-votes").innerText(), /10 → 1/);
   assert.deepEqual(await axe(page), []);
   await press(page, "v", "PageDown", "PageDown");
+  await page.locator("h1", { hasText: "B must wait" }).waitFor();
+  await press(page, "PageDown");
   await page.locator("h1", { hasText: /^A / }).waitFor();
   await press(page, "Escape", "!");
-  await button(page, "Go on with “Transactions”, step 2").waitFor();
+  await button(page, "Continue at step 2").waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -106,7 +106,7 @@ for (const [width, height] of SCREENS) {
   }
 }
 
-test("Page Down frames the answers, then goes on and tells none; only a digit answers", async () => {
+test("Page Down frames the answers and then reveals the right one, and a digit answers", async () => {
   const { page, context, faults } = await present(1280, 720);
   const stop = await orrery(page, "event");
   await press(page, "PageDown");
@@ -117,8 +117,7 @@ test("Page Down frames the answers, then goes on and tells none; only a digit an
   while ((await orrery(page, "event")) > stop) await press(page, "PageUp");
   await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
   await press(page, "PageDown", "PageDown");
-  assert.equal(await page.locator("h1", { hasText: CONSEQUENCE }).count(), 0);
-  assert.notEqual(await page.locator("h1").first().textContent(), "What can B do now?");
+  await page.locator("h1", { hasText: CONSEQUENCE }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

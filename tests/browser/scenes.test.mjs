@@ -37,7 +37,8 @@ test("a question is written with the keyboard, marked at once, and asked of whoe
   await write(page, "The question", "What will B do?");
   await write(page, "Answer 1", "Commit");
   const first = dialog(page).getByRole("group", { name: "Answer 1" });
-  await first.getByLabel("is right when").selectOption({ label: "B says" });
+  await first.getByLabel("is right when").selectOption({ label: "one process says something" });
+  await first.getByRole("combobox", { name: /^process/ }).selectOption({ label: "B" });
   await write(page, "this word", "commit");
   await write(page, "Answer 2", "<i>Something else</i>");
   const second = dialog(page).getByRole("group", { name: "Answer 2" });

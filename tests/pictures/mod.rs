@@ -15,6 +15,7 @@ mod marks;
 mod overlaps;
 mod pictures;
 mod positions;
+mod presented_forks;
 mod readable;
 mod simple;
 mod watched;

@@ -1,9 +1,11 @@
 //! Lectures: those that ship are given from start to end with one key, and one's own are put together from what is shown.
 
+use std::collections::BTreeSet;
+
 use orrery::lesson::{Lecture, LectureItem};
 use orrery::session::{
-    LectureField, LectureId, LectureMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage,
-    Session,
+    ExerciseView, LectureField, LectureId, LectureMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage,
+    RunMessage, Session,
 };
 
 use crate::support::sessions::press;
@@ -51,18 +53,61 @@ fn every_shipped_lecture_is_given_from_start_to_end_with_page_down_alone() {
 }
 
 #[test]
-fn no_answer_is_told_by_pressing_on() {
-    let mut session = Session::landing();
-    session.update(LectureMessage::Present(LectureId::Shipped(9)));
-    press(&mut session, "PageDown");
-    let question = session.question_view().expect("the first step asks");
-    press(&mut session, "PageDown");
-    assert!(session.view.presenting.is_some_and(|presenting| presenting.framed));
-    assert_eq!(session.question_view().map(|view| (view.ask, view.phase)), Some((question.ask, Phase::Open)));
-    press(&mut session, "PageDown");
-    let changed = session.question_view().expect("the change keeps its question");
-    assert_eq!(session.lecture_progress(), Some((2, 7)));
-    assert!(changed.turned, "what if A comes back");
+fn page_down_alone_asks_frames_and_reveals_every_question_of_every_lecture() {
+    for (index, lecture) in (0..).zip(Lecture::read_all(include_str!("../../src/lesson/lectures.json"))) {
+        let mut session = Session::landing();
+        session.update(LectureMessage::Present(LectureId::Shipped(index)));
+        // For each step, what the audience saw of its question: the phase, the frame, and whether an answer is ticked.
+        let mut seen = vec![Vec::new(); lecture.steps.len()];
+        press(&mut session, "PageDown");
+        while session.lecture_slide().is_none() {
+            if let Some(question) = session.visible().question_view().filter(|view| view.phase != Phase::Running) {
+                let is_framed = session.view.presenting.is_some_and(|presenting| presenting.framed);
+                let is_ticked = question.answers.iter().any(|answer| answer.happened);
+                seen[session.lecture_progress().expect("it is given").0 - 1].push((
+                    question.phase,
+                    is_framed,
+                    is_ticked,
+                ));
+            }
+            press(&mut session, "PageDown");
+        }
+        for (step, seen) in lecture.steps.iter().zip(seen) {
+            match &step.show {
+                LectureItem::Question(path) => {
+                    let expected =
+                        [(Phase::Open, false, false), (Phase::Open, true, false), (Phase::Told, false, true)];
+                    assert_eq!(seen, expected, "{path}");
+                }
+                LectureItem::QuestionTurn(path) => assert!(matches!(seen[..], [(Phase::Told, ..)]), "{path}: {seen:?}"),
+                _ => {}
+            }
+        }
+    }
+}
+
+#[test]
+fn page_down_reveals_every_question_and_fills_every_blank_of_a_presented_lesson() {
+    for lesson in Session::landing().lesson_list() {
+        let mut session = Session::landing();
+        session.update(LectureMessage::Present(LectureId::Lesson(lesson.id.clone())));
+        let mut unrevealed = BTreeSet::new();
+        press(&mut session, "PageDown");
+        for _ in 0..400 {
+            let Some(beat) = session.beat_view().filter(|_| session.lecture_slide().is_none()) else { break };
+            let phase = match (session.question_view(), beat.exercise) {
+                (Some(question), _) => question.phase,
+                (None, ExerciseView::Fill(_)) => beat.phase,
+                // A task needs somebody to act.
+                (None, _) => Phase::Told,
+            };
+            _ = if phase == Phase::Told { unrevealed.remove(&beat.place) } else { unrevealed.insert(beat.place) };
+            press(&mut session, "PageDown");
+        }
+        assert_eq!(session.lecture_progress(), Some((lesson.beats, lesson.beats)), "{}", lesson.id);
+        assert_eq!(unrevealed, BTreeSet::new(), "{}", lesson.id);
+        assert!(session.lesson_list().iter().all(|lesson| lesson.done == 0), "presenting isn't homework");
+    }
 }
 
 #[test]
@@ -109,6 +154,8 @@ fn a_lesson_is_a_lecture_too() {
     press(&mut session, "PageDown");
     assert_eq!(session.lesson_and_beat(), Some(("transactions", 0)));
     press(&mut session, "PageDown");
+    press(&mut session, "PageDown");
+    session.update(QuestionMessage::Arrive);
     press(&mut session, "PageDown");
     assert_eq!(session.lesson_and_beat(), Some(("transactions", 1)));
 }

@@ -118,6 +118,8 @@ fn a_drawing_is_one_step_of_a_lecture() {
     session.update(DrawMessage::New);
     session.update(LectureMessage::Present(LectureId::Own(0)));
     (0..3).for_each(|_| session.update(PresentMessage::On));
+    session.update(QuestionMessage::Arrive);
+    session.update(PresentMessage::On);
     let (title, picture) = session.lecture_drawing().expect("the second step");
     assert!(title == "Vector clocks" && texts(&picture).contains("(1,0,0)"));
     assert!(session.workspace.drawing.run.events.is_empty(), "the desk stays as it is");

@@ -34,6 +34,7 @@ fn check(told: &QuestionView, place: usize, question: &Question, name: &str) {
 fn turn(session: &mut Session, question: &Question, name: &str) {
     let Some(turn) = &question.turn else { return };
     let before = outside::summary(session).digest;
+    let process_count = session.recording().plan().processes;
     session.update(QuestionMessage::Turn);
     let turned = view(session);
     if turned.phase == Phase::Open {
@@ -46,13 +47,19 @@ fn turn(session: &mut Session, question: &Question, name: &str) {
         session.playback.event > 0 && !session.visible().is_playhead_away_from(&turned),
         "{name}: the page does not show what came of it"
     );
+    assert!(turned.heading().0.contains(&turn.label), "{name}: the page doesn't say what changed");
+    assert!(turned.answers.is_empty() || !right(&turned).is_empty(), "{name}: none of the answers that are shown fits");
+    assert!(turned.answers.iter().all(|answer| !answer.chosen), "{name}: the old answer is graded in the new run");
+    let is_asked = question.reach(&mut session.recording().clone()).is_some();
+    assert!(is_asked || turned.answers.is_empty(), "{name}: there are answers to a question that doesn't come up");
+    let has_other_processes = session.recording().plan().processes != process_count;
+    assert!(!has_other_processes || turned.answers.is_empty(), "{name}: the answers are about other processes");
     assert_ne!(outside::summary(session).digest, before, "{name}: the change has changed nothing");
     session.update(QuestionMessage::Again);
     let notice = session.feedback.notice.clone();
     if view(session).phase == Phase::Open {
-        assert_eq!(
-            right(&answer(session, 0)),
-            right(&turned),
+        assert!(
+            has_other_processes || right(&answer(session, 0)) == right(&turned),
             "{name}: the run is marked in another way than it was told"
         );
     } else {
@@ -93,4 +100,17 @@ fn each_question_is_marked_by_its_run_tells_the_consequence_and_can_be_turned() 
             turn(&mut session, question, &name);
         }
     }
+}
+
+#[test]
+fn the_fourth_general_is_loyal_and_c_is_still_the_traitor() {
+    let mut session = Session::landing();
+    let place = QuestionRef::parse("byzantine-generals/three-generals-lieutenant/1").expect("a path");
+    session.update(QuestionMessage::Open(place));
+    answer(&mut session, 2);
+    let script = session.recording().plan().script.clone();
+    session.update(QuestionMessage::Turn);
+    assert_eq!((session.recording().plan().processes, &session.recording().plan().script), (4, &script));
+    assert!(view(&mut session).answers.is_empty());
+    assert!(session.playback.event >= 20, "the run plays until B has attacked");
 }

@@ -65,7 +65,7 @@ fn every_story_has_an_end_that_a_talk_gets_to() {
 }
 
 #[test]
-fn at_a_question_the_first_press_frames_the_answers_and_the_second_tells_none() {
+fn at_a_question_the_first_press_frames_the_answers_and_the_second_reveals_the_right_one() {
     for algorithm in ["two-phase-commit", "raft"] {
         for question in Questions::shipped().of_algorithm(algorithm) {
             let place =
@@ -78,8 +78,10 @@ fn at_a_question_the_first_press_frames_the_answers_and_the_second_tells_none() 
             press(&mut session, "PageDown");
             assert_eq!(seen(&session), (stop, Some(Phase::Open), true), "{ask}");
             press(&mut session, "PageDown");
-            let next = session.question_view();
-            assert!(next.is_none_or(|next| next.place != Some(place.clone()) && next.consequence.is_none()), "{ask}");
+            session.update(QuestionMessage::Arrive);
+            let revealed = session.question_view().expect("still asked");
+            assert_eq!((&revealed.ask, revealed.is_right), (&ask, None));
+            assert!(revealed.answers.iter().any(|answer| answer.happened), "{ask}");
             session.update(QuestionMessage::Open(place));
             session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
             press(&mut session, "PageDown");

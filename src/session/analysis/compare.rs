@@ -13,6 +13,7 @@ use crate::scene::input::scene_input::{AbandonedFuture, SceneInput, Selection};
 use crate::scene::input::time_scale::{TimeAxis, TimeScale};
 use crate::scene::words::sentence::{self, with_full_stop};
 use crate::session::DiagramExtent;
+use crate::session::analysis::comparison_scale;
 use crate::session::analysis::divergence::{RUN_NAMES, explain_divergence};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
@@ -214,6 +215,7 @@ impl Shown {
         let cached = self.comparison_with(setup.other);
         let other_playhead = self.other_playhead();
         let base = cached.comparison.base;
+        let scale = comparison_scale::scale_that_fits(scale, height, &setup, self.recording().plan().processes);
         let mut shown_input = self.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
         (shown_input.causal, shown_input.ghost) = (None, None);
         let axis = if setup.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };

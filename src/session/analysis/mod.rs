@@ -7,6 +7,7 @@ pub(in crate::session) mod compare;
 pub(in crate::session) mod explanation;
 #[cfg(test)]
 mod compare_tests;
+mod comparison_scale;
 pub(in crate::session) mod cut;
 mod divergence;
 pub(in crate::session) mod history;

@@ -185,6 +185,7 @@ fn run_commands() -> Vec<Command> {
         run_command("Present to a room, or leave the presentation", &["Shift+p", "Shift+F5"], PresentMessage::Toggle),
         run_command("Spotlight round the pointer, in a presentation", &["Shift+i"], PresentMessage::Spotlight),
         run_command("Add what is shown to your lecture", &["F4"], LectureMessage::AddShown),
+        run_command("Continue the paused lecture", &[], LectureMessage::Resume),
         run_command("Add your drawing to your lecture", &["Shift+F4"], LectureMessage::AddDrawing),
         run_command("Change the theme: light, dark, projector", &["Shift+t"], ViewMessage::NextTheme),
         run_command("What every mark means", &["Shift+q"], PanelMessage::Show(Panel::Legend)),

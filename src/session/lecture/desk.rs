@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use crate::lesson::Lecture;
+use crate::session::Panel;
 use crate::session::lecture::edit::LectureField;
+use crate::session::lecture::place::{PausedLecture, RunIdentity, StepProgress};
 use crate::session::lecture::votes::Votes;
 use crate::session::session::Session;
-use crate::session::{Density, Panel, PresentMessage};
 
 /// Messages to lectures.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,6 +62,16 @@ pub(in crate::session) struct OpenLecture {
     pub lecture: Rc<Lecture>,
     /// 0 for the opening slide; the steps are numbered from 1.
     pub step_number: usize,
+    /// Set while the step isn't shown yet, as when its files are loading: the point at which it will continue.
+    pub waiting: Option<StepProgress>,
+    /// The run as the step showed it.
+    pub step_run: Option<RunIdentity>,
+}
+
+impl OpenLecture {
+    pub fn new(lecture: Rc<Lecture>, step_number: usize) -> OpenLecture {
+        OpenLecture { lecture, step_number, waiting: None, step_run: None }
+    }
 }
 
 /// Lectures of the person, and those that ship.
@@ -75,7 +86,7 @@ pub struct LectureLibrary {
     pub(in crate::session) selected: Option<LectureId>,
     pub(in crate::session) open: Option<OpenLecture>,
     /// Lecture that was left before its end.
-    pub(in crate::session) interrupted: Option<OpenLecture>,
+    pub(in crate::session) interrupted: Option<PausedLecture>,
     /// The lecture that was deleted last and its index, for undo.
     pub(in crate::session) last_deleted: Option<(usize, Lecture)>,
     pub(in crate::session) votes: Votes,
@@ -135,13 +146,10 @@ impl Session {
                 self.view.panel = Panel::Learn;
             }
             LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id) {
-                Some(lecture) => self.present_lecture(OpenLecture { lecture: Rc::new(lecture), step_number: 0 }),
+                Some(lecture) => self.present_lecture(OpenLecture::new(Rc::new(lecture), 0), self.wants_notes_window()),
                 None => self.refuse("This lecture is not here. Learn lists those that are.".to_owned()),
             },
-            LectureMessage::Resume => match self.workspace.lectures.interrupted.take() {
-                Some(interrupted) => self.present_lecture(interrupted),
-                None => self.refuse("No lecture was left before its end.".to_owned()),
-            },
+            LectureMessage::Resume => self.resume_lecture(),
             LectureMessage::AddVotes(answer, by) => self.add_votes(answer, by),
             LectureMessage::VoteAgain => self.vote_again(),
             message => self.edit_lecture(message),
@@ -183,15 +191,5 @@ impl Session {
         library.bump_revision();
         self.view.panel = Panel::Learn;
         self.playback.playing = false;
-    }
-
-    fn present_lecture(&mut self, open: OpenLecture) {
-        let step_number = open.step_number;
-        if self.view.presenting.is_none() {
-            self.update_presentation(PresentMessage::Toggle);
-        }
-        (self.view.panel, self.view.density) = (Panel::None, Density::Simple);
-        self.workspace.lectures.open = Some(open);
-        self.go_to_lecture_step(step_number);
     }
 }

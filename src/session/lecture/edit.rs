@@ -5,7 +5,7 @@ use crate::session::lecture::desk::{LectureId, LectureMessage};
 use crate::session::session::Session;
 
 /// Longest text that is written into a field, in characters.
-const MAX_FIELD_CHARS: usize = 1_000;
+pub const MAX_FIELD_CHARS: usize = 1_000;
 /// Title of a lecture that has none yet.
 const DEFAULT_TITLE: &str = "A lecture of my own";
 
@@ -86,7 +86,11 @@ impl Session {
             self.refuse("There is no lecture of your own yet: Learn begins one.".to_owned());
             return false;
         };
+        let paused = library.interrupted.as_mut().filter(|paused| *paused.open.lecture == *lecture);
         change(lecture);
+        if let Some(paused) = paused {
+            paused.follow_edit(lecture);
+        }
         library.bump_revision();
         true
     }

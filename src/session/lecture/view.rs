@@ -70,7 +70,7 @@ impl Session {
             .lectures
             .interrupted
             .as_ref()
-            .map(|interrupted| (interrupted.lecture.title.as_str(), interrupted.step_number))
+            .map(|interrupted| (interrupted.open.lecture.title.as_str(), interrupted.open.step_number))
     }
 
     /// Whether a lecture was deleted last, and can be put back.
@@ -84,6 +84,7 @@ impl Session {
         let lecture = &open.lecture;
         let step_count = lecture.steps.len();
         let title = |step_number: usize| match step_number.checked_sub(1).map(|place| lecture.steps.get(place)) {
+            None if lecture.ask.is_empty() => lecture.title.clone(),
             None => lecture.ask.clone(),
             Some(Some(step)) => self.step_title(step),
             Some(None) if step_number == step_count + 1 => lecture.remember.clone(),

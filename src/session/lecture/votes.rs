@@ -1,5 +1,7 @@
 //! Votes of the audience, counted by the speaker in up to two rounds: before and after discussion.
 
+use serde::{Deserialize, Serialize};
+
 use crate::model::Map;
 use crate::session::session::Session;
 
@@ -7,7 +9,7 @@ use crate::session::session::Session;
 const MAX_VOTES: u16 = 999;
 
 /// By text of the question: for each round, the number of votes for each answer.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Votes(Map<String, Vec<Vec<u16>>>);
 
 /// Votes on the question that is shown.

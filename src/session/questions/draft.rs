@@ -6,17 +6,20 @@ use serde::{Deserialize, Serialize};
 use crate::model::{ProcessId, Set};
 use crate::question::{
     Answer, Condition, Event, ExpectedStatus, GivenAnswer, Pattern, PropertyCondition, Question, Variable,
-    indication_names, indication_names_in,
 };
 use crate::scene::words::telling;
+use crate::session::questions::outlook::{Ending, Outlook};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::sim::PropertyKind;
+use crate::sim::{NO_PROCESS, PropertyKind};
+use crate::trace::Recording;
 
 /// Most answers that the form takes.
 pub const MAX_DRAFT_ANSWERS: usize = 4;
 /// Most processes that the form offers, from the first on. A file may speak of all.
 const MAX_PROCESSES: usize = 8;
+/// Most events that a run plays after its question. Grading doesn't look any further.
+const MAX_EVENTS_AFTER_QUESTION: u32 = 2_000;
 
 /// Condition under which an answer is right.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +30,8 @@ pub enum Claim {
     Otherwise,
     /// The process eventually gives the expected indication.
     Says(ProcessId),
-    /// After the next step of the process its variable has this value.
+    /// After the next step of the process its variable has this value. With [`NO_PROCESS`], the name is that of an
+    /// indication, which any process may give with this value: “the chosen value is 7”.
     Variable(ProcessId, String),
     /// State of a property at the end of the run.
     Property(String, ExpectedStatus),
@@ -41,12 +45,20 @@ impl Claim {
         matches!(self, Claim::Says(_) | Claim::Variable(..))
     }
 
+    /// Whether a single event shows that the claim is true.
+    fn has_deciding_event(&self) -> bool {
+        self.needs_word() || matches!(self, Claim::Property(_, ExpectedStatus::Violated))
+    }
+
     /// Label of the condition, which precedes the expected word: “B says”.
     fn label(&self) -> String {
         match self {
             Claim::Otherwise => "no other answer is right".to_owned(),
             Claim::AlwaysRight => "I say so: this is the right one".to_owned(),
             Claim::Says(process) => format!("{process} says"),
+            Claim::Variable(NO_PROCESS, name) if name == "chosen" => "the chosen value is".to_owned(),
+            Claim::Variable(NO_PROCESS, name) if name == "decide" => "the decided value is".to_owned(),
+            Claim::Variable(NO_PROCESS, name) => format!("a process reports “{name}” with a value"),
             Claim::Variable(process, name) => format!("{process}'s variable “{name}” has a value after its next step"),
             Claim::Property(name, is) => {
                 let is = match is {
@@ -82,6 +94,11 @@ pub struct QuestionDraft {
     pub consequence: String,
     /// Indices of the answers that are right in this run.
     pub(in crate::session) right_answers: Vec<u16>,
+    /// The step up to which the run plays after the answer, as it was typed. If empty, Orrery chooses the step.
+    pub(crate) play_on_to: String,
+    /// The step that follows from `play_on_to`, or the reason why there is none.
+    pub(crate) ending: Result<Ending, String>,
+    pub(crate) outlook: Outlook,
 }
 
 /// Condition on offer.
@@ -115,6 +132,33 @@ pub struct DraftView {
 }
 
 impl QuestionDraft {
+    /// Finds the step up to which `run` plays after the answer. `deciding_event` is the step that the conditions name.
+    fn find_ending(&self, run: &mut Recording, deciding_event: u32) -> Result<Ending, String> {
+        let right_answer = self.right_answers.first().and_then(|index| self.answers.get(usize::from(*index)));
+        let is_decided_by_event = right_answer.is_some_and(|answer| answer.claim.has_deciding_event());
+        let typed = self.play_on_to.trim();
+        let ending = self.outlook.ending.filter(|_| !is_decided_by_event);
+        let step = match typed {
+            "" => ending.unwrap_or(deciding_event),
+            typed => typed.parse().map_err(|_| "Enter a step number under “Play on to step”, or leave it empty.")?,
+        };
+        let last_possible = self.stop.saturating_add(MAX_EVENTS_AFTER_QUESTION);
+        run.record_to(step.min(last_possible).saturating_add(1));
+        let last_possible = last_possible.min(run.last());
+        if typed.is_empty() {
+            return Ok(Ending::at(run, step.min(last_possible), ending.is_some()));
+        }
+        if step <= self.stop {
+            Err(format!("The question comes after step {}, so the run must play on to a later step.", self.stop))
+        } else if step > last_possible {
+            Err(format!("The run can only play on to step {last_possible}."))
+        } else if is_decided_by_event && step < deciding_event {
+            Err(format!("The answer isn't decided until step {deciding_event}, so play on at least that far."))
+        } else {
+            Ok(Ending::at(run, step, true))
+        }
+    }
+
     /// Whether no answer has a condition yet.
     fn has_no_condition(&self) -> bool {
         self.answers.iter().all(|answer| answer.claim == Claim::Otherwise)
@@ -139,7 +183,7 @@ impl QuestionDraft {
                 .filter(|right_answer| !right_answer.is_empty()),
         };
         let about = self.answers.iter().find_map(|answer| match answer.claim {
-            Claim::Says(process) | Claim::Variable(process, _) => Some(process),
+            Claim::Says(process) | Claim::Variable(process, _) if process != NO_PROCESS => Some(process),
             _ => None,
         });
         Question {
@@ -151,7 +195,7 @@ impl QuestionDraft {
             stop: Event::named(shown.recording(), self.stop),
             right: None,
             answers: (0..).zip(&self.answers).zip(conditions).map(answer).collect(),
-            decides: None,
+            decides: self.ending.as_ref().ok().and_then(|ending| ending.event.clone()),
             consequence: if self.consequence.trim().is_empty() { right_answer } else { self.consequence.clone() },
             turn: None,
             next: None,
@@ -172,6 +216,9 @@ impl AnswerDraft {
                 let (process, says) = (Some(*process), Some(word));
                 Some(Condition::Happens(Pattern { process, says, ..Pattern::default() }))
             }
+            Claim::Variable(NO_PROCESS, name) => {
+                Some(Condition::Happens(Pattern { says: Some(name.clone()), text: Some(word), ..Pattern::default() }))
+            }
             Claim::Variable(process, name) => {
                 let of = Variable { process: *process, name: name.clone(), at: None, entry: None };
                 Some(Condition::Shows { of, text: word })
@@ -189,8 +236,9 @@ impl Shown {
         let stop = self.playback.event;
         let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
         let situation = if stop == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), stop) };
-        let (ask, consequence, right_answers) = Default::default();
-        QuestionDraft { stop, situation, ask, answers, consequence, right_answers }
+        let (ask, consequence, right_answers, play_on_to, outlook) = Default::default();
+        let ending = Ok(Ending::at(self.recording(), stop, false));
+        QuestionDraft { stop, situation, ask, answers, consequence, right_answers, play_on_to, ending, outlook }
     }
 
     /// Conditions that the run can decide about its future.
@@ -218,25 +266,38 @@ impl Shown {
                 }
             }
         }
+        let reports = self.questions.draft.iter().flat_map(|draft| &draft.outlook.reports);
+        let names: Set<&str> = reports.map(|report| report.name).collect();
+        claims.extend(names.iter().map(|name| Claim::Variable(NO_PROCESS, (*name).to_owned())));
         claims
     }
 
     /// Sentence with the indications or the value that would make this claim true after the event `stop`.
     pub fn claim_hint(&self, claim: &Claim, stop: u32) -> Option<String> {
-        let run = self.recording();
-        let later_events = |process: ProcessId| {
-            (stop + 1..=run.last())
-                .filter(move |event| run.row(*event).and_then(|row| row.at_process()) == Some(process))
+        let outlook = match self.questions.draft.as_ref().filter(|draft| draft.stop == stop) {
+            Some(draft) => draft.outlook.clone(),
+            None => Outlook::after(self, stop).0,
         };
         match claim {
             Claim::Says(process) => {
-                let indications: Vec<String> =
-                    indication_names_in(run, later_events(*process)).iter().map(|word| format!("“{word}”")).collect();
+                let reports = outlook.reports.iter().filter(|report| report.process == *process);
+                let names: Set<&str> = reports.map(|report| report.name).collect();
+                let indications: Vec<String> = names.iter().map(|word| format!("“{word}”")).collect();
                 let indications = if indications.is_empty() { "nothing".to_owned() } else { indications.join(", ") };
                 Some(format!("After step {stop}, {process} says {indications} in this run."))
             }
+            Claim::Variable(NO_PROCESS, name) => {
+                let report = outlook.reports.iter().find(|report| report.name == name)?;
+                Some(format!("At step {} of this run, {} {}.", report.event, report.process, report.sentence))
+            }
             Claim::Variable(process, name) => {
-                let world = run.world_at(later_events(*process).next()?);
+                let mut run = self.recording().clone();
+                let is_at_process = |event: &u32| {
+                    run.record_to(event + 1);
+                    run.row(*event).and_then(|row| row.at_process()) == Some(*process)
+                };
+                let next_event = (stop + 1..stop.saturating_add(MAX_EVENTS_AFTER_QUESTION)).find(is_at_process)?;
+                let world = run.world_at(next_event);
                 let variables = run.algorithm().variables(&**world.host(*process)?.state.as_ref()?);
                 let variable = variables.iter().find(|variable| variable.name == name)?;
                 Some(format!("In this run it is “{}” then.", variable.value))
@@ -265,6 +326,7 @@ impl Shown {
         if draft.right_answers.is_empty() {
             return Err("As the run goes, none of these answers is right. Change one, or add another.".to_owned());
         }
+        draft.ending.clone()?;
         question.check().map_err(|error| format!("{error}."))?;
         Ok(question)
     }
@@ -286,7 +348,7 @@ impl Shown {
         };
         let answers = (0..).zip(&draft.answers).map(answer).collect();
         let missing = self.validate_draft(&draft).err();
-        let indications: Set<&str> = indication_names(self.recording());
+        let indications: Set<&str> = draft.outlook.reports.iter().map(|report| report.name).collect();
         let words = indications.iter().map(ToString::to_string).collect();
         let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(), claim }).collect();
         Some(DraftView { draft, answers, claims, words, missing })
@@ -294,11 +356,23 @@ impl Shown {
 }
 
 impl Session {
-    /// Finds out which answers of the draft are right in the run.
+    /// Finds out which answers of the draft are right in the run, and how far the run plays after the answer.
     pub(in crate::session) fn grade_draft(&mut self) {
         let Some(mut draft) = self.questions.draft.take() else { return };
-        let question = draft.to_question(self);
-        draft.right_answers = question.judge(self.recording(), draft.stop, &GivenAnswer::Choice(0)).right;
+        let (outlook, mut run) = Outlook::after(self, draft.stop);
+        let question = Question { decides: None, ..draft.to_question(self) };
+        let judgement = question.judge(&run, draft.stop, &GivenAnswer::Choice(0));
+        (draft.right_answers, draft.outlook) = (judgement.right, outlook);
+        draft.ending = draft.find_ending(&mut run, judgement.decides);
         self.questions.draft = Some(draft);
+    }
+
+    pub(in crate::session) fn set_draft_ending(&mut self, text: String) {
+        if let Some(draft) = &mut self.questions.draft {
+            draft.play_on_to = text;
+        }
+        self.grade_draft();
+        let workspace = &mut self.workspace;
+        workspace.work.questions.save(None, &workspace.shown);
     }
 }

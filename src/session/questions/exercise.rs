@@ -12,7 +12,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 
 /// Longest sentence of a question, in characters.
-const MAX_SENTENCE_CHARS: usize = 300;
+pub const MAX_SENTENCE_CHARS: usize = 300;
 
 /// Messages that edit the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]

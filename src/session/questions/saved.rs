@@ -7,6 +7,7 @@ use super::exercise::ExerciseMessage;
 use crate::session::Panel;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
+use crate::sim::NO_PROCESS;
 use crate::store::Shelf;
 
 /// An unfinished question, with the run that it is about.
@@ -19,6 +20,8 @@ pub struct SavedQuestion {
     ask: String,
     answers: Vec<AnswerDraft>,
     consequence: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    play_on_to: String,
 }
 
 impl SavedQuestion {
@@ -41,18 +44,24 @@ pub struct QuestionDrafts {
 impl QuestionDrafts {
     /// Saves the question in the form after a message, or removes it once it has been added to the run or discarded.
     pub fn follow(&mut self, message: &ExerciseMessage, shown: &Shown) {
-        let is_same = |(_, serial): &(_, u32)| *serial == shown.run.opened && *message != ExerciseMessage::Begin;
+        self.save(Some(message), shown);
+    }
+
+    /// Like [`QuestionDrafts::follow`]. Without a message, the form was only edited.
+    pub(super) fn save(&mut self, message: Option<&ExerciseMessage>, shown: &Shown) {
+        let is_same = |(_, serial): &(_, u32)| *serial == shown.run.opened && message != Some(&ExerciseMessage::Begin);
         let previous = self.open.take().filter(is_same).map(|(question, _)| question);
-        let Some(QuestionDraft { stop, situation, ask, answers, consequence, .. }) = shown.questions.draft.clone()
+        let Some(QuestionDraft { stop, situation, ask, answers, consequence, play_on_to, .. }) =
+            shown.questions.draft.clone()
         else {
-            if let (Some(question), ExerciseMessage::Keep | ExerciseMessage::Drop) = (&previous, message) {
+            if let (Some(question), Some(ExerciseMessage::Keep | ExerciseMessage::Drop)) = (&previous, message) {
                 self.shelf.remove(question);
             }
             return;
         };
         let link = Some(shown.fragment()).filter(|link| !link.is_empty());
         let run = link.or_else(|| shown.document().to_json_with(&shown.exercise()).ok()).unwrap_or_default();
-        let question = SavedQuestion { run, stop, situation, ask, answers, consequence };
+        let question = SavedQuestion { run, stop, situation, ask, answers, consequence, play_on_to };
         if question.title().is_some() {
             self.shelf.save(previous.as_ref(), question.clone());
             self.open = Some((question, shown.run.opened));
@@ -71,11 +80,12 @@ impl Session {
         if self.run.opened == serial {
             return;
         }
-        let SavedQuestion { stop, situation, ask, mut answers, consequence, .. } = saved.clone();
+        let SavedQuestion { stop, situation, ask, mut answers, consequence, play_on_to, .. } = saved.clone();
         answers.resize_with(answers.len().clamp(2, MAX_DRAFT_ANSWERS), AnswerDraft::default);
         for answer in &mut answers {
             // An imported file may name a process that the run doesn't have.
             if let Claim::Says(process) | Claim::Variable(process, _) = answer.claim
+                && process != NO_PROCESS
                 && process.0 >= self.recording().plan().processes
             {
                 answer.claim = Claim::Otherwise;
@@ -84,7 +94,7 @@ impl Session {
         let stop = stop.clamp(self.recording().first(), self.recording().last());
         self.questions.active = None;
         self.questions.draft =
-            Some(QuestionDraft { stop, situation, ask, answers, consequence, right_answers: Vec::new() });
+            Some(QuestionDraft { stop, situation, ask, answers, consequence, play_on_to, ..self.new_draft() });
         self.grade_draft();
         self.workspace.work.questions.open = Some((saved, self.run.opened));
         self.view.panel = Panel::Exercise;

@@ -70,11 +70,7 @@ impl Session {
         match active {
             // Playback that is under way is skipped to its end.
             Some((Phase::Coming | Phase::Running, ..)) => return self.skip_playback(),
-            Some((Phase::Open, stop, _)) if event >= stop => {
-                let framed = self.view.presenting.is_some_and(|presenting| presenting.framed);
-                // One press too many must not reveal the answer.
-                return if framed { self.skip_question() } else { self.frame_answers(true) };
-            }
+            Some((Phase::Open, stop, _)) if event >= stop => return self.frame_or_reveal_answer(),
             _ => {}
         }
         let next = self.remote_control_stops().into_iter().find(|step| *step > event);
@@ -95,7 +91,16 @@ impl Session {
         }
     }
 
-    /// Goes on to what follows a question, without telling its answer if it is open.
+    /// Highlights the answers of the open question, or reveals the right one if they are highlighted already. It takes
+    /// two presses so that one press too many doesn't give the answer away.
+    pub(in crate::session) fn frame_or_reveal_answer(&mut self) {
+        match self.view.presenting.is_some_and(|presenting| presenting.framed) {
+            true => self.play_on_without_answer(),
+            false => self.frame_answers(true),
+        }
+    }
+
+    /// Goes on to what follows a question.
     fn skip_question(&mut self) {
         self.frame_answers(false);
         match (self.next_question(), self.suggest_next_run()) {

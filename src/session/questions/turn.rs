@@ -34,6 +34,7 @@ impl Session {
         let Some(turn) = active.question.turn.clone() else {
             return self.refuse("This question names no change.".to_owned());
         };
+        let process_count = self.recording().plan().processes;
         if !self.apply_turn(&turn) {
             return self.refuse(format!("“{}” is not possible in the run as it is now.", turn.label));
         }
@@ -41,10 +42,16 @@ impl Session {
         if let Some(next) = follow_up.and_then(|next| self.question_ahead(next)) {
             return self.play_to_question(next);
         }
-        let given = active.given_answer.clone().unwrap_or(GivenAnswer::Choice(0));
+        let given = GivenAnswer::Choice(0);
         let stop = active.question.reach(self.recording_mut());
         let mut judgement = active.question.judge(self.recording(), stop.unwrap_or(self.playback.event), &given);
-        judgement.is_right = judgement.is_right.filter(|_| active.given_answer.is_some());
+        // The person answered for the run before the change, so that answer isn't graded again.
+        judgement.is_right = None;
+        let has_other_processes = self.recording().plan().processes != process_count;
+        if stop.is_none() || has_other_processes {
+            // The answers were written for a situation that this run doesn't have.
+            judgement.right.clear();
+        }
         if stop.is_none() {
             // The question does not come up in the changed run, so its last event counts as the deciding one.
             judgement.decides = self.recording().last().max(self.playback.event);
@@ -53,6 +60,11 @@ impl Session {
                 self.record_ahead();
                 judgement.decides = self.story_end();
             }
+            judgement.lit = vec![judgement.decides];
+        } else if has_other_processes {
+            // No answer decides where this run stops, so it plays to its outcome.
+            self.record_ahead();
+            judgement.decides = self.story_end();
             judgement.lit = vec![judgement.decides];
         }
         // The deciding event may lie in the past; the changed run is still played up to the question.
@@ -63,6 +75,7 @@ impl Session {
             phase: Phase::Running,
             judgement: Some(judgement),
             turn_consequence,
+            given_answer: None,
             ..active
         });
     }

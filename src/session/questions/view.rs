@@ -113,7 +113,17 @@ impl Shown {
         };
         let went_as_expected = revealed.is_some_and(|judgement| judgement.sentence == question.consequence)
             && active.turn_consequence.is_none();
-        let answers = (0..).zip(&question.answers).map(|(index, answer)| AnswerView {
+        let turn = question.turn.as_ref().filter(|_| active.turn_consequence.is_some());
+        // After a turn, the answers stay only if one of them describes the changed run.
+        let has_answers = turn.is_none() || active.judgement.as_ref().is_some_and(|judged| !judged.right.is_empty());
+        let situation = match turn {
+            Some(turn) if has_answers && revealed.is_some() => {
+                format!("What changed: {}. {}", turn.label, question.ask)
+            }
+            Some(turn) => format!("What changed: {}.", turn.label),
+            None => question.situation.clone(),
+        };
+        let answers = (0..).zip(&question.answers).filter(|_| has_answers).map(|(index, answer)| AnswerView {
             text: answer.text.clone(),
             chosen: active.given_answer == Some(GivenAnswer::Choice(index)),
             happened: revealed.is_some_and(|judgement| judgement.right.contains(&index)),
@@ -129,14 +139,14 @@ impl Shown {
                 index: active.index,
             }),
             kind,
-            situation: question.situation.clone(),
+            situation,
             ask: question.ask.clone(),
             about: question.about,
             stop: active.stop_event,
             answers: answers.collect(),
             given: active.given_answer.clone(),
             vote: active.vote,
-            cut: self.answer_cut(active),
+            cut: self.answer_cut(active).filter(|_| turn.is_none()),
             is_right: revealed.and_then(|judgement| judgement.is_right),
             consequence: revealed
                 .map(|judgement| active.turn_consequence.clone().unwrap_or_else(|| judgement.sentence.clone())),

@@ -38,10 +38,12 @@ fn font_size(export: &ExportOptions) -> f32 {
 
 impl QuestionView {
     /// Small line and large sentence of the heading: situation and question, and after the answer question and
-    /// consequence.
+    /// consequence. After a turn, the small line says what was changed.
     pub fn heading(&self) -> (&str, &str) {
         match &self.consequence {
+            Some(consequence) if self.turned => (&self.situation, consequence),
             Some(consequence) => (&self.ask, consequence),
+            None if self.turned && self.answers.is_empty() => ("What if?", self.situation.as_str()),
             None => (&self.situation, &self.ask),
         }
     }

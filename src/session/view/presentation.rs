@@ -40,7 +40,7 @@ pub struct Presentation {
     pub spot: bool,
     /// The QR code is shown.
     pub code: bool,
-    /// Whether the answers of the open question are highlighted by a frame. The next press skips the question.
+    /// Whether the answers of the open question are highlighted by a frame. The next press reveals the answer.
     pub framed: bool,
     /// The speaker's notes have a window of their own.
     pub shows_notes: bool,
@@ -109,22 +109,23 @@ impl Session {
         match self.view.presenting.take() {
             Some(presenting) => {
                 (self.view.looks.theme, self.view.density) = presenting.previous_view;
-                self.leave_lecture();
+                self.leave_lecture(presenting.shows_notes);
             }
-            None => {
-                let previous_view = (self.view.looks.theme, self.view.density);
-                let (curtain, spot, code, framed, shows_notes, counts_votes) =
-                    (false, false, false, false, false, false);
-                self.view.presenting =
-                    Some(Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view });
-                // Only the view *All tools* can show two forks at once.
-                if self.questions.active.is_some() || self.comparison.compare.is_none() {
-                    self.view.density = Density::Simple;
-                }
-                self.view.looks.theme = Theme::Projector;
-                self.view.panel = Panel::None;
-            }
+            None => self.begin_presentation(),
         }
+    }
+
+    pub(in crate::session) fn begin_presentation(&mut self) {
+        let previous_view = (self.view.looks.theme, self.view.density);
+        let (curtain, spot, code, framed, shows_notes, counts_votes) = (false, false, false, false, false, false);
+        self.view.presenting =
+            Some(Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view });
+        // Only the view *All tools* can show two forks at once.
+        if self.questions.active.is_some() || self.comparison.compare.is_none() {
+            self.view.density = Density::Simple;
+        }
+        self.view.looks.theme = Theme::Projector;
+        self.view.panel = Panel::None;
     }
 
     /// Closes or ends what lies uppermost, one thing at a time; where there is nothing, the selection is cleared.
@@ -202,6 +203,9 @@ impl Session {
 
     pub(in crate::session) fn update_presentation(&mut self, message: PresentMessage) {
         match message {
+            PresentMessage::Toggle if self.view.presenting.is_none() && self.is_at_paused_lecture() => {
+                self.resume_lecture()
+            }
             PresentMessage::Toggle => self.toggle_presentation(),
             PresentMessage::Curtain => self.toggle_blank_screen(),
             PresentMessage::Spotlight => self.toggle_spotlight(),

@@ -1,6 +1,7 @@
 //! Presenting to an audience: the QR code, the presenter's buttons and a progress bar, laid over the calm view's
 //! picture.
 
+pub mod bookmark;
 mod drawing;
 pub mod notes;
 

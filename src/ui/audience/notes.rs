@@ -1,74 +1,103 @@
-//! The speaker's notes in a window of their own, for a second screen that the room does not see.
+//! The speaker's notes in a window of their own, for a second screen that the audience doesn't see.
 
-use std::cell::RefCell;
-
+use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{Document, HtmlElement, Window};
+use web_sys::{Document, HtmlElement, KeyboardEvent, Window};
+use yew::Callback;
 
-use crate::session::{Session, SpeakerView};
+use crate::session::{Input, SpeakerMessage, SpeakerNotes};
+use crate::ui::app::SharedSession;
 
-/// Name of the window, so that opening it again reuses it.
+/// Name of the window. A page that was reloaded finds its window again by this name.
 const WINDOW_NAME: &str = "orrery-notes";
-const WINDOW_FEATURES: &str = "popup,width=640,height=480";
+const WINDOW_FEATURES: &str = "popup,width=720,height=640";
 
-thread_local! {
-    /// The window, with what was written there last.
-    static NOTES_WINDOW: RefCell<Option<(Window, Option<SpeakerView>)>> = const { RefCell::new(None) };
+/// The notes window, while it is open.
+#[derive(Default)]
+pub struct NotesWindow(Option<OpenWindow>);
+
+struct OpenWindow {
+    window: Window,
+    written: Option<SpeakerNotes>,
+    _listeners: [EventListener; 2],
 }
 
-/// Opens, fills and closes the window, as the session wants. A browser may refuse to open one.
-pub fn sync_window(session: &Session) {
-    let shows_notes = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
-    let open_window = NOTES_WINDOW.take();
-    if !shows_notes {
-        // Fails only if the window is closed already.
-        _ = open_window.map(|(window, _)| window.close());
-        return;
+impl NotesWindow {
+    /// Opens, fills, and closes the window, as the session wants.
+    pub fn sync(&mut self, session: &SharedSession, dispatch: &Callback<Input>) {
+        if !session.borrow().wants_notes_window() {
+            if let Some(open) = self.0.take() {
+                // This fails only if the window is closed already.
+                _ = open.window.close();
+            }
+            return;
+        }
+        if self.0.is_none() {
+            self.0 = OpenWindow::new(session, dispatch);
+        }
+        let Some(open) = &mut self.0 else {
+            return dispatch.emit(Input::Speaker(SpeakerMessage::NotesClosed { was_blocked: true }));
+        };
+        let notes = SpeakerNotes::of(&session.borrow());
+        // This is called many times a second while a run plays, so write only what has changed.
+        if open.written.as_ref() != Some(&notes) {
+            open.written = open.window.document().and_then(|page| write_notes(&page, &notes)).map(|()| notes);
+        }
     }
-    let view = session.speaker_view();
-    let is_new = open_window.is_none();
-    let Some((window, written_view)) = open_window.or_else(|| Some((new_window()?, None))) else { return };
-    // Write only on a change: this is called many times a second while a run plays.
-    if (is_new || written_view != view)
-        && let Some(page) = window.document()
-    {
-        // A failure affects only the notes window.
-        _ = write_notes(&page, view.clone());
+}
+
+impl OpenWindow {
+    fn new(session: &SharedSession, dispatch: &Callback<Input>) -> Option<OpenWindow> {
+        let window =
+            web_sys::window()?.open_with_url_and_target_and_features("", WINDOW_NAME, WINDOW_FEATURES).ok()??;
+        let (session, key_dispatch, close_dispatch) = (session.clone(), dispatch.clone(), dispatch.clone());
+        let options = EventListenerOptions::enable_prevent_default();
+        let on_key = EventListener::new_with_options(&window, "keydown", options, move |event| {
+            let event: &KeyboardEvent = event.unchecked_ref();
+            if event.ctrl_key() || event.meta_key() || event.alt_key() {
+                return;
+            }
+            let message = SpeakerNotes::key_message(&session.borrow(), &event.key(), event.shift_key());
+            if let Some(message) = message {
+                event.prevent_default();
+                key_dispatch.emit(message.into());
+            }
+        });
+        let on_close = EventListener::new(&window, "pagehide", move |_| {
+            close_dispatch.emit(Input::Speaker(SpeakerMessage::NotesClosed { was_blocked: false }));
+        });
+        Some(OpenWindow { window, written: None, _listeners: [on_key, on_close] })
     }
-    NOTES_WINDOW.set(Some((window, view)));
 }
 
-fn new_window() -> Option<Window> {
-    web_sys::window()?.open_with_url_and_target_and_features("", WINDOW_NAME, WINDOW_FEATURES).ok()?
-}
-
-fn write_notes(page: &Document, view: Option<SpeakerView>) -> Option<()> {
+fn write_notes(page: &Document, notes: &SpeakerNotes) -> Option<()> {
+    page.set_title("Speaker notes");
+    page.document_element()?.set_attribute("lang", "en").ok()?;
     let body = page.body()?;
     body.set_text_content(None);
-    page.set_title("Notes for the speaker");
-    let set_style = |element: &HtmlElement, properties: &[(&str, &str)]| {
-        properties.iter().for_each(|(name, value)| _ = element.style().set_property(name, value));
-    };
-    set_style(
-        &body,
-        &[("font", "22px/32px system-ui, sans-serif"), ("margin", "24px"), ("color", "#111"), ("background", "#fff")],
-    );
-    let append_line = |text: &str, properties: &[(&str, &str)]| -> Option<()> {
-        let element: HtmlElement = page.create_element("p").ok()?.dyn_into().ok()?;
+    set_style(&body, &[("font", "22px/1.35 system-ui, sans-serif"), ("margin", "24px")]);
+    let append = |parent: &HtmlElement, tag: &str, text: &str, style: &[(&str, &str)]| -> Option<HtmlElement> {
+        // A checked cast would fail, because the other window has its own `HTMLElement` class.
+        let element: HtmlElement = page.create_element(tag).ok()?.unchecked_into();
         element.set_text_content(Some(text));
-        set_style(&element, &[("margin", "0 0 16px")]);
-        set_style(&element, properties);
-        body.append_child(&element).ok().map(drop)
+        set_style(&element, style);
+        parent.append_child(&element).ok()?;
+        Some(element)
     };
-    let Some(view) = view else {
-        return append_line("Notes stand here while a lecture is given. Learn has lectures.", &[]);
-    };
-    append_line(&view.progress, &[("color", "#555"), ("font-size", "18px")])?;
-    append_line(&view.title, &[("font-weight", "650"), ("font-size", "26px")])?;
-    append_line(&view.note, &[])?;
-    if view.next_title.is_empty() {
-        Some(())
-    } else {
-        append_line(&format!("Next: {}", view.next_title), &[("color", "#555")])
+    set_style(page.document_element()?.unchecked_ref(), &[("color-scheme", "light dark")]);
+    let main = append(&body, "main", "", &[("overflow-wrap", "anywhere")])?;
+    let label_style = [("font-size", "16px"), ("font-weight", "600"), ("opacity", "0.75")];
+    set_style(&append(&main, "p", &notes.progress, &label_style)?, &[("margin", "0")]);
+    append(&main, "h1", &notes.title, &[("font-size", "26px"), ("margin", "0")])?;
+    for (label, text) in &notes.sections {
+        set_style(&append(&main, "h2", label, &label_style)?, &[("margin", "16px 0 0")]);
+        append(&main, "p", text, &[("margin", "0"), ("white-space", "pre-wrap")])?;
     }
+    Some(())
+}
+
+/// Sets styles one by one, because the page's security policy forbids inline style sheets in this window too.
+fn set_style(element: &HtmlElement, properties: &[(&str, &str)]) {
+    // A failure only leaves the text unstyled.
+    properties.iter().for_each(|(name, value)| _ = element.style().set_property(name, value));
 }

@@ -47,6 +47,9 @@ pub fn button_rects(
     question: &QuestionView,
     is_looking_back: bool,
 ) -> ElementRects {
+    if question.answers.is_empty() {
+        return Vec::new();
+    }
     let lanes = layout.lanes();
     // Without a process in question the answers stand in the middle.
     let Some(lane) = question.about.or(lanes.get(lanes.len() / 2).map(|lane| lane.0)) else { return Vec::new() };

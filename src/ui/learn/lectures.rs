@@ -5,26 +5,24 @@ use yew::prelude::*;
 
 use crate::lesson::{LectureItem, LectureStep};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, Session};
+use crate::session::{
+    DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, MAX_FIELD_CHARS, Session,
+    SpeakerMessage,
+};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
-use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::text_field::{TextField, TextKind};
 
 pub fn lectures(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (own, shipped) = session.lecture_list();
-    let resume_label =
-        session.interrupted_lecture().map(|(title, step_number)| format!("Go on with “{title}”, step {step_number}"));
     html! {
         <section class="lectures" aria-labelledby="lectures-title">
             <h3 id="lectures-title" tabindex="-1">{ "Lectures, to be given to a room" }</h3>
-            <p class="hint">{ "Page Down goes from one thing to the next. N shows your notes in a window that the room does not see." }</p>
+            <p class="hint">{ "Page Down takes you through a whole lecture, including the answers. Press N to open your notes in a separate window." }</p>
             <p class="lesson-doors">
-                if let Some(resume_label) = resume_label {
-                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Resume)}>{ resume_label }</button>
-                }
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
                 if session.has_deleted_lecture() {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
@@ -32,6 +30,17 @@ pub fn lectures(session: &Session, dispatch: &Callback<Input>) -> Html {
             </p>
             <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
         </section>
+    }
+}
+
+/// The button that continues the paused lecture, if there is one.
+pub fn continue_button(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let Some((title, step_number)) = session.interrupted_lecture() else { return html! {} };
+    html! {
+        <p class="lecture-paused">
+            <span>{ format!("The lecture “{title}” is paused.") }</span>
+            <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Resume)}>{ format!("Continue at step {step_number}") }</button>
+        </p>
     }
 }
 
@@ -67,10 +76,7 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
         _ => None,
     };
     let field = |label: &'static str, text: &str, field: LectureField| match own_index {
-        Some(_) => html! {
-            <label><span class="label">{ label }</span>
-                <input class="field" type="text" value={text.to_owned()} onchange={on_field_change(dispatch, field)} /></label>
-        },
+        Some(_) => text_field(label, text, field, dispatch),
         None if text.is_empty() => html! {},
         None => html! { <p><small>{ label }</small>{ text.to_owned() }</p> },
     };
@@ -116,6 +122,10 @@ fn step_row(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, di
         LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => "Drawing",
         LectureItem::SharedLink { .. } => "Your own",
     };
+    let present_message = Input::Speaker(SpeakerMessage::PresentFrom(view.id.clone(), index));
+    let present_button = html! {
+        <button type="button" class="boxed lecture-start" onclick={dispatch.reform(move |_| present_message.clone())}>{ format!("Present from step {number}") }</button>
+    };
     if !is_own {
         let minutes = count_with_noun(step.minutes.into(), "minute");
         return html! {
@@ -123,6 +133,7 @@ fn step_row(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, di
                 <b>{ title }</b><small>{ format!("{kind} · {minutes}") }</small>
                 if !step.ask.is_empty() { <p>{ step.ask.clone() }</p> }
                 <p class="lecture-note">{ step.note.clone() }</p>
+                { present_button }
             </li>
         };
     }
@@ -138,13 +149,13 @@ fn step_row(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, di
                 { icon_button(LectureMessage::RemoveStep(index), format!("Take step {number} out"), GlyphKind::IconClose, last_index == 0) }
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
-                <label><span class="label">{ "Ask before it plays" }</span>
-                    <input class="field" type="text" value={step.ask.clone()} onchange={on_field_change(dispatch, LectureField::StepQuestion(index))} /></label>
+                { text_field("Ask before it plays", &step.ask, LectureField::StepQuestion(index), dispatch) }
             }
-            <label><span class="label">{ "Your note, which the room does not see" }</span>
-                <textarea class="field" rows="2" value={step.note.clone()} onchange={on_field_change(dispatch, LectureField::Note(index))} /></label>
-            <label class="lecture-minutes"><span class="label">{ "Minutes" }</span>
-                <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={on_field_change(dispatch, LectureField::Minutes(index))} /></label>
+            { text_field("Your note, which the room does not see", &step.note, LectureField::Note(index), dispatch) }
+            <div class="lecture-minutes">
+                { text_field("Minutes", &step.minutes.to_string(), LectureField::Minutes(index), dispatch) }
+                { present_button }
+            </div>
         </li>
     }
 }
@@ -153,8 +164,14 @@ fn count_with_noun(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
-fn on_field_change(dispatch: &Callback<Input>, field: LectureField) -> Callback<Event> {
-    on_change(dispatch, move |text| LectureMessage::SetField(field, text))
+fn text_field(label: &'static str, value: &str, field: LectureField, dispatch: &Callback<Input>) -> Html {
+    let on_text = dispatch.reform(move |text: String| LectureMessage::SetField(field, text).into());
+    let kind = match field {
+        LectureField::Note(_) => TextKind::Paragraph,
+        LectureField::Minutes(_) => TextKind::Number,
+        _ => TextKind::Line,
+    };
+    html! { <TextField {label} value={value.to_owned()} {on_text} limit={MAX_FIELD_CHARS} {kind} /> }
 }
 
 fn copy_link_button(link: &Scope<App>, address: String) -> Html {

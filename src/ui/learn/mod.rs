@@ -21,13 +21,16 @@ pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -
     match (session.lecture_view(), session.lesson_end()) {
         (None, Some(view)) => summary::lesson_summary(session, &view, link, dispatch),
         _ if !submissions.rows.is_empty() => gradebook::submissions(submissions, dispatch),
-        (Some(view), _) => lectures::lecture_details(&view, link, dispatch),
+        (Some(view), _) => html! {
+            <>{ lectures::continue_button(session, dispatch) }{ lectures::lecture_details(&view, link, dispatch) }</>
+        },
         (None, None) if session.workspace.challenges.is_list_shown => {
             html! { <>{ challenges::tabs(session, dispatch) }{ challenges::challenges(session, dispatch) }</> }
         }
         (None, None) => html! {
             <>
                 { challenges::tabs(session, dispatch) }
+                { lectures::continue_button(session, dispatch) }
                 { list::lessons(session, link, dispatch) }
                 { gradebook::paste_form(dispatch) }
                 { lectures::lectures(session, dispatch) }

@@ -4,19 +4,24 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::document::Density;
+use crate::document::{Density, MAX_NAME, MAX_NOTE_CHARS, MAX_TITLE};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, Input, MAX_DRAFT_ANSWERS, Shown};
+use crate::session::{
+    AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, Input, MAX_DRAFT_ANSWERS, MAX_SENTENCE_CHARS, Shown,
+};
 use crate::ui::layout::header::{on_click_send, text_button};
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::text_field::{TextField, TextKind};
 
 /// Id of the `<datalist>` with the words that processes report in this run.
 const SUGGESTIONS_ID: &str = "said-here";
+/// Id of the `<datalist>` with the steps at which processes report something.
+const STEPS_ID: &str = "later-steps";
 
 pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let step = shown.playback.event;
-    let on_edit = |message: fn(String) -> ExerciseMessage| on_change(dispatch, message);
+    let on_edit = |message: fn(String) -> ExerciseMessage| dispatch.reform(move |text: String| message(text).into());
     let selected_view = shown.exercise().density;
     let view_options = [
         (None, "the simple view if something is asked"),
@@ -36,8 +41,8 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     };
     html! {
         <div class="exercise">
-            { text_field("Title", &shown.run.title, on_edit(ExerciseMessage::Title), None) }
-            { text_field(&format!("Words beside step {step}"), &shown.own_note(), on_edit(ExerciseMessage::Note), None) }
+            { text_field("Title", &shown.run.title, on_edit(ExerciseMessage::Title), MAX_TITLE) }
+            { text_field(&format!("Words beside step {step}"), &shown.own_note(), on_edit(ExerciseMessage::Note), MAX_NOTE_CHARS) }
             <label><span class="label">{ "Others see" }</span>
                 <select onchange={on_select}>
                     for (view_option, name) in view_options { <option selected={view_option == selected_view}>{ name }</option> }
@@ -76,18 +81,19 @@ fn questions(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 }
 
 fn question_form(shown: &Shown, draft: &DraftView, dispatch: &Callback<Input>) -> Html {
-    let on_edit = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
+    let on_edit = |field: DraftField| dispatch.reform(move |text: String| ExerciseMessage::Write(field, text).into());
     html! {
         <fieldset>
             <legend>{ format!("A question after step {}", draft.draft.stop) }</legend>
-            { text_field("What has happened", &draft.draft.situation, on_edit(DraftField::Situation), None) }
-            { text_field("The question", &draft.draft.ask, on_edit(DraftField::Ask), None) }
+            { text_field("What has happened", &draft.draft.situation, on_edit(DraftField::Situation), MAX_SENTENCE_CHARS) }
+            { text_field("The question", &draft.draft.ask, on_edit(DraftField::Ask), MAX_SENTENCE_CHARS) }
             <datalist id={SUGGESTIONS_ID}>for word in draft.words.iter() { <option value={word.clone()} /> }</datalist>
             for (index, answer) in (0..).zip(&draft.answers) { { answer_form(shown, draft, index, answer, dispatch) } }
             if draft.answers.len() < MAX_DRAFT_ANSWERS {
                 { text_button(dispatch, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
             }
-            { text_field("What to say afterwards (may be empty)", &draft.draft.consequence, on_edit(DraftField::Consequence), None) }
+            { ending_field(draft, dispatch) }
+            { text_field("What to say afterwards (may be empty)", &draft.draft.consequence, on_edit(DraftField::Consequence), MAX_SENTENCE_CHARS) }
             if let Some(missing) = &draft.missing { <p class="hint" role="status">{ missing.clone() }</p> }
             <div class="verbs">
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
@@ -105,22 +111,16 @@ fn answer_form(
     dispatch: &Callback<Input>,
 ) -> Html {
     let number = answer_index + 1;
-    let on_edit = |field: DraftField| on_change(dispatch, move |text| ExerciseMessage::Write(field, text));
-    let on_select = on_change(dispatch, move |value| ExerciseMessage::Write(DraftField::Claim(answer_index), value));
+    let on_edit = |field: DraftField| dispatch.reform(move |text: String| ExerciseMessage::Write(field, text).into());
     html! {
         <div class={classes!("answer-form", answer.is_right.then_some("is-right"))} role="group" aria-label={format!("Answer {number}")}>
-            { text_field(&format!("Answer {number}"), &answer.draft.text, on_edit(DraftField::Answer(answer_index)), None) }
-            <label><span class="label">{ "is right when" }</span>
-                <select data-now={answer.claim.to_string()} onchange={on_select}>
-                    for (index, claim) in draft.claims.iter().enumerate() {
-                        <option value={index.to_string()} selected={index == answer.claim}>{ claim.words.clone() }</option>
-                    }
-                </select>
-            </label>
+            { text_field(&format!("Answer {number}"), &answer.draft.text, on_edit(DraftField::Answer(answer_index)), MAX_NAME) }
+            { condition_fields(draft, answer_index, answer, dispatch) }
             if matches!(answer.draft.claim, Claim::Says(_)) {
-                { text_field("this word", &answer.draft.word, on_edit(DraftField::Word(answer_index)), Some(&draft.words)) }
+                <TextField label="this word" value={answer.draft.word.clone()} on_text={on_edit(DraftField::Word(answer_index))} limit={MAX_NAME}
+                    list={SUGGESTIONS_ID} placeholder={draft.words.first().map(|word| AttrValue::from(format!("for example: {word}")))} />
             } else if answer.draft.claim.needs_word() {
-                { text_field("this value", &answer.draft.word, on_edit(DraftField::Word(answer_index)), None) }
+                { text_field("this value", &answer.draft.word, on_edit(DraftField::Word(answer_index)), MAX_NAME) }
             }
             <p class="mark">{ if answer.is_right && !answer.draft.text.is_empty() { html! { <>{ icon(GlyphKind::IconTick) }{ "Right in this run" }</> } } else { html! {} } }</p>
             if draft.answers.len() > 2 {
@@ -131,12 +131,56 @@ fn answer_form(
     }
 }
 
-/// Labelled text input. Its value is taken when the field is left, or with Enter.
-fn text_field(label: &str, value: &str, onchange: Callback<Event>, suggestions: Option<&[String]>) -> Html {
-    let example = suggestions.and_then(|suggestions| suggestions.first()).map(|word| format!("for example: {word}"));
+/// The choice of a condition in two steps: first its kind, and then, if there are several of that kind, which one.
+fn condition_fields(draft: &DraftView, answer_index: u8, answer: &AnswerDraftView, dispatch: &Callback<Input>) -> Html {
+    let kinds = draft.condition_kinds();
+    let select = |label: &'static str, options: Vec<(usize, String)>| {
+        let onchange = on_change(dispatch, move |value| ExerciseMessage::Write(DraftField::Claim(answer_index), value));
+        html! {
+            <label><span class="label">{ label }</span>
+                <select data-now={answer.claim.to_string()} {onchange}>
+                    for (index, text) in options { <option value={index.to_string()} selected={index == answer.claim}>{ text }</option> }
+                </select>
+            </label>
+        }
+    };
+    let current = kinds.iter().find(|kind| kind.has(answer.claim));
+    // An option stands for the first condition of its kind, or for the one that is chosen.
+    let kind_options = kinds.iter().filter_map(|kind| {
+        let index = if kind.has(answer.claim) { answer.claim } else { kind.members.first()?.0 };
+        Some((index, kind.name.clone()))
+    });
     html! {
-        <label><span class="label">{ label.to_owned() }</span>
-            <input class="field" type="text" value={value.to_owned()} {onchange} list={suggestions.map(|_| SUGGESTIONS_ID)} placeholder={example} autocomplete="off" />
-        </label>
+        <>
+            { select("is right when", kind_options.collect()) }
+            if let Some(kind) = current.filter(|kind| !kind.member_label.is_empty()) {
+                { select(kind.member_label, kind.members.clone()) }
+            }
+        </>
     }
+}
+
+/// The field for the step up to which the run plays after the answer.
+fn ending_field(draft: &DraftView, dispatch: &Callback<Input>) -> Html {
+    let draft = &draft.draft;
+    let ending = draft.ending.as_ref().ok();
+    html! {
+        <>
+            <TextField label="Play on to step" kind={TextKind::Number} value={draft.play_on_to.clone()} on_text={dispatch.reform(Input::PlayOnTo)}
+                list={STEPS_ID} placeholder={ending.map(|ending| AttrValue::from(format!("{} (automatic)", ending.step)))} />
+            <datalist id={STEPS_ID}>
+                for report in draft.outlook.reports.iter() {
+                    <option value={report.event.to_string()} label={format!("{} {}", report.process, report.sentence)} />
+                }
+            </datalist>
+            <p class="hint">{ match &draft.ending {
+                Ok(ending) => format!("After the answer, the run stops at step {}: {}", ending.step, ending.sentence),
+                Err(reason) => reason.clone(),
+            } }</p>
+        </>
+    }
+}
+
+fn text_field(label: &str, value: &str, on_text: Callback<String>, limit: usize) -> Html {
+    html! { <TextField label={label.to_owned()} value={value.to_owned()} {on_text} {limit} /> }
 }

@@ -5,4 +5,5 @@ pub mod icon;
 pub mod memo;
 pub mod menu;
 pub mod process_list;
+pub mod text_field;
 pub mod tooltip;

@@ -12,7 +12,8 @@ use super::sweep_runner::SweepRunner;
 use crate::session::{Input, OpenMessage, PanelMessage, RunMessage};
 use crate::ui::api::check_api;
 use crate::ui::app::SharedSession;
-use crate::ui::audience::notes;
+use crate::ui::audience::bookmark::StoredBookmark;
+use crate::ui::audience::notes::NotesWindow;
 use crate::ui::browser::browser;
 use crate::ui::browser::files::PendingFiles;
 use crate::ui::browser::texts;
@@ -39,6 +40,8 @@ pub struct ToolJobs {
     saving: Saving,
     /// Whether the run was being presented at the last sync.
     was_presenting: bool,
+    bookmark: StoredBookmark,
+    notes: NotesWindow,
 }
 
 /// Time for which a notice stays, ms. A refusal stays until the next action.
@@ -101,7 +104,8 @@ pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &C
     check_api::notify_subscribers(session);
     jobs.saving.sync(session, dispatch);
     let state = session.borrow();
-    notes::sync_window(&state);
+    jobs.bookmark.sync(&state, dispatch);
+    jobs.notes.sync(session, dispatch);
     let is_presenting = state.view.presenting.is_some();
     if !std::mem::replace(&mut jobs.was_presenting, is_presenting) && is_presenting {
         prefetch_for_lecture(dispatch.clone());

@@ -1,7 +1,8 @@
 //! Comparison of two forks, one above the other or on the same lanes. Their shared prefix is folded to a strip, a line
 //! marks where they diverge, and events that only one of them has are marked.
 
-use super::space_time::space_time;
+use super::space_time::{space_time, space_time_in};
+use super::timeline;
 use crate::causality::process_of;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, ItemGroup, Stroke, Text};
@@ -18,6 +19,11 @@ use crate::trace::{ComparedSide, EventMatch, RunComparison};
 pub const FOLD: f32 = 64.0;
 const TITLE_HEIGHT: f32 = 26.0;
 const VERDICT_HEIGHT: f32 = 24.0;
+/// Height of a time axis that both runs share, px.
+const AXIS_HEIGHT: f32 = 32.0;
+/// Distance between lanes below which the runs give up their own time axes, and below which they share none, px.
+const COMFORTABLE_PITCH: f32 = 26.0;
+const MIN_PITCH_WITH_AXIS: f32 = 20.0;
 /// Least width of a step at which marks carry the number of their run, px.
 const MIN_STEP_PX_FOR_NUMBER: f32 = 9.0;
 
@@ -45,14 +51,16 @@ pub fn compare(
     let scale = moments.looks[0].scale;
     let (title_height, verdict_height) =
         (TITLE_HEIGHT * scale, if moments.twin.is_some() { VERDICT_HEIGHT * scale } else { 0.0 });
-    let half_height = ((height - 2.0 * title_height - verdict_height) / 2.0).max(60.0);
-    let tops = [title_height, title_height + half_height + verdict_height + title_height];
-    let geometry = DiagramGeometry::of(&moments.looks[0], view, width, half_height);
+    let available_height = height - 2.0 * title_height - verdict_height;
+    let (geometry, axis_height) = share_height(&moments.looks[0], view, width, available_height);
+    let half_height = geometry.height;
+    let title_tops = [0.0, title_height + axis_height + half_height + verdict_height];
+    let tops = [title_height + axis_height, title_tops[1] + title_height];
     let mut list = DisplayList::new(width, height);
     if geometry.far_edge() < geometry.near_edge() + FOLD {
         // Too narrow for a diagram: only the titles are drawn.
-        for (side, top) in tops.into_iter().enumerate() {
-            draw_title(&mut list, moments, side, Rect::new(0.0, top - title_height, width, title_height));
+        for (side, top) in title_tops.into_iter().enumerate() {
+            draw_title(&mut list, moments, side, Rect::new(0.0, top, width, title_height));
         }
         return (list, geometry);
     }
@@ -66,7 +74,9 @@ pub fn compare(
                 list.fill_rect(Rect::new(0.0, across, width, band_height), Fill::Solid(Tone::Selection))
             });
         }
-        let mut picture = space_time(&moments.looks[side], view, width, half_height);
+        let own_geometry = DiagramGeometry::of(&moments.looks[side], view, width, half_height);
+        let own_geometry = if geometry.has_axis() { own_geometry } else { own_geometry.without_axis() };
+        let mut picture = space_time_in(&moments.looks[side], own_geometry);
         draw_differences(&mut picture, &geometry, moments, side, pt(0.0, 15.0 * geometry.glyph_scale()));
         draw_shared_prefix(&mut picture, &geometry, moments, side, divergence_x);
         if side == 1 {
@@ -78,7 +88,10 @@ pub fn compare(
             }
         }
         list.place(picture, pt(0.0, top));
-        draw_title(&mut list, moments, side, Rect::new(0.0, top - title_height, width, title_height));
+        draw_title(&mut list, moments, side, Rect::new(0.0, title_tops[side], width, title_height));
+    }
+    if axis_height > 0.0 {
+        list.place(shared_axis(&moments.looks[0], &geometry, divergence_x), pt(0.0, title_height));
     }
     tops.into_iter().for_each(|top| draw_divergence(&mut list, &geometry, divergence_x, top));
     connect_counterparts(&mut list, &geometry, moments, tops);
@@ -90,6 +103,32 @@ pub fn compare(
         list.text(Text::new(verdict, at, font, Tone::Ink0));
     }
     (list, geometry)
+}
+
+/// Divides `height` between two runs. Returns the geometry of one run, and the height of the time axis that they share,
+/// if they do. When space is short, the lanes come first.
+fn share_height(input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> (DiagramGeometry, f32) {
+    let half = |axis_height: f32| DiagramGeometry::of(input, view, width, ((height - axis_height) / 2.0).max(60.0));
+    let (with_own_axis, axis_height) = (half(0.0), AXIS_HEIGHT * input.scale);
+    if with_own_axis.pitch >= COMFORTABLE_PITCH * input.scale {
+        return (with_own_axis, 0.0);
+    }
+    match half(axis_height).without_axis() {
+        geometry if geometry.pitch >= MIN_PITCH_WITH_AXIS * input.scale => (geometry, axis_height),
+        _ => (with_own_axis.without_axis(), 0.0),
+    }
+}
+
+/// The time axis of the upper run, without the steps that are folded away before the divergence.
+fn shared_axis(input: &SceneInput<'_>, geometry: &DiagramGeometry, divergence_x: f32) -> DisplayList {
+    let mut axis = DisplayList::new(geometry.width, AXIS_HEIGHT * geometry.scale);
+    let (from, to) = input.time_scale().visible_events(geometry);
+    timeline::draw(&mut axis, geometry, input, from, to);
+    let (near, right) = (geometry.near_edge() - 4.0, divergence_x.min(geometry.far_edge()));
+    if right > near {
+        axis.fill_rect(Rect::new(near, 0.0, right - near, axis.height), Fill::Solid(Tone::Canvas));
+    }
+    axis
 }
 
 /// Draws both runs on the lanes of the first. Events that only the second has are dotted, beside the lanes. Differences
@@ -139,8 +178,9 @@ fn draw_divergence(list: &mut DisplayList, geometry: &DiagramGeometry, divergenc
     if divergence_x > geometry.near_edge() && divergence_x < geometry.far_edge() {
         let (scale, (start, end)) = (geometry.scale, geometry.extent());
         let stroke = Stroke::new(Tone::Ink0, 2.0).dash(Dash::Of(6.0, 4.0));
-        list.line(pt(divergence_x, top + start - 10.0 * scale), pt(divergence_x, top + end + 6.0 * scale), stroke);
-        draw_diamond(list, pt(divergence_x, top + start - 14.0 * scale), 8.0 * scale, Some("≠"), scale);
+        let sign_y = top + (start - 14.0 * scale).max(8.0 * scale);
+        list.line(pt(divergence_x, sign_y + 4.0 * scale), pt(divergence_x, top + end + 6.0 * scale), stroke);
+        draw_diamond(list, pt(divergence_x, sign_y), 8.0 * scale, Some("≠"), scale);
     }
 }
 
@@ -190,12 +230,17 @@ fn draw_shared_prefix(
         list.line(pt(near, across), pt(right, across), Stroke::new(Tone::Ink2, 1.0));
     }
     let base = moments.comparison.base;
-    let caption_lines =
-        if side == 0 { [format!("0–{base}"), "one run".to_owned()] } else { [String::new(), String::new()] };
-    for (line, text) in caption_lines.into_iter().enumerate() {
+    // Each line of the caption has its baseline.
+    let caption = match side {
+        0 if geometry.has_axis() => {
+            vec![(format!("0–{base}"), start - 20.0 * scale), ("one run".to_owned(), start - 8.0 * scale)]
+        }
+        0 => vec![(format!("0–{base}"), geometry.lane(0) - 8.0 * scale)],
+        _ => Vec::new(),
+    };
+    for (text, baseline) in caption {
         let font = Font::MARK.weight(FontWeight::Label).scaled(scale);
-        let at = pt((near + right) / 2.0, start - (20.0 - 12.0 * line as f32) * scale);
-        list.text(Text::new(text, at, font, Tone::Ink1).middle());
+        list.text(Text::new(text, pt((near + right) / 2.0, baseline), font, Tone::Ink1).middle());
     }
     // Nothing that is covered can be pointed at.
     list.hits.retain(|hit| match hit.shape {

@@ -28,8 +28,13 @@ use crate::trace::density::{is_decision, is_rare};
 
 /// Draws the diagram of this moment at this size.
 pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DisplayList {
-    let geometry = DiagramGeometry::of(input, view, width, height);
-    let mut list = DisplayList::new(width, height);
+    space_time_in(input, DiagramGeometry::of(input, view, width, height))
+}
+
+/// Draws the diagram of this moment with a geometry that the caller has chosen.
+pub(super) fn space_time_in(input: &SceneInput<'_>, geometry: DiagramGeometry) -> DisplayList {
+    let view = geometry.view;
+    let mut list = DisplayList::new(geometry.width, geometry.height);
     if !geometry.has_room() {
         return list;
     }
@@ -73,7 +78,9 @@ pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f3
         // Under the lane, or over its rail.
         labels.add_off_lane(labels::LabelKind::Lane, label.text, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
     }
-    spans::draw_edit_bracket(&mut list, &geometry, input, &mut labels);
+    if geometry.has_axis() {
+        spans::draw_edit_bracket(&mut list, &geometry, input, &mut labels);
+    }
     for (at, age) in fog::ages(&geometry, input) {
         labels.add_off_lane(labels::LabelKind::Lane, age, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
     }
@@ -83,7 +90,9 @@ pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f3
     labels.write(&mut list);
     list.items.push(DrawItem::Pop);
     list.clip_hits(first_hit, &geometry.plot());
-    timeline::draw(&mut list, &geometry, input, from, to);
+    if geometry.has_axis() {
+        timeline::draw(&mut list, &geometry, input, from, to);
+    }
     let captions: Vec<_> = [slide, cut, pair].into_iter().flatten().collect();
     caption::draw(&mut list, &geometry, input, &captions);
     list

@@ -247,7 +247,8 @@ pub fn draw_playhead_line(
         return draw_frontier(list, geometry, input, along);
     }
     let end = if geometry.view.vertical { geometry.width } else { geometry.height };
-    let (from, to) = (geometry.screen_point(along, 20.0 * geometry.scale), geometry.screen_point(along, end));
+    let start = if geometry.has_axis() { 20.0 * geometry.scale } else { 0.0 };
+    let (from, to) = (geometry.screen_point(along, start), geometry.screen_point(along, end));
     list.line(from, to, Stroke::new(Tone::Ink0, 2.0));
     labels.avoid(from, to);
 }

@@ -35,6 +35,9 @@ pub enum DetailLevel {
 /// With more events than this in sight they are counted instead of drawn.
 const MAX_DRAWN_EVENTS: u32 = 2_500;
 
+/// Space above and below the lanes of a horizontal diagram that has no time axis, px.
+const MARGIN_WITHOUT_AXIS: f32 = 21.0;
+
 /// The geometry of one diagram.
 #[derive(Clone, Debug)]
 pub struct DiagramGeometry {
@@ -50,6 +53,8 @@ pub struct DiagramGeometry {
     first_lane_px: f32,
     /// Distance between neighbouring lanes, px.
     pub pitch: f32,
+    /// Whether there is space for the time axis beside the lanes.
+    has_axis: bool,
 }
 
 impl DiagramGeometry {
@@ -77,6 +82,7 @@ impl DiagramGeometry {
             origin,
             first_lane_px: first_lane,
             pitch,
+            has_axis: true,
         }
     }
 
@@ -85,6 +91,17 @@ impl DiagramGeometry {
         let lane_count = if order.is_usual() { count } else { order.lanes(count).len() as u16 };
         let lane_positions = LanePositions::of(order, count);
         DiagramGeometry { lane_positions, ..DiagramGeometry::new(view, width, height, lane_count, scale) }
+    }
+
+    /// A horizontal diagram that gives the space of its time axis to the lanes.
+    pub(in crate::scene) fn without_axis(self) -> DiagramGeometry {
+        let gaps = f32::from(self.lane_count.max(2) - 1);
+        let pitch = ((self.height - 2.0 * MARGIN_WITHOUT_AXIS * self.scale) / gaps).clamp(0.05, 60.0 * self.scale);
+        DiagramGeometry { pitch, first_lane_px: (self.height - pitch * gaps) / 2.0, has_axis: false, ..self }
+    }
+
+    pub(in crate::scene) fn has_axis(&self) -> bool {
+        self.has_axis
     }
 
     /// Size factor of glyphs. Glyphs are smaller where lanes stand close.

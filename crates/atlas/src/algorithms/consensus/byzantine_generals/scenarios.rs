@@ -91,6 +91,14 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             ..lies(generals(5, 1).variant("no-default"), &[A], &[D, E], ByzantineStrategy::Silent)
                 .shows(10..31, ExpectedOutcome::Violates("agreement"))
         },
+        BuiltinScenario {
+            id: "four-generals-lieutenant",
+            title: "A fourth general joins",
+            headline: "C tells the same lie as among three generals, but now a loyal D relays the order too. What does B do?",
+            look: "B hears “attack” from A and D, and “retreat” from C. It still can't tell whether A or C is the traitor, \
+                   but it doesn't need to, because it follows the majority. Compare this with “Three generals, one traitor”.",
+            ..lies(generals(4, 1), &[C], &[], OPPOSITE).shows(13..23, AGREE)
+        },
     ]
 }
 

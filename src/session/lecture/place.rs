@@ -1,0 +1,257 @@
+//! The speaker's place in a lecture, which outlasts Escape and a reload of the page.
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::lesson::Lecture;
+use crate::session::lecture::desk::{LectureId, LectureMessage, OpenLecture};
+use crate::session::lecture::votes::Votes;
+use crate::session::session::Session;
+use crate::session::shown::Shown;
+use crate::session::{Phase, PresentMessage};
+use crate::sim::Plan;
+
+/// The latest event that a bookmark may name. It bounds the work of restoring one.
+const MAX_EVENT: u32 = 100_000;
+
+/// Messages about the speaker's place and notes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SpeakerMessage {
+    /// Presents a lecture from the step with this index.
+    PresentFrom(LectureId, u16),
+    /// Restores the [`Bookmark`] that the tab stored before it was reloaded.
+    Restore(String),
+    /// The notes window was closed, or the browser refused to open it.
+    NotesClosed { was_blocked: bool },
+}
+
+/// How far the speaker has come within a step. The default is the beginning of the step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::session) struct StepProgress {
+    /// The current event, unless the run is playing.
+    event: Option<u32>,
+    /// Index of the current question, if the run has questions by the speaker.
+    own_question: Option<u16>,
+    is_revealed: bool,
+}
+
+/// Identifies a run together with the changes that were made to it.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::session) struct RunIdentity {
+    serial: u32,
+    fork_count: usize,
+    decision_count: usize,
+    plan: Rc<Plan>,
+}
+
+impl RunIdentity {
+    pub fn of(shown: &Shown) -> RunIdentity {
+        RunIdentity {
+            serial: shown.run.opened,
+            fork_count: shown.run.branches.list().len(),
+            decision_count: shown.recording().decisions().len(),
+            plan: Rc::clone(shown.recording().plan()),
+        }
+    }
+}
+
+/// A lecture that was left before its end.
+#[derive(Clone, Debug)]
+pub(in crate::session) struct PausedLecture {
+    pub open: OpenLecture,
+    progress: StepProgress,
+    /// Serial number of the run that was shown when the speaker left, as long as it still belongs to the step.
+    run_serial: Option<u32>,
+    pub shows_notes: bool,
+}
+
+impl PausedLecture {
+    /// Takes over an edit of the lecture, and stays with the same step if that was moved.
+    pub fn follow_edit(&mut self, edited: &Lecture) {
+        let index = self.open.step_number.saturating_sub(1);
+        let item = self.open.lecture.steps.get(index).map(|step| &step.show);
+        let matches = edited.steps.iter().enumerate().filter(|(_, step)| Some(&step.show) == item);
+        match matches.map(|(other, _)| other).min_by_key(|other| other.abs_diff(index)) {
+            Some(new_index) => self.open.step_number = new_index + 1,
+            None => {
+                self.open.step_number = self.open.step_number.min(edited.steps.len());
+                (self.progress, self.run_serial) = Default::default();
+            }
+        }
+        self.open.lecture = Rc::new(edited.clone());
+    }
+}
+
+/// Everything that a tab needs to continue a lecture after a reload.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Bookmark {
+    lecture: Rc<Lecture>,
+    place: Place,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+struct Place {
+    step_number: usize,
+    progress: StepProgress,
+    is_paused: bool,
+    /// Whether the run in the page's address is the one to continue with. That is so if the speaker has changed the
+    /// run of the step, or has paused the lecture without opening another run.
+    keeps_run: bool,
+    shows_notes: bool,
+    votes: Votes,
+}
+
+impl Bookmark {
+    /// The bookmark of the lecture that is being given or is paused.
+    pub fn of(session: &Session) -> Option<Bookmark> {
+        let library = &session.workspace.lectures;
+        let (open, progress, keeps_run, shows_notes) = match (&library.open, &library.interrupted) {
+            (Some(open), _) => {
+                let is_changed = open.step_run.as_ref() != Some(&RunIdentity::of(session));
+                let shows_notes = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
+                (open, session.step_progress(open), is_changed && open.waiting.is_none(), shows_notes)
+            }
+            (None, Some(paused)) => {
+                let keeps_run = session.is_at_paused_lecture();
+                let progress = if keeps_run { session.step_progress(&paused.open) } else { paused.progress };
+                (&paused.open, progress, keeps_run, paused.shows_notes)
+            }
+            (None, None) => return None,
+        };
+        let (step_number, is_paused, votes) = (open.step_number, library.open.is_none(), library.votes.clone());
+        let place = Place { step_number, progress, is_paused, keeps_run, shows_notes, votes };
+        Some(Bookmark { lecture: Rc::clone(&open.lecture), place })
+    }
+
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(&(&self.place, &*self.lecture)).unwrap_or_default()
+    }
+
+    fn read(text: &str) -> Option<Bookmark> {
+        let (place, lecture): (Place, serde_json::Value) = serde_json::from_str(text).ok()?;
+        let lecture = Lecture::read(&lecture.to_string()).ok()?;
+        (place.step_number <= lecture.steps.len() + 1).then(|| Bookmark { lecture: Rc::new(lecture), place })
+    }
+}
+
+impl Session {
+    pub(in crate::session) fn update_speaker(&mut self, message: SpeakerMessage) {
+        match message {
+            SpeakerMessage::PresentFrom(lecture_id, index) => {
+                let Some(lecture) = self.lecture(&lecture_id) else {
+                    return self.update(LectureMessage::Present(lecture_id));
+                };
+                let step_number = (usize::from(index) + 1).min(lecture.steps.len());
+                let open = OpenLecture::new(Rc::new(lecture), step_number);
+                self.workspace.lectures.interrupted = Some(PausedLecture {
+                    open,
+                    progress: StepProgress::default(),
+                    run_serial: None,
+                    shows_notes: self.wants_notes_window(),
+                });
+                self.update(LectureMessage::Resume);
+            }
+            SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
+                Some(bookmark) => self.restore_bookmark(bookmark),
+                None => {
+                    self.refuse("Orrery couldn't restore your place in the lecture. Open it from Learn.".to_owned())
+                }
+            },
+            SpeakerMessage::NotesClosed { was_blocked } => {
+                self.view.presenting.iter_mut().for_each(|presenting| presenting.shows_notes = false);
+                self.workspace.lectures.interrupted.iter_mut().for_each(|paused| paused.shows_notes = false);
+                if was_blocked {
+                    self.refuse("The browser blocked the notes window. Press N, or allow pop-ups.".to_owned());
+                }
+            }
+        }
+    }
+
+    fn restore_bookmark(&mut self, Bookmark { lecture, place }: Bookmark) {
+        let mut open = OpenLecture::new(lecture, place.step_number);
+        // The run that the address names may still be loading, in which case it gets the next serial number.
+        let serial = self.run.opened + u32::from(self.run.is_placeholder);
+        // The address doesn't say whether an answer was revealed, so a paused step is shown again unless its run was
+        // changed.
+        open.waiting = Some(place.progress).filter(|progress| place.is_paused && *progress != StepProgress::default());
+        let run_serial = place.keeps_run.then_some(serial);
+        let library = &mut self.workspace.lectures;
+        library.votes = place.votes;
+        library.interrupted =
+            Some(PausedLecture { open, progress: place.progress, run_serial, shows_notes: place.shows_notes });
+        if !place.is_paused {
+            self.update(LectureMessage::Resume);
+        }
+    }
+
+    fn step_progress(&self, open: &OpenLecture) -> StepProgress {
+        if let Some(waiting) = open.waiting {
+            return waiting;
+        }
+        if open.step_run.as_ref() != Some(&RunIdentity::of(self)) {
+            // Events of a changed run mean nothing in the step's own run.
+            return StepProgress::default();
+        }
+        let question = self.questions.active.as_ref();
+        StepProgress {
+            event: (!self.playback.playing).then_some(self.playback.event),
+            own_question: question.filter(|active| active.question.scenario.is_empty()).map(|active| active.index),
+            is_revealed: question.is_some_and(|active| matches!(active.phase, Phase::Running | Phase::Told)),
+        }
+    }
+
+    /// Moves on to `progress` in a step that has just been shown.
+    pub(super) fn catch_up(&mut self, progress: StepProgress) {
+        if progress == StepProgress::default() {
+            return;
+        }
+        let settle = |session: &mut Session| {
+            session.skip_playback();
+            session.refresh_question(&PresentMessage::On.into());
+        };
+        if let Some(index) = progress.own_question.filter(|_| !self.questions.exercise.questions.is_empty()) {
+            self.go_to_own_question(index);
+            settle(self);
+        }
+        if progress.is_revealed {
+            self.play_on_without_answer();
+            settle(self);
+        }
+        if let Some(event) = progress.event {
+            let event = event.min(self.reveal_limit().unwrap_or(MAX_EVENT));
+            self.recording_mut().record_to(event + 1);
+            self.seek(event);
+        }
+    }
+
+    /// Pauses the lecture when the presentation ends, so that it can be continued.
+    pub(in crate::session) fn leave_lecture(&mut self, shows_notes: bool) {
+        let Some(open) = self.workspace.lectures.open.take() else { return };
+        if !(1..=open.lecture.steps.len()).contains(&open.step_number) {
+            return;
+        }
+        self.notify(format!("The lecture is paused at step {}. Press Shift+P to continue.", open.step_number));
+        let (progress, run_serial) = (self.step_progress(&open), Some(self.run.opened));
+        self.workspace.lectures.interrupted = Some(PausedLecture { open, progress, run_serial, shows_notes });
+    }
+
+    /// Whether the run is still the one that was shown when a lecture was paused.
+    pub(in crate::session) fn is_at_paused_lecture(&self) -> bool {
+        let run_serial = self.workspace.lectures.interrupted.as_ref().and_then(|paused| paused.run_serial);
+        run_serial == Some(self.run.opened + u32::from(self.run.is_placeholder))
+    }
+
+    /// Continues the paused lecture. If its run is still shown, the speaker's changes to that run stay.
+    pub(in crate::session) fn resume_lecture(&mut self) {
+        let keeps_run = self.is_at_paused_lecture();
+        let Some(PausedLecture { mut open, progress, shows_notes, .. }) = self.workspace.lectures.interrupted.take()
+        else {
+            return self.refuse("No lecture is paused. You can start one from Learn.".to_owned());
+        };
+        if !keeps_run {
+            open.waiting = Some(progress);
+        }
+        self.present_lecture(open, shows_notes);
+    }
+}

@@ -1,0 +1,137 @@
+// Giving a lecture: Page Down alone, notes in their own window, and a place that survives Escape and a reload.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { axe, open, overflow, painted, press, ready, start } from "./harness.mjs";
+
+const shipped = (path) => JSON.parse(readFileSync(new URL(`../../src/${path}`, import.meta.url), "utf8"));
+const CONSENSUS = shipped("lesson/lectures.json").find(({ title }) => title === "Consensus");
+const PROJECTOR = { width: 1280, height: 720 };
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const shows = (page, text) => page.getByText(text).first().waitFor();
+const headline = (page, text) => page.locator("h1", { hasText: text }).waitFor();
+
+/** The question that a path such as `raft/two-crowns/1` names. */
+function question(path) {
+  const [algorithm, scenario, number] = path.split("/");
+  return shipped(`question/shipped/${algorithm}.json`).filter((one) => one.scenario === scenario)[number - 1];
+}
+
+async function openNotes(page) {
+  const [notes] = await Promise.all([page.waitForEvent("popup"), press(page, "n")]);
+  return notes;
+}
+
+async function reload(page) {
+  await page.reload();
+  await ready(page);
+}
+
+test("a lecture is given with Page Down alone, with notes showing, and survives a reload and Escape", async () => {
+  const { page, context, faults } = await open(site, PROJECTOR);
+  await press(page, "!");
+  await button(page, "Present: Consensus").click();
+  const notes = await openNotes(page);
+  await shows(notes, CONSENSUS.ask);
+  const notesText = () => notes.locator("body").innerText();
+  for (const [index, step] of CONSENSUS.steps.entries()) {
+    const progress = `Step ${index + 1} of ${CONSENSUS.steps.length}`;
+    // A run takes several presses, and everything else takes one.
+    let presses = CONSENSUS.steps[index - 1]?.show.run ? 20 : 1;
+    while (presses-- > 0 && !(await notesText()).includes(progress)) await press(page, "PageDown");
+    await shows(notes, progress);
+    assert.ok((await notesText()).includes(step.note), await notesText());
+    if (step.show.change) await headline(page, question(step.show.change).turn.then);
+    if (!step.show.question) continue;
+    const { ask, answers, consequence } = question(step.show.question);
+    const right = answers.find(({ why }) => !why).text;
+    await headline(page, ask);
+    await shows(notes, `${right} (answer`);
+    await press(page, "PageDown");
+    await shows(notes, "Reveals the answer.");
+    assert.equal(await page.locator(".answer.came").count(), 0);
+    await press(page, "PageDown");
+    await headline(page, consequence);
+    if (index === 2) {
+      await reload(page);
+    } else if (index === 4) {
+      await press(page, "Escape");
+      await shows(notes, "Paused at step 5");
+      await press(page, "Shift+P");
+    }
+    await page.getByRole("progressbar", { name: progress }).waitFor();
+    await headline(page, consequence);
+    await page.locator(".answer.came", { hasText: right }).waitFor();
+  }
+  await press(page, "PageDown");
+  await page.locator(".room-slide h2", { hasText: CONSENSUS.remember }).waitFor();
+  await shows(notes, "This is the end of the lecture.");
+  assert.equal(context.pages().length, 2, "the notes stay in the same window");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("Learn starts at any step and continues a paused lecture, and the remote works in the notes window", async () => {
+  const { page, context, faults } = await open(site, PROJECTOR);
+  const { ask, consequence } = question(CONSENSUS.steps[4].show.question);
+  await press(page, "!");
+  await button(page, "Steps and notes: Consensus").click();
+  await button(page, "Present from step 5").click();
+  await headline(page, ask);
+  const notes = await openNotes(page);
+  await shows(notes, "Step 5 of 8");
+  await notes.keyboard.press("PageDown");
+  await notes.keyboard.press("PageDown");
+  await headline(page, consequence);
+  await notes.close({ runBeforeUnload: true });
+  await page.bringToFront();
+  await press(page, "Escape");
+  await reload(page);
+  await press(page, "!");
+  await button(page, "Continue at step 5").waitFor();
+  assert.deepEqual(await axe(page), []);
+  await button(page, "Continue at step 5").click();
+  await headline(page, consequence);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a step whose question can't be loaded says so and can be skipped", async () => {
+  const prepare = (page) => page.route(/questions\/paxos\.json|texts[^/]*\.json/, (route) => route.abort());
+  const { page, context } = await open(site, { ...PROJECTOR, prepare });
+  await press(page, "!");
+  await button(page, "Steps and notes: Consensus").click();
+  await button(page, "Present from step 6").click();
+  await shows(page, "This step couldn't be loaded.");
+  await press(page, "PageDown");
+  await headline(page, question(CONSENSUS.steps[6].show.question).ask);
+  await context.close();
+});
+
+test("a note is saved while it is typed, and its limit is shown", async () => {
+  const { page, context, faults } = await open(site, { width: 390, height: 844 });
+  const note = page.getByLabel("Your note, which the room does not see");
+  await press(page, "F4");
+  await note.pressSequentially("Let them vote.");
+  await shows(page, "14 of 1000 characters");
+  await press(page, "Escape");
+  await reload(page);
+  await press(page, "!");
+  await page.getByRole("button", { name: "Steps and notes" }).first().click();
+  assert.equal(await note.inputValue(), "Let them vote.");
+  await note.fill("n".repeat(1500));
+  await note.blur();
+  await painted(page);
+  await shows(page, "Only the first 1000 characters are saved.");
+  assert.equal((await note.inputValue()).length, 1500, "the text stays, so that it can be shortened");
+  assert.equal(await overflow(page), 0);
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
