@@ -124,6 +124,10 @@ pub struct PlanArguments {
     /// More files of the same run, as when each process has its own log; a folder stands for the files in it.
     #[arg(value_name = "more files", value_hint = ValueHint::FilePath, help_heading = None::<&'static str>)]
     pub files: Vec<String>,
+    /// Read FIELD (process, event, time, sends, receives, or clock) from this key of a JSON log. Use dots for nested
+    /// keys, as in process=event.node. May be repeated (default: guess for each file).
+    #[arg(long = "field", value_name = "FIELD=NAME", value_parser = values::parse_field)]
+    pub fields: Vec<(usize, String)>,
     /// One of the algorithm's scenarios; otherwise a run in which nobody asks for anything.
     #[arg(long, value_name = "ID", value_parser = WithCompletions(values::scenario_ids), hide_possible_values = true)]
     pub scenario: Option<String>,

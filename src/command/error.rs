@@ -63,6 +63,8 @@ pub enum CommandError {
     UnknownScenario { algorithm: &'static str, id: String, known: String },
     #[error("--scenario: a file or a link is a scenario already")]
     ScenarioWithFile,
+    #[error("--field: only the fields of a log in JSON lines can be named; leave the option out")]
+    FieldWithoutLog,
     #[error("--network: there is no network “{id}”; there are {known}")]
     UnknownNetwork { id: String, known: String },
     #[error("{0}")]

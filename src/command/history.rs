@@ -5,13 +5,14 @@ use std::time::{Duration, Instant};
 
 use crate::history::{
     ClientView, History, HistoryError, HistoryFormat, HistoryLimits, HistoryVerdict, Inconsistency,
-    LinearizationPoints, SequentialSpec, broken_guarantees, check, counted, left_out, read,
+    LinearizationPoints, SequentialSpec, broken_guarantees, check, counted, left_out,
 };
 use crate::model::escape_controls;
 use crate::paint::colours::Colours;
 use crate::scene::charts::operations::{HistoryPicture, bars};
 use crate::scene::draw::text::FontTable;
 use crate::scene::draw::theme::{Theme, Tone};
+use orrery_core::internal::{describe_lines, nil_read_note, read_with_skipped_lines};
 use serde::Serialize;
 
 use super::arguments::HistoryArguments;
@@ -38,6 +39,9 @@ struct Report<'a> {
     broken: Option<Vec<Vec<&'static str>>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     undecided: Vec<Vec<&'static str>>,
+    /// The line of each entry that is not part of the history.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    left_out: Vec<u32>,
 }
 
 /// Orders that explain the history: one for all, or one for each process. An operation is its index in the order of the
@@ -63,6 +67,8 @@ struct RefusalReport<'a> {
     process: &'a str,
     line: u32,
     why: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    note: Option<&'static str>,
 }
 
 pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
@@ -71,7 +77,8 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
         HistoryError::UnknownFormat => CommandError::UnknownHistoryFormat { path: path.to_owned(), error },
         error => CommandError::History { path: path.to_owned(), error },
     };
-    let history = read(&read_text(&options.file, crate::history::MAX_TEXT)?, options.format).map_err(with_path)?;
+    let text = read_text(&options.file, crate::history::MAX_TEXT)?;
+    let (history, skipped_lines) = read_with_skipped_lines(&text, options.format).map_err(with_path)?;
     let is_key_value = options.format == Some(HistoryFormat::Porcupine);
     let model =
         options.model.or(history.model).or(is_key_value.then_some(SequentialSpec::Kv)).ok_or(CommandError::NoModel)?;
@@ -105,11 +112,12 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
             HistoryVerdict::Refused(_) | HistoryVerdict::Undecided => None,
         },
         refused: match &report.verdict {
-            HistoryVerdict::Refused(refusal) => Some(refusal_report(&history, refusal)),
+            HistoryVerdict::Refused(refusal) => Some(refusal_report(&history, model, refusal)),
             HistoryVerdict::Allowed(_) | HistoryVerdict::Undecided => None,
         },
         broken: (is_refused && consistency_name == "session").then(|| names(&broken_sets)),
         undecided: names(&undecided_sets),
+        left_out: skipped_lines,
     };
     if let Some(path) = &options.svg {
         draw(&history, &report.verdict, options.theme, &format!("{path}: {consistency_name} {verdict}"), path, out)?;
@@ -183,7 +191,7 @@ fn witness<'a>(history: &'a History, views: &'a [ClientView]) -> Witness<'a> {
     }
 }
 
-fn refusal_report<'a>(history: &'a History, refusal: &'a Inconsistency) -> RefusalReport<'a> {
+fn refusal_report<'a>(history: &'a History, model: SequentialSpec, refusal: &'a Inconsistency) -> RefusalReport<'a> {
     let Inconsistency { operation, prefix, shortest, why } = refusal;
     let refused = &history.operations[*operation as usize];
     let process = &history.clients[refused.client as usize];
@@ -194,6 +202,7 @@ fn refusal_report<'a>(history: &'a History, refusal: &'a Inconsistency) -> Refus
         process,
         line: refused.answer_line,
         why,
+        note: nil_read_note(history, model, refusal),
     }
 }
 
@@ -204,12 +213,16 @@ fn write_report(report: &Report<'_>, history: &History, path: &str, out: &mut im
     writeln!(out, "{}: {operations} of {processes} on a {model}", escape_controls(path))?;
     if history.skipped > 0 {
         writeln!(out, "left out     {}", left_out(history.skipped))?;
+        writeln!(out, "             on {}", describe_lines(&report.left_out))?;
     }
     writeln!(out, "{consistency:<12} {verdict}, after {steps} steps")?;
-    if let Some(RefusalReport { prefix, shortest, why, .. }) = &report.refused {
+    if let Some(RefusalReport { prefix, shortest, why, note, .. }) = &report.refused {
         writeln!(out, "refused      {why}")?;
         let shortest = if *shortest { "shortest prefix" } else { "a prefix" };
         writeln!(out, "             {shortest} that is refused: the first {prefix} calls and answers")?;
+        if let Some(note) = note {
+            writeln!(out, "note         {note}")?;
+        }
     }
     for set in report.broken.iter().flatten() {
         writeln!(out, "broken       {}", set.join(" together with "))?;

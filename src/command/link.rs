@@ -21,7 +21,7 @@ pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), Command
         if options.plan.scenario.is_some() {
             return Err(CommandError::ScenarioWithFile);
         }
-        let ((opened, exercise), from_link) = source::open_file_or_link(subject, &options.plan.files)?;
+        let ((opened, exercise), from_link) = source::open_file_or_link(&options.plan)?;
         opened.warnings.iter().for_each(|warning| print_stderr(&format!("orrery: {warning}")));
         let mut document = opened.document;
         source::apply_options(&options.plan, options.seed, network, &mut document)?;

@@ -1,6 +1,6 @@
 //! Sources of a run: the catalogue, a file, or a link.
 
-use orrery_core::internal::{RecordInput, program_warnings};
+use orrery_core::internal::{FieldChoices, RecordInput, program_warnings};
 
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
@@ -29,6 +29,7 @@ pub fn load_document(
     network: Option<&str>,
 ) -> Result<(Document, u32), CommandError> {
     let (mut document, default_events) = match catalog::find(&options.subject) {
+        Some(_) if !options.fields.is_empty() => return Err(CommandError::FieldWithoutLog),
         Some(entry) => match &options.scenario {
             None => (Document::of_plan(entry.card.id, "Free run", Plan::new(entry.card)), DEFAULT_EVENT_LIMIT),
             Some(id) => {
@@ -41,7 +42,7 @@ pub fn load_document(
             }
         },
         None => {
-            let ((opened, _), _) = open_file_or_link(&options.subject, &options.files)?;
+            let ((opened, _), _) = open_file_or_link(options)?;
             if options.scenario.is_some() {
                 return Err(CommandError::ScenarioWithFile);
             }
@@ -169,13 +170,13 @@ fn apply_to_plan(options: &PlanArguments, plan: &mut Plan) {
     plan.parameters.extend(options.settings.iter().cloned());
 }
 
-/// Opens a file or a link. Returns the document with its exercise, and whether it came from a link. `more_files`: other
-/// files of the same run.
-pub fn open_file_or_link(
-    subject: &str,
-    more_files: &[String],
-) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
+/// Opens the files or the link that the options name. Returns the document with its exercise, and whether it came from
+/// a link.
+pub fn open_file_or_link(options: &PlanArguments) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
+    let (subject, more_files) = (options.subject.as_str(), &options.files);
+    let refuse_fields = || if options.fields.is_empty() { Ok(()) } else { Err(CommandError::FieldWithoutLog) };
     if is_link(subject) {
+        refuse_fields()?;
         return open_exercise(subject).map(|opened| (opened, true)).map_err(CommandError::Link);
     }
     let files = files::read([subject].into_iter().chain(more_files.iter().map(String::as_str)))?;
@@ -183,15 +184,19 @@ pub fn open_file_or_link(
     let inputs: Vec<_> = files.iter().map(|file| RecordInput::trimmed(&file.name, &file.text)).collect();
     if let [file] = files.as_slice() {
         if file.name.ends_with(PROGRAM_EXTENSION) || is_program(&file.text) {
+            refuse_fields()?;
             return open_program(file).map(|document| (document, false));
         }
         let native = open_native_input(&inputs[0]);
         // JSON without the key "orrery" may be a log, so it falls through to the readers of logs.
         if let Some(native) = native.filter(|native| native.is_ok() || from_link || file.text.contains("\"orrery\"")) {
+            refuse_fields()?;
             return native.map(|native| (native, from_link)).map_err(|error| document_error(subject, error));
         }
     }
-    let opened = open_inputs(&inputs, None).map_err(|error| match error {
+    let mut choices = FieldChoices::default();
+    options.fields.iter().for_each(|(index, name)| choices.choose(*index, name.clone()));
+    let opened = open_inputs(&inputs, &choices).map_err(|error| match error {
         DocumentError::Recorded(RecordedError::Empty) => RecordedError::Form(UNKNOWN_FORMAT_ERROR.to_owned()).into(),
         error => error,
     });

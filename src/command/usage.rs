@@ -8,8 +8,9 @@ use super::error::CommandError;
 use crate::catalog;
 
 /// A value for each option that takes one and does not have a list of them. It is shown where the value is missing.
-const EXAMPLES: [(&str, &str); 26] = [
+const EXAMPLES: [(&str, &str); 27] = [
     ("--scenario", "one-rumour"),
+    ("--field", "process=event.node"),
     ("--processes", "5"),
     ("--variant", "fixed-peer"),
     ("--set", "fan-out=2"),

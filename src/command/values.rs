@@ -8,7 +8,7 @@ use crate::document::MAX_EVENTS;
 use crate::history::{Datum, parse_value};
 use crate::links::{PRESETS, TimingModel};
 use crate::model::{SECOND, Set, Time};
-use crate::recorded::{CountingRule, LogicalClock};
+use crate::recorded::{CountingRule, FieldNames, LogicalClock};
 use crate::scene::draw::theme::Theme;
 use crate::scene::drawing::Blanks;
 use crate::scene::input::arrangement::ArenaLayout;
@@ -170,6 +170,17 @@ pub fn parse_setting(given: &str) -> Result<(String, i64), ValueError> {
         Some((name.to_owned(), value.parse().ok()?))
     };
     read().ok_or_else(|| malformed(given, "a name, “=” and a whole number"))
+}
+
+/// `field=name`, with the field as its index in [`FieldNames::ALL`].
+pub fn parse_field(given: &str) -> Result<(usize, String), ValueError> {
+    let read = || {
+        let (field, name) = given.split_once('=').filter(|(_, name)| !name.trim().is_empty())?;
+        Some((FieldNames::ALL.iter().position(|known| *known == field.trim())?, name.trim().to_owned()))
+    };
+    read().ok_or_else(|| {
+        malformed(given, "process, event, time, sends, receives, or clock, followed by “=” and a key of the log")
+    })
 }
 
 /// `A..B` or `A-B`, both included; `B` alone from 1 on.

@@ -39,7 +39,7 @@ pub use shorthand::{enable_shorthand, read_script};
 
 use std::sync::Arc;
 
-use orrery_core::internal::{RecordInput, read_inputs, remark_kinds};
+use orrery_core::internal::{FieldChoices, RecordInput, read_inputs, remark_kinds};
 
 use crate::model::strip_bom;
 use crate::program::is_program;
@@ -62,7 +62,7 @@ pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentE
     if let Some(native) = open_native_input(&input) {
         return native;
     }
-    let opened = open_inputs(&[input], None);
+    let opened = open_inputs(&[input], &FieldChoices::default());
     let document = opened.map_err(|error| match error {
         DocumentError::Recorded(RecordedError::Empty) => DocumentError::Unknown,
         error => error,
@@ -99,12 +99,9 @@ pub fn open_named_records(sources: &[Source<'_>], names: &FieldNames) -> Result<
     open_executions(recorded::read_named(sources, names)?)
 }
 
-/// Opens a recorded run from inputs that cache their format. Without `names`, the JSON field names are guessed.
-pub(crate) fn open_inputs(
-    inputs: &[RecordInput<'_>],
-    names: Option<&FieldNames>,
-) -> Result<OpenedDocument, DocumentError> {
-    open_executions(read_inputs(inputs, names)?)
+/// Opens a recorded run from inputs that cache their format. JSON field names that weren't chosen are guessed.
+pub(crate) fn open_inputs(inputs: &[RecordInput<'_>], choices: &FieldChoices) -> Result<OpenedDocument, DocumentError> {
+    open_executions(read_inputs(inputs, choices)?)
 }
 
 /// One warning for each kind of remark about these runs.

@@ -3,3 +3,4 @@
 mod consistency;
 mod fuzz_histories;
 mod histories;
+mod notes;

@@ -1,10 +1,12 @@
 //! Panel for a history of client operations, from this run or from a file: which consistency model allows it, and
 //! linearization points that a person can move by hand.
 
+use orrery_core::internal::{describe_lines, nil_read_note, read_with_skipped_lines};
+
 use crate::history::{
     ConsistencyModel, Datum, History, HistoryError, HistoryLimits, HistoryReport, HistoryVerdict, Inconsistency,
     LinearizationPoints, Operation, OperationOutcome, OrderError, SequentialSpec, SessionGuarantees, broken_guarantees,
-    check, check_order, counted, left_out, parse_value, read,
+    check, check_order, counted, left_out, parse_value,
 };
 use crate::scene::charts::operations::{HistoryPicture, HistoryScale, bars, window};
 use crate::scene::draw::display_list::DisplayList;
@@ -106,6 +108,8 @@ pub struct JudgedHistory {
     pub model: SequentialSpec,
     /// The event in which each operation was called. Empty for a history from a file.
     call_events: Vec<u32>,
+    /// The lines of the file that were left out.
+    skipped_lines: Vec<u32>,
     /// Whether later answers are left out, because the run is too long.
     pub cut: bool,
     /// Index of the chosen consistency in [`consistencies`].
@@ -152,6 +156,7 @@ impl JudgedHistory {
             history,
             model,
             call_events: Vec::new(),
+            skipped_lines: Vec::new(),
             cut: false,
             consistency_index,
             allowed_steps: INITIAL_STEP_LIMIT,
@@ -281,7 +286,7 @@ impl JudgedHistory {
         let History { operations, clients, skipped, .. } = &self.history;
         let skipped = match skipped {
             0 => String::new(),
-            entries => format!(" Left out: {}.", left_out(*entries)),
+            entries => format!(" Left out: {}, on {}.", left_out(*entries), describe_lines(&self.skipped_lines)),
         };
         let truncation_note = if self.cut { " The run is long: what was answered later is left out." } else { "" };
         let operations = counted(operations.len(), "operation", "operations");
@@ -302,6 +307,9 @@ impl JudgedHistory {
                 );
                 for set in &self.broken_guarantees {
                     text.push_str(&format!(" Broken: {}.", set.names().join(" together with ")));
+                }
+                if let Some(note) = nil_read_note(&self.history, self.model, refusal).filter(|_| !self.is_run()) {
+                    text.push_str(&format!(" {note}"));
                 }
                 (JudgementStatus::Fails, text)
             }
@@ -498,7 +506,7 @@ impl HistoryPanel {
     }
 
     fn parse_and_judge(&self, name: String, text: &str) -> Result<JudgedHistory, HistoryError> {
-        let history = read(text, None)?;
+        let (history, skipped_lines) = read_with_skipped_lines(text, None)?;
         // Guess the first model that accepts every operation, or else the first that has all their functions.
         let fits = |model: &SequentialSpec| check_order(&history, *model, history.initial.as_ref(), &[]).is_ok();
         let has_functions =
@@ -507,7 +515,7 @@ impl HistoryPanel {
             SequentialSpec::ALL.into_iter().find(fits).or_else(|| SequentialSpec::ALL.into_iter().find(has_functions))
         };
         let model = history.model.or_else(guessed).unwrap_or(SequentialSpec::CasRegister);
-        JudgedHistory::new(Some(name), history, model, self.consistency)
+        Ok(JudgedHistory { skipped_lines, ..JudgedHistory::new(Some(name), history, model, self.consistency)? })
     }
 
     /// Judges the history of the run's clients, unless it is unchanged.

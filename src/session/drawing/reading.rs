@@ -1,6 +1,6 @@
 //! Opening a run that a program has recorded: what was understood of its files, before they are opened.
 
-use orrery_core::internal::RecordInput;
+use orrery_core::internal::{FieldChoices, RecordInput};
 
 use crate::document::{Exercise, OpenedDocument, UNTITLED, open_inputs, open_native_input};
 use crate::history::{self, counted};
@@ -12,7 +12,7 @@ use crate::session::{HistoryMessage, Panel, WorkMessage};
 use crate::store::is_backup;
 
 /// Most names of fields that are offered.
-const MAX_FIELD_NAMES: usize = 40;
+const MAX_FIELD_NAMES: usize = 100;
 
 /// Name of a text that was pasted instead of chosen as a file.
 pub const PASTED: &str = "pasted";
@@ -36,10 +36,13 @@ pub enum ReadMessage {
 #[derive(Default)]
 pub struct ReadingPanel {
     pub files: Vec<(String, String)>,
+    /// The names that the selectors show: chosen, or else guessed from the first file that has the field.
     pub names: FieldNames,
+    /// The names that the user has chosen. All others are guessed for each file.
+    choices: FieldChoices,
     /// Whether the person has begun to name the fields.
     pub is_naming: bool,
-    /// Field names that occur in the first lines of the first file.
+    /// Field names that occur in the files, nested ones as paths.
     pub fields: Vec<String>,
     /// Lines of the preview; an error if they cannot be read.
     pub preview: Option<Result<Vec<String>, String>>,
@@ -58,11 +61,7 @@ impl ReadingPanel {
         (self.parsed, self.is_history) = (None, false);
         let inputs: Vec<_> = self.files.iter().map(|(name, text)| RecordInput::new(Source { name, text })).collect();
         if !self.is_naming {
-            // Only lines in JSON have fields whose names somebody has chosen.
-            let input_with_fields =
-                inputs.first().filter(|input| !matches!(input.form(), RecordedForm::Journal | RecordedForm::Spans));
-            (self.names, self.fields) = input_with_fields
-                .map_or_else(Default::default, |input| field_names(input.source.text, MAX_FIELD_NAMES));
+            (self.names, self.fields) = guess_fields(&inputs);
         }
         let Some(first) = inputs.first() else {
             self.preview = None;
@@ -77,7 +76,7 @@ impl ReadingPanel {
             self.parsed = Some(native);
             return;
         }
-        let form = first.form_with(&self.names);
+        let form = first.form_with(&self.choices);
         let may_be_history = matches!(form, RecordedForm::Lines | RecordedForm::Log | RecordedForm::Text);
         if self.files.len() == 1
             && may_be_history
@@ -92,7 +91,7 @@ impl ReadingPanel {
             ]));
             return;
         }
-        self.preview = Some(match open_inputs(&inputs, Some(&self.names)) {
+        self.preview = Some(match open_inputs(&inputs, &self.choices) {
             Ok(mut opened) => {
                 // A log has no title of its own.
                 if let [(name, _)] = self.files.as_slice()
@@ -105,9 +104,30 @@ impl ReadingPanel {
                 self.parsed = Some((opened, Exercise::default()));
                 Ok(lines)
             }
+            Err(error) if form == RecordedForm::Text => Err(format!("This cannot be read: {error}.")),
             Err(error) => Err(format!("This cannot be read as {}: {error}.", form.name())),
         });
     }
+}
+
+/// The guessed name of each field, and the names that the files offer.
+fn guess_fields(inputs: &[RecordInput<'_>]) -> (FieldNames, Vec<String>) {
+    let (mut names, mut offered) = (FieldNames::default(), Vec::<String>::new());
+    // Only JSON lines have fields that a program has named. They count as text until their names are known.
+    for input in inputs.iter().filter(|input| matches!(input.form(), RecordedForm::Lines | RecordedForm::Text)) {
+        let (guessed, keys) = field_names(input.source.text, MAX_FIELD_NAMES);
+        for index in 0..FieldNames::ALL.len() {
+            if !offered.iter().any(|name| name == names.get(index)) {
+                names.set(index, guessed.get(index).to_owned());
+            }
+        }
+        for key in keys {
+            if offered.len() < MAX_FIELD_NAMES && !offered.contains(&key) {
+                offered.push(key);
+            }
+        }
+    }
+    (names, offered)
 }
 
 /// Lines of the preview: format, processes, counts, a sample event and warnings.
@@ -170,12 +190,13 @@ impl Session {
                 self.playback.playing = false;
             }
             ReadMessage::Files(files) => {
-                (panel.files, panel.is_naming) = (files, false);
+                *panel = ReadingPanel { files, ..ReadingPanel::default() };
                 panel.refresh_preview();
                 self.view.panel = Panel::Open;
             }
             ReadMessage::Field(index, name) => {
-                panel.names.set(index, name);
+                panel.names.set(index, name.clone());
+                panel.choices.choose(index, name);
                 panel.is_naming = true;
                 panel.refresh_preview();
             }

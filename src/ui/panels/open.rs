@@ -73,9 +73,13 @@ fn field_mapping(session: &Session, dispatch: &Callback<Input>) -> Html {
             </label>
         }
     };
+    let lacks_process = panel.files.len() == 1 && !panel.fields.iter().any(|name| name == panel.names.get(0));
     html! {
-        <details open={panel.is_naming || panel.preview.as_ref().is_some_and(Result::is_err)}>
+        <details open={panel.is_naming || lacks_process || panel.preview.as_ref().is_some_and(Result::is_err)}>
             <summary>{ "Names of the fields" }</summary>
+            if panel.files.len() > 1 {
+                <p class="hint">{ "Orrery guesses the names for each file. A name that you choose applies to the files that have it." }</p>
+            }
             <div class="fields">for (index, meaning) in FieldNames::ALL.into_iter().enumerate() { { field(index, meaning) } }</div>
         </details>
     }

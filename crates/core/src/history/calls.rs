@@ -140,9 +140,10 @@ impl HistoryEntry {
     }
 }
 
-/// Reads a history whose entries are maps. With `requires_key`, each must have a `key` field.
-pub fn read_maps(maps: &[Form], requires_key: bool) -> Result<History, HistoryError> {
-    let (mut entries, mut skipped, mut callers) = (Vec::with_capacity(maps.len()), 0, Callers::default());
+/// Reads a history whose entries are maps. With `requires_key`, each must have a `key` field. The lines of the
+/// entries that are left out are added to `skipped`.
+pub fn read_maps(maps: &[Form], requires_key: bool, skipped: &mut Vec<u32>) -> Result<History, HistoryError> {
+    let (mut entries, mut callers) = (Vec::with_capacity(maps.len()), Callers::default());
     for map in maps {
         if let (Some(process), Some(kind)) = (map.get("process"), map.get("type")) {
             callers.note_entry(process, kind);
@@ -155,7 +156,7 @@ pub fn read_maps(maps: &[Form], requires_key: bool) -> Result<History, HistoryEr
         }
         let field = |field| map.get(field).ok_or(HistoryError::Missing { line, field });
         let Some(client) = callers.client(field("process")?)? else {
-            skipped += 1;
+            skipped.push(line);
             continue;
         };
         let mut entry =
@@ -168,7 +169,7 @@ pub fn read_maps(maps: &[Form], requires_key: bool) -> Result<History, HistoryEr
         };
         entries.push(entry);
     }
-    build_history(entries, skipped)
+    build_history(entries, skipped.len() as u32)
 }
 
 /// Builds a history from entries. `skipped` is the number of the file's entries that were left out.

@@ -4,13 +4,14 @@
 use super::calls::{Callers, EntryType, HistoryEntry, build_history};
 use super::error::HistoryError;
 use super::operation::History;
-use super::parser::FormReader;
+use super::parser::{FormReader, is_blank};
+use super::spec::OperationKind;
 use crate::model::parse_timestamp;
 
 /// The columns of an operation in a line, if it has any.
 pub fn operation_columns(line: &str) -> Option<&str> {
     let mut previous_word = None::<&str>;
-    let mut words = line.split_whitespace().peekable();
+    let mut words = line.split(is_blank).filter(|word| !word.is_empty()).peekable();
     while let Some(word) = words.next() {
         let is_type = EntryType::from_name(word).is_some() && word.starts_with(':');
         let function_follows = words.peek().is_some_and(|next| next.starts_with(':'));
@@ -26,18 +27,41 @@ pub fn operation_columns(line: &str) -> Option<&str> {
     None
 }
 
+/// Whether a line without proper columns still has a process, a type, a function, and a value, as `1 ok read 2`
+/// does. Leaving out such a line could hide a violation.
+fn is_damaged_operation(line: &str) -> bool {
+    let is_separator = |letter: char| is_blank(letter) || matches!(letter, ':' | ',' | ';' | '"' | '|');
+    let words: Vec<&str> = line.split(is_separator).filter(|word| !word.is_empty()).collect();
+    words.windows(4).any(|columns| {
+        columns[0].parse::<u32>().is_ok()
+            && EntryType::from_name(columns[1]).is_some_and(|kind| kind != EntryType::Info)
+            && OperationKind::ALL.into_iter().any(|function| function.name().eq_ignore_ascii_case(columns[2]))
+    })
+}
+
 /// Timestamp in front of the columns. A time of day without a date is ignored, because the log may pass midnight.
 fn time_before(columns: &str, line: &str) -> Option<i128> {
     let prefix = &line[..line.len() - columns.len()];
     prefix.split(|letter: char| !letter.is_ascii_digit() && !"-: T.,+Z".contains(letter)).find_map(parse_timestamp)
 }
 
-/// Reads a history from log lines, each with its time if the log stores that separately.
-pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Result<History, HistoryError> {
-    let (mut operation_lines, mut callers, mut skipped) = (Vec::new(), Callers::default(), 0);
+/// Reads a history from log lines, each with its time if the log stores that separately. The lines that are left
+/// out are added to `skipped`.
+pub fn read_log<'a>(
+    lines: impl Iterator<Item = (Option<i128>, &'a str)>,
+    skipped: &mut Vec<u32>,
+) -> Result<History, HistoryError> {
+    let (mut operation_lines, mut callers) = (Vec::new(), Callers::default());
     for (line, (time, text)) in (1..).zip(lines) {
         let Some(fields) = operation_columns(text) else {
-            skipped += u32::from(!text.trim().is_empty());
+            if is_damaged_operation(text) {
+                let what =
+                    "this looks like an operation, but its columns can't be read; write them like “1 :ok :read 2”";
+                return Err(HistoryError::Syntax { line, what });
+            }
+            if !text.chars().all(is_blank) {
+                skipped.push(line);
+            }
             continue;
         };
         let mut reader = FormReader::new(fields, line);
@@ -50,7 +74,7 @@ pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Res
     for (process, kind, mut reader, time) in operation_lines {
         let line = process.line;
         let Some(client) = callers.client(&process)? else {
-            skipped += 1;
+            skipped.push(line);
             continue;
         };
         let kind = EntryType::from_form(&kind)?;
@@ -60,7 +84,7 @@ pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Res
         entry.time = time;
         entries.push(entry);
     }
-    build_history(entries, skipped)
+    build_history(entries, skipped.len() as u32)
 }
 
 #[cfg(test)]

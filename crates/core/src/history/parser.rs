@@ -11,6 +11,12 @@ use crate::model::digest_of;
 /// Greatest depth of nested forms. A history needs four, a serialised exception a few more.
 const MAX_DEPTH: u32 = 32;
 
+/// Whether a character separates words. Text that was copied from a web page or a chat has non-breaking and zero-width
+/// spaces.
+pub fn is_blank(letter: char) -> bool {
+    letter.is_whitespace() || matches!(letter, '\u{200b}' | '\u{2060}' | '\u{feff}')
+}
+
 /// Parsed value of EDN or JSON, with its line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Form {
@@ -137,7 +143,10 @@ impl<'a> FormReader<'a> {
                     self.read_after_blanks(depth + 1)?;
                     continue;
                 }
-                _ => return Ok(()),
+                _ => match self.text[self.offset..].chars().next() {
+                    Some(letter) if is_blank(letter) => self.offset += letter.len_utf8() - 1,
+                    _ => return Ok(()),
+                },
             }
             self.offset += 1;
         }
@@ -223,9 +232,9 @@ impl<'a> FormReader<'a> {
         let rest = &self.text[self.offset..];
         let escaped =
             rest.strip_prefix('\\').and_then(|rest| rest.chars().next()).map_or(0, |escaped| 1 + escaped.len_utf8());
-        let is_delimiter = |byte: &u8| byte.is_ascii_whitespace() || b",\"[](){}".contains(byte);
-        let length =
-            rest.as_bytes()[escaped..].iter().position(is_delimiter).map_or(rest.len(), |length| escaped + length);
+        let is_delimiter =
+            |letter: char| is_blank(letter) || matches!(letter, ',' | '"' | '[' | ']' | '(' | ')' | '{' | '}');
+        let length = rest[escaped..].find(is_delimiter).map_or(rest.len(), |length| escaped + length);
         self.offset += length;
         &rest[..length]
     }

@@ -9,7 +9,7 @@ use super::error::HistoryError;
 use super::intervals::read_intervals;
 use super::log::{operation_columns, read_log};
 use super::operation::History;
-use super::parser::{Form, FormKind, FormReader};
+use super::parser::{Form, FormKind, FormReader, is_blank};
 use super::spec::SequentialSpec;
 use super::time::parse_time;
 use crate::model::strip_bom;
@@ -50,7 +50,7 @@ impl HistoryFormat {
 
     /// Format of a text, by its first characters and lines.
     pub fn of(text: &str) -> Option<HistoryFormat> {
-        let start = strip_bom(text).trim_start();
+        let start = text.trim_start_matches(is_blank);
         let inside = start.trim_start_matches(['[', '(']).trim_start();
         match inside.chars().next() {
             // A map whose first name is a string.
@@ -64,6 +64,11 @@ impl HistoryFormat {
 
 /// Reads a history; the format is guessed if none is given.
 pub fn read(text: &str, format: Option<HistoryFormat>) -> Result<History, HistoryError> {
+    read_with_skipped_lines(text, format).map(|(history, _)| history)
+}
+
+/// Reads a history, and also returns the line of each entry that was left out.
+pub fn read_with_skipped_lines(text: &str, format: Option<HistoryFormat>) -> Result<(History, Vec<u32>), HistoryError> {
     if text.len() > MAX_TEXT {
         return Err(HistoryError::Large { limit: MAX_TEXT });
     }
@@ -71,15 +76,17 @@ pub fn read(text: &str, format: Option<HistoryFormat>) -> Result<History, Histor
     if text.trim().is_empty() {
         return Err(HistoryError::Empty { skipped: 0 });
     }
+    let mut skipped = Vec::new();
     let history = match format.or_else(|| HistoryFormat::of(text)).ok_or(HistoryError::UnknownFormat)? {
-        HistoryFormat::Jepsen => read_log(text.lines().map(|line| (None, line)))?,
-        HistoryFormat::Porcupine => read_forms(text, true)?,
-        HistoryFormat::Edn | HistoryFormat::Json => read_forms(text, false)?,
+        HistoryFormat::Jepsen => read_log(text.lines().map(|line| (None, line)), &mut skipped)?,
+        HistoryFormat::Porcupine => read_forms(text, true, &mut skipped)?,
+        HistoryFormat::Edn | HistoryFormat::Json => read_forms(text, false, &mut skipped)?,
     };
     if history.operations.is_empty() {
         return Err(HistoryError::Empty { skipped: history.skipped });
     }
-    Ok(history)
+    skipped.sort_unstable();
+    Ok((history, skipped))
 }
 
 /// Removes the ANSI escape sequences that remain in text from a terminal.
@@ -108,13 +115,13 @@ fn trailing_text_error(trailing: &Form) -> HistoryError {
 }
 
 /// Reads a history from maps: in a list, one after the other, or as the `operations` field of an enclosing map.
-fn read_forms(text: &str, requires_key: bool) -> Result<History, HistoryError> {
+fn read_forms(text: &str, requires_key: bool, skipped: &mut Vec<u32>) -> Result<History, HistoryError> {
     let forms = FormReader::new(text, 1).read_all()?;
     let root = forms.first().ok_or(HistoryError::Empty { skipped: 0 })?;
     if let Some(operations_field) = root.get("operations").or_else(|| root.get("history")) {
         return match (&operations_field.kind, forms.get(1)) {
             (_, Some(trailing)) => Err(trailing_text_error(trailing)),
-            (FormKind::List(operations), None) => read_operations(Some(root), operations, requires_key),
+            (FormKind::List(operations), None) => read_operations(Some(root), operations, requires_key, skipped),
             _ => Err(HistoryError::Field { line: operations_field.line, field: "operations", wanted: "a list" }),
         };
     }
@@ -127,9 +134,9 @@ fn read_forms(text: &str, requires_key: bool) -> Result<History, HistoryError> {
     }
     if operations.first().is_some_and(|entry| log_message(entry).is_some()) {
         let line = |entry| log_message(entry).and_then(|text| text.lines().next()).unwrap_or_default();
-        return read_log(operations.iter().map(|entry| (log_time(entry), line(entry))));
+        return read_log(operations.iter().map(|entry| (log_time(entry), line(entry))), skipped);
     }
-    read_operations(None, &operations, requires_key)
+    read_operations(None, &operations, requires_key, skipped)
 }
 
 /// Message of an entry of a JSON log, which holds the log line; `None` for other entries.
@@ -142,9 +149,14 @@ fn log_time(entry: &Form) -> Option<i128> {
     ["time", "timestamp", "@timestamp", "ts", "date"].iter().find_map(|name| parse_time(&entry.get(name)?.kind))
 }
 
-fn read_operations(root: Option<&Form>, operations: &[Form], requires_key: bool) -> Result<History, HistoryError> {
+fn read_operations(
+    root: Option<&Form>,
+    operations: &[Form],
+    requires_key: bool,
+    skipped: &mut Vec<u32>,
+) -> Result<History, HistoryError> {
     let mut history = match requires_key || operations.iter().any(|operation| operation.get("type").is_some()) {
-        true => read_maps(operations, requires_key)?,
+        true => read_maps(operations, requires_key, skipped)?,
         false => read_intervals(operations)?,
     };
     let Some(root) = root else { return Ok(history) };

@@ -4,8 +4,8 @@ use serde_json::Value;
 
 use super::source::{sanitise_line, value_text};
 use super::span_forms::{
-    Fields, RequestSpan, SpanKind, array_field, attributes, hex_id, integer_field, key_value_pairs, span_for_service,
-    status_error, string_field,
+    Fields, RequestSpan, SpanKind, array_field, attributes, hex_id, integer_field, key_value_pairs, optional_integer,
+    span_for_service, status_error, string_field,
 };
 use crate::model::parse_timestamp;
 
@@ -40,6 +40,7 @@ fn parse_python_span(span: &Value) -> RequestSpan {
         id: span_id,
         links: array_field(span, "links").map(parse_id).collect(),
         start: date_micros(span, "start_time"),
+        has_start: parse_timestamp(&string_field(span, "start_time")).is_some(),
         end: date_micros(span, "end_time"),
         fields: attributes(span),
         events: array_field(span, "events").map(event).collect(),
@@ -63,6 +64,7 @@ fn parse_go_span(span: &Value) -> RequestSpan {
         parent: Some(parse_id(span, "Parent")).filter(|(_, parent)| !parent.is_empty()),
         links: array_field(span, "Links").map(|link| parse_id(link, "SpanContext")).collect(),
         start: date_micros(span, "StartTime"),
+        has_start: parse_timestamp(&string_field(span, "StartTime")).is_some(),
         end: date_micros(span, "EndTime"),
         fields: key_value_pairs(span, "Attributes"),
         events: array_field(span, "Events").map(event).collect(),
@@ -93,15 +95,15 @@ fn parse_javascript_span(span: &Value) -> RequestSpan {
     let fields: Fields = attributes(span);
     RequestSpan {
         name: sanitise_line(&string_field(span, "name")),
-        kind: match span.get("kind").and_then(Value::as_i64) {
-            Some(1 | 4) => SpanKind::Server,
-            Some(2 | 3) => SpanKind::Client,
-            _ => SpanKind::Other,
+        kind: match optional_integer(span, "kind") {
+            Some(number) => SpanKind::parse(&number.saturating_add(1).to_string()),
+            None => SpanKind::parse(&string_field(span, "kind")),
         },
         id: (trace.clone(), hex_id(&string_field(span, "id"))),
         parent: Some((trace, parent)).filter(|(_, parent)| !parent.is_empty()),
         links: array_field(span, "links").filter_map(|link| link.get("context")).map(parse_id).collect(),
         start,
+        has_start: optional_integer(span, "timestamp").is_some(),
         end: start.saturating_add(integer_field(span, "duration")),
         fields,
         events: array_field(span, "events").map(event).collect(),

@@ -1,24 +1,39 @@
-//! Field names of JSON lines, and the synonyms that common loggers use for them.
+//! The fields of JSON lines, and the names that a user gives them.
 
-use std::collections::BTreeSet;
+use serde_json::Value;
 
-use super::objects::{EVENT_SYNONYMS, JsonObjects};
+use super::members::JsonObject;
+use super::naming::{LineSample, Naming};
+use super::objects::JsonObjects;
+use super::paths::list_paths;
+use super::source::sanitise_line;
 
-/// The key that a file uses for each field of [`FieldNames::ALL`].
+/// A field that a log may call by another name, in the order of [`FieldNames::ALL`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Field {
+    Process,
+    Event,
+    Time,
+    Sends,
+    Receives,
+    Clock,
+}
+
+impl Field {
+    pub const ALL: [Field; FieldNames::ALL.len()] =
+        [Field::Process, Field::Event, Field::Time, Field::Sends, Field::Receives, Field::Clock];
+
+    /// The name that the manual gives the field.
+    pub fn documented_name(self) -> &'static str {
+        FieldNames::ALL[self as usize]
+    }
+}
+
+/// The key that a file uses for each field of [`FieldNames::ALL`]. A nested key is a path such as `event.node`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldNames {
     names: [String; FieldNames::ALL.len()],
 }
-
-/// Other names of the fields, in the order of [`FieldNames::ALL`].
-const SYNONYMS: [&[&str]; FieldNames::ALL.len()] = [
-    &["host", "node", "service", "actor", "pid", "server", "instance", "thread"],
-    EVENT_SYNONYMS,
-    &["timestamp", "ts", "@timestamp", "at", "datetime", "date", "timeMillis", "@t", "__REALTIME_TIMESTAMP"],
-    &["send", "sent", "message_sent", "out"],
-    &["receive", "received", "recv", "recvs", "message_received", "in"],
-    &["vector", "vector_clock", "vectorClock", "vc", "lamport"],
-];
 
 impl Default for FieldNames {
     fn default() -> FieldNames {
@@ -29,11 +44,6 @@ impl Default for FieldNames {
 impl FieldNames {
     /// Default names of all fields.
     pub const ALL: [&'static str; 6] = ["process", "event", "time", "sends", "receives", "clock"];
-
-    /// Name of a field in the file.
-    pub(super) fn name_in_file<'a>(&'a self, field: &'a str) -> &'a str {
-        FieldNames::ALL.iter().position(|known| *known == field).map_or(field, |index| &self.names[index])
-    }
 
     /// Name in the file of the field at this index of [`FieldNames::ALL`].
     pub fn get(&self, index: usize) -> &str {
@@ -47,37 +57,81 @@ impl FieldNames {
     }
 }
 
-/// Guesses the names of the fields in a text. Also returns up to `max_names` keys of its first JSON objects; none if it
-/// has no objects.
-pub fn field_names(text: &str, max_names: usize) -> (FieldNames, Vec<String>) {
-    let mut known: Vec<String> = Vec::new();
-    let mut seen = BTreeSet::new();
-    let objects = JsonObjects::new(sampled_prefix(text))
-        .take(SAMPLED_OBJECTS)
-        .filter(|(_, object)| object.get("orrery").is_none());
-    for (name, _) in objects.flat_map(|(_, object)| object.0) {
-        if known.len() < max_names && seen.insert(name.to_string()) {
-            known.push(name.into_owned());
+/// The field names that a user has chosen. By default there are none, and all names are guessed for each file.
+#[derive(Clone, Debug, Default)]
+pub struct FieldChoices {
+    names: [Option<String>; FieldNames::ALL.len()],
+    /// Whether the lines are read with these names alone, and nothing is guessed.
+    pub(super) is_exact: bool,
+}
+
+impl FieldChoices {
+    /// Exactly these names. Saved files are read this way, so that better guesses never change their runs.
+    pub fn exactly(names: &FieldNames) -> FieldChoices {
+        FieldChoices { names: names.names.clone().map(Some), is_exact: true }
+    }
+
+    /// Chooses the name of the field at this index of [`FieldNames::ALL`].
+    pub fn choose(&mut self, index: usize, name: String) {
+        if let Some(chosen) = self.names.get_mut(index) {
+            *chosen = Some(name);
         }
     }
-    let mut names = FieldNames::default();
-    if known.is_empty() {
-        return (names, known);
+
+    pub(super) fn has_any(&self) -> bool {
+        self.names.iter().any(Option::is_some)
     }
-    for (index, synonyms) in SYNONYMS.iter().enumerate() {
-        if !seen.contains(FieldNames::ALL[index]) {
-            let is_taken = |name: &str| names.names.iter().any(|known| known == name);
-            let found = synonyms.iter().find(|synonym| seen.contains(**synonym) && !is_taken(synonym));
-            if let Some(found) = found {
-                names.set(index, (*found).to_owned());
+
+    pub(super) fn get(&self, field: Field) -> Option<&str> {
+        self.names[field as usize].as_deref()
+    }
+
+    /// The chosen names that some line must have, because they are probably mistyped otherwise.
+    pub(super) fn required_names(&self) -> impl Iterator<Item = &str> {
+        let chosen = |field: Field| self.get(field).filter(|name| !self.is_exact && *name != field.documented_name());
+        Field::ALL.into_iter().filter_map(chosen)
+    }
+}
+
+/// Guesses the names of the fields from the first megabyte of a text. Also returns up to `max_names` keys of its JSON
+/// objects, nested ones as paths; none if it has no objects.
+pub fn field_names(text: &str, max_names: usize) -> (FieldNames, Vec<String>) {
+    let objects = sampled_objects(text);
+    let sample = LineSample { objects: objects.iter().collect(), has_header: false };
+    let mut names = FieldNames::default();
+    for naming in Naming::for_samples(std::slice::from_ref(&sample), &FieldChoices::default()) {
+        for field in Field::ALL {
+            if let Some((name, _)) = objects.iter().find_map(|object| naming.find(field, object)) {
+                names.set(field as usize, name.to_owned());
             }
         }
     }
-    (names, known)
+    (names, list_paths(&sample.objects, max_names))
 }
 
-/// Size of the sample from which the meaning of fields is guessed.
-const SAMPLED_OBJECTS: usize = 20;
+/// The JSON objects at the start of a text, without Orrery's header.
+pub(super) fn sampled_objects(text: &str) -> Vec<JsonObject<'_, Value>> {
+    let objects = JsonObjects::new(sampled_prefix(text)).map(|(_, object)| object);
+    objects.filter(|object| object.get("orrery").is_none()).collect()
+}
+
+/// The fields of these objects as a list for a message.
+pub(super) fn describe_fields(objects: &[&JsonObject<'_, Value>]) -> String {
+    const MAX_LISTED: usize = 20;
+    let mut paths = list_paths(objects, MAX_LISTED + 1);
+    if let Some(last) = paths.get_mut(MAX_LISTED) {
+        "…".clone_into(last);
+    }
+    sanitise_line(&paths.join(", "))
+}
+
+/// Tells the user how to name a field, in the command and in the page.
+pub(super) fn how_to_name(fields: &[Field]) -> String {
+    let options: Vec<String> = fields.iter().map(|field| format!("--field {}=NAME", field.documented_name())).collect();
+    format!("use {} (in the page, “Names of the fields”)", options.join(" "))
+}
+
+/// Size of the sample from which the format of a text is guessed.
 const SAMPLED_BYTES: usize = 1 << 20;
 
 /// The first whole lines of a text, from which its format is guessed.

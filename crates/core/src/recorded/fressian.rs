@@ -7,7 +7,8 @@ use std::ops::Range;
 
 use serde_json::{Map as Object, Value, json};
 
-use super::source::MAX_RECORD_BYTES;
+use super::big_numbers::decimal_text;
+use super::source::{MAX_RECORD_BYTES, value_text};
 
 /// First bytes of a journal: the definition of the structure `ev`, with four fields, or three without the id.
 const JOURNAL_MAGIC: [&[u8]; 2] = [b"\xef\xdcev\x04", b"\xef\xdcev\x03"];
@@ -21,7 +22,8 @@ const MAX_DEPTH: u32 = 24;
 /// Converts a journal to JSON lines; `None` if the bytes are no journal. A test that was killed leaves half an entry at
 /// the end, which becomes a last line of the type [`TRUNCATED_ENTRY`].
 pub fn journal_text(bytes: &[u8]) -> Option<String> {
-    if !JOURNAL_MAGIC.iter().any(|magic| bytes.starts_with(magic)) {
+    let is_cut_magic = |magic: &[u8]| bytes.len() > 1 && magic.starts_with(bytes);
+    if !JOURNAL_MAGIC.iter().any(|magic| bytes.starts_with(magic) || is_cut_magic(magic)) {
         return None;
     }
     let mut reader = FressianReader {
@@ -41,9 +43,6 @@ pub fn journal_text(bytes: &[u8]) -> Option<String> {
         };
         text.push_str(&entry.to_string());
         text.push('\n');
-    }
-    if text.is_empty() {
-        return None;
     }
     if reader.is_truncated {
         text.push_str(&json!({ "type": TRUNCATED_ENTRY, "message": {} }).to_string());
@@ -110,9 +109,11 @@ impl FressianReader<'_> {
             0x80..=0x9f => self.cached_value(usize::from(code) - 0x80)?,
             0xa0..=0xaf => self.read_structure(usize::from(code) - 0xa0, depth)?,
             0xc0 => list_to_object(self.read_value(depth + 1)?),
-            // A set is the list of its members; a big number or an identifier the list of its bytes.
-            0xc1 | 0xc3..=0xc6 | 0xc8 => self.read_value(depth + 1)?,
-            0xc7 => self.read_list(2, depth)?,
+            // A set is the list of its members, a pattern or a URI its text, and an instant its milliseconds.
+            0xc1 | 0xc4 | 0xc5 | 0xc8 => self.read_value(depth + 1)?,
+            0xc3 => uuid_text(&self.read_bytes(depth)?).into(),
+            0xc6 => decimal_text(&self.read_bytes(depth)?, 0).into(),
+            0xc7 => decimal_text(&self.read_bytes(depth)?, self.read_value(depth + 1)?.as_i64()?).into(),
             // Symbol or keyword: its namespace and its name.
             0xc9 | 0xca => match (self.read_value(depth + 1)?, self.read_value(depth + 1)?) {
                 (Value::String(namespace), Value::String(name)) => format!("{namespace}/{name}").into(),
@@ -176,8 +177,8 @@ impl FressianReader<'_> {
             0xf6 => false.into(),
             0xf7 => Value::Null,
             0xf8 => (self.read_big_endian(8)? as i64).into(),
-            0xf9 => f32::from_bits(self.read_big_endian(4)? as u32).into(),
-            0xfa => f64::from_bits(self.read_big_endian(8)?).into(),
+            0xf9 => float_value(f32::from_bits(self.read_big_endian(4)? as u32).into()),
+            0xfa => float_value(f64::from_bits(self.read_big_endian(8)?)),
             0xfb => 0.0.into(),
             0xfc => 1.0.into(),
             0xfe => {
@@ -198,6 +199,12 @@ impl FressianReader<'_> {
 
     fn read_list(&mut self, count: usize, depth: u32) -> Option<Value> {
         (0..count).map(|_| self.read_value(depth + 1)).collect::<Option<Vec<_>>>().map(Value::from)
+    }
+
+    /// Reads a value that must be an array of bytes.
+    fn read_bytes(&mut self, depth: u32) -> Option<Vec<u8>> {
+        let bytes = self.read_value(depth + 1)?;
+        bytes.as_array()?.iter().map(|byte| u8::try_from(byte.as_u64()?).ok()).collect()
     }
 
     fn read_byte_array(&mut self, count: usize) -> Option<Value> {
@@ -250,9 +257,26 @@ impl FressianReader<'_> {
             ("ev", [id, time, kind, message]) => json!({ "id": id, "time": time, "type": kind, "message": message }),
             ("ev", [kind, time, message]) => json!({ "type": kind, "time": time, "message": message }),
             ("msg", [id, source, target, body]) => json!({ "id": id, "src": source, "dest": target, "body": body }),
+            ("ratio", [numerator, denominator]) => {
+                format!("{}/{}", value_text(numerator), value_text(denominator)).into()
+            }
+            ("char", [code]) => {
+                char::from_u32(u32::try_from(code.as_u64()?).ok()?).unwrap_or('\u{fffd}').to_string().into()
+            }
+            ("record", [_, members]) => members.clone(),
             _ => fields.into(),
         })
     }
+}
+
+/// A float, as text if JSON has no number for it.
+fn float_value(number: f64) -> Value {
+    if number.is_finite() { number.into() } else { number.to_string().into() }
+}
+
+fn uuid_text(bytes: &[u8]) -> String {
+    let dash = |index: usize| if [4, 6, 8, 10].contains(&index) { "-" } else { "" };
+    bytes.iter().enumerate().map(|(index, byte)| format!("{}{byte:02x}", dash(index))).collect()
 }
 
 /// Object from the list of its names and values.

@@ -2,10 +2,11 @@
 
 use std::cell::OnceCell;
 
+use super::fields::FieldChoices;
 use super::sequence::Dialect;
 use super::{
-    FieldNames, MAX_RECORD_BYTES, RecordedError, RecordedForm, RecordedRun, Remark, Source, drawing, embedded_source,
-    field_names, journal, logs, read_lines, read_text, sequence, spans,
+    MAX_RECORD_BYTES, RecordedError, RecordedForm, RecordedRun, Remark, Source, UNKNOWN_FORMAT_ERROR, drawing,
+    embedded_source, journal, lines, logs, read_text, sequence, spans, unreadable,
 };
 use crate::model::strip_bom;
 
@@ -33,21 +34,19 @@ impl<'a> RecordInput<'a> {
     }
 
     /// Form of the text, if its JSON fields have these names.
-    pub fn form_with(&self, names: &FieldNames) -> RecordedForm {
-        self.form().refine_by_fields(self.source.text, names)
+    pub fn form_with(&self, choices: &FieldChoices) -> RecordedForm {
+        self.form().refine_by_fields(self.source.text, choices)
     }
 }
 
-/// Reads a recorded run. Without `names`, the JSON field names are guessed from the first file.
-pub fn read_inputs(inputs: &[RecordInput<'_>], names: Option<&FieldNames>) -> Result<Vec<RecordedRun>, RecordedError> {
+/// Reads a recorded run. The names of JSON fields that weren't chosen are guessed for each file.
+pub fn read_inputs(inputs: &[RecordInput<'_>], choices: &FieldChoices) -> Result<Vec<RecordedRun>, RecordedError> {
     let size: usize = inputs.iter().map(|input| input.source.text.len()).sum();
     if size > MAX_RECORD_BYTES {
         let text = format!("{} MB are more than the limit of {} MB: choose a part", size >> 20, MAX_RECORD_BYTES >> 20);
         return Err(RecordedError::Form(text));
     }
-    let first = inputs.first().ok_or(RecordedError::Empty)?;
-    let names = &names.cloned().unwrap_or_else(|| field_names(first.source.text, usize::MAX).0);
-    let forms: Vec<RecordedForm> = inputs.iter().map(|input| input.form_with(names)).collect();
+    let forms: Vec<RecordedForm> = inputs.iter().map(|input| input.form_with(choices)).collect();
     // Unrelated files may be among the inputs, so the first recognised format decides.
     let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
     let (mut run_sources, mut skipped_names) = (Vec::new(), Vec::new());
@@ -55,7 +54,7 @@ pub fn read_inputs(inputs: &[RecordInput<'_>], names: Option<&FieldNames>) -> Re
         let belongs_to_run = *input_form == form && (form.may_be_in_several_files() || run_sources.is_empty());
         if belongs_to_run { run_sources.push(*source) } else { skipped_names.push(source.name) }
     }
-    let mut runs = read_as_form(&run_sources, form, names, forms[0] != form)?;
+    let mut runs = read_as_form(&run_sources, form, choices)?;
     if let Some(run) = runs.first_mut().filter(|_| !skipped_names.is_empty()) {
         let text = format!("Left out, because only files of one form can be one run: {}.", skipped_names.join(", "));
         run.remarks.insert(0, Remark { line: 0, text, event: None, is_mistake: false });
@@ -63,16 +62,19 @@ pub fn read_inputs(inputs: &[RecordInput<'_>], names: Option<&FieldNames>) -> Re
     Ok(runs)
 }
 
-/// Reads files of one format. `guess_names`: `names` come from a file of another format, so they are guessed anew.
+/// Reads files of one format.
 fn read_as_form(
     sources: &[Source<'_>],
     form: RecordedForm,
-    names: &FieldNames,
-    guess_names: bool,
+    choices: &FieldChoices,
 ) -> Result<Vec<RecordedRun>, RecordedError> {
     let Some(first) = sources.first() else { return Err(RecordedError::Empty) };
-    let guessed_names = guess_names.then(|| field_names(first.text, usize::MAX).0);
-    let names = guessed_names.as_ref().unwrap_or(names);
+    if choices.required_names().next().is_some() && form != RecordedForm::Lines {
+        let reason = unreadable::explain_unknown_fields(first.text).filter(|_| form == RecordedForm::Text);
+        let reason = reason
+            .unwrap_or_else(|| format!("only the fields of JSON lines can be named, but this is {}", form.name()));
+        return Err(RecordedError::Form(reason));
+    }
     let run = match form {
         RecordedForm::Spans => spans::read_spans(sources),
         RecordedForm::Journal => journal::read_journal(sources),
@@ -88,8 +90,19 @@ fn read_as_form(
             }
         },
         RecordedForm::Log => return logs::read_log(sources),
-        RecordedForm::Lines => read_lines(sources, names),
-        RecordedForm::Text => drawing::read_drawing(first.text),
+        RecordedForm::Lines => lines::read_json_lines(sources, choices),
+        RecordedForm::Text => read_unrecognized(first.text),
     }?;
     if run.events.is_empty() { Err(RecordedError::Empty) } else { Ok(vec![run]) }
+}
+
+/// Reads a text of no recognized format as a drawing, or says as well as possible why it can't be read.
+fn read_unrecognized(text: &str) -> Result<RecordedRun, RecordedError> {
+    if let Some(reason) = unreadable::explain_state_trace(text) {
+        return Err(RecordedError::Form(reason.to_owned()));
+    }
+    drawing::read_drawing(text).map_err(|error| match &error {
+        RecordedError::Form(reason) if reason != UNKNOWN_FORMAT_ERROR => error,
+        _ => unreadable::explain_unknown_fields(text).map_or(error, RecordedError::Form),
+    })
 }

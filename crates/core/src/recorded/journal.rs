@@ -10,6 +10,30 @@ use crate::history::{Form, FormKind, FormReader};
 
 /// Whether a text has entries of sent and received messages.
 pub fn is_journal(text: &str) -> bool {
+    /// Number of entries that are looked at, however long they are.
+    const SAMPLED_ENTRIES: usize = 20;
+    let mut reader = FormReader::new(text.trim_start().trim_start_matches(['[', '(']), 1);
+    let forms: Vec<Form> = std::iter::from_fn(|| reader.next_form().ok()?).take(SAMPLED_ENTRIES).collect();
+    if forms.iter().any(is_entry) {
+        return true;
+    }
+    // A damaged journal is recognized by its words, so that its syntax error is reported.
+    !forms.first().is_some_and(|form| matches!(form.kind, FormKind::Map(_))) && has_journal_words(text)
+}
+
+fn is_entry(form: &Form) -> bool {
+    let Some((kind, message)) = form.get("type").zip(form.get("message")) else { return false };
+    let is_message = message.get("src").is_some() || message.get("dest").is_some();
+    is_truncated(form) || (is_message && (kind.is_word("send") || kind.is_word("recv")))
+}
+
+/// Whether an entry stands for the rest of a Fressian file that breaks off.
+fn is_truncated(entry: &Form) -> bool {
+    entry.get("type").is_some_and(|kind| kind.is_word(TRUNCATED_ENTRY))
+        && entry.get("message").is_some_and(|message| message.kind == FormKind::Map(Vec::new()))
+}
+
+fn has_journal_words(text: &str) -> bool {
     let prefix: String = text.chars().take(2_000).collect();
     let contains_any = |names: [&str; 2]| names.iter().any(|name| prefix.contains(name));
     contains_any([":type :send", ":type :recv"])
@@ -26,10 +50,20 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     for source in sources {
         let entries =
             FormReader::new(source.text, 1).read_all().map_err(|error| RecordedError::Form(error.to_string()))?;
+        if let Some(entry) = entries.last().filter(|entry| is_truncated(entry)) {
+            let of_file = if sources.len() > 1 { format!(" of {}", sanitise_line(source.name)) } else { String::new() };
+            let text = format!("this entry{of_file} breaks off, so it and what follows were left out.");
+            builder.add_remark(entry.line, None, text);
+        }
         all_entries.extend(entries.into_iter().flat_map(|entry| match entry.kind {
             FormKind::List(entries) => entries,
             _ => vec![entry],
         }));
+    }
+    if !all_entries.is_empty() && all_entries.iter().all(is_truncated) {
+        let text = "this Maelstrom journal breaks off within its first entry, so it has no complete event; copy the file \
+                    again, or rerun the test";
+        return Err(RecordedError::Form(text.to_owned()));
     }
     // Each thread of Maelstrom writes its own file, and the ids order the entries across all files.
     let id = |entry: &Form| match entry.get("id").map(|id| &id.kind) {
@@ -50,10 +84,6 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     }
     for entry in all_entries {
         let Some((kind, message)) = entry.get("type").zip(entry.get("message")) else { continue };
-        if kind.is_word(TRUNCATED_ENTRY) {
-            let text = "this entry breaks off, so it and what follows were left out.";
-            builder.add_remark(entry.line, None, text.to_owned());
-        }
         let field = |name: &str| message.get(name).map(scalar_text).unwrap_or_default();
         let body = message.get("body").and_then(|body| body.get("type")).map(scalar_text).unwrap_or_default();
         let (source, target, id) = (field("src"), field("dest"), field("id"));
@@ -110,10 +140,25 @@ fn body_fields(body: &Form) -> Vec<(String, String)> {
     let FormKind::Map(fields) = &body.kind else { return Vec::new() };
     let value = |value: &Form| match &value.kind {
         FormKind::Text(_) | FormKind::Number(_) => scalar_text(value),
-        _ => value.to_datum().to_string(),
+        FormKind::Nil => "nil".to_owned(),
+        _ => json_text(value),
     };
     let other_fields = fields.iter().filter(|(name, _)| !name.is_word("type"));
     other_fields.map(|(name, form)| (sanitise_line(&scalar_text(name)), sanitise_line(&value(form)))).collect()
+}
+
+/// A value as JSON, with the members of maps and sets in the order of the file.
+fn json_text(form: &Form) -> String {
+    match &form.kind {
+        FormKind::List(items) | FormKind::Set(items) => {
+            format!("[{}]", items.iter().map(json_text).collect::<Vec<_>>().join(", "))
+        }
+        FormKind::Map(members) => {
+            let members = members.iter().map(|(name, value)| format!("{}: {}", json_text(name), json_text(value)));
+            format!("{{{}}}", members.collect::<Vec<_>>().join(", "))
+        }
+        _ => form.to_datum().to_json(),
+    }
 }
 
 fn scalar_text(form: &Form) -> String {

@@ -6,33 +6,42 @@ use serde_json::Value;
 
 use super::builder::{RecordedError, RunBuilder};
 use super::clocks::infer_messages;
-use super::fields::{FieldNames, field_names, sampled_prefix};
+use super::fields::{Field, FieldChoices, FieldNames, describe_fields, how_to_name, sampled_prefix};
 use super::header::HeaderAnnotations;
 use super::members::JsonObject;
-use super::names::{EventLine, fill_missing_process_names};
+use super::names::{EventLine, Logger, name_processes};
+use super::naming::{LineSample, Naming, synonyms};
 use super::objects::JsonObjects;
+use super::paths::value_at;
 use super::printed::{is_orrery_run_output, read_run_output};
-use super::run::{EventDetails, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
-use super::source::{Source, value_text};
-use crate::model::{ProcessId, parse_timestamp};
+use super::run::{EventDetails, MAX_PROCESSES, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
+use super::source::{Source, sanitise_line, value_text};
+use super::values::{parse_time, string_items};
+use crate::history::counted;
+use crate::model::ProcessId;
 
-/// Whether a text is JSON lines of events: its first object names a process or an event, and other lines do not
-/// outnumber the objects.
-pub fn is_json_lines(text: &str) -> bool {
-    let (guessed_names, _all_keys) = field_names(text, usize::MAX);
-    has_event_fields(text, &guessed_names)
-}
-
-/// Whether the objects of a text name a process or an event under these field names.
-pub fn has_event_fields(text: &str, names: &FieldNames) -> bool {
+/// Whether a text is JSON lines of events: its first object, or most of them, name a process or an event, and other
+/// lines do not outnumber the objects.
+pub fn is_json_lines(text: &str, choices: &FieldChoices) -> bool {
+    let has_field = |object: &JsonObject<'_, Value>, field: Field| {
+        let guessed = synonyms(field).iter().copied().filter(|_| !choices.is_exact);
+        let mut names = choices.get(field).into_iter().chain([field.documented_name()]).chain(guessed);
+        names.any(|name| value_at(object, name).is_some())
+    };
+    let is_event =
+        |object: &JsonObject<'_, Value>| has_field(object, Field::Event) || has_field(object, Field::Process);
     let mut objects = JsonObjects::new(sampled_prefix(text));
     let Some((_, first)) = objects.next() else { return false };
-    let has_field = |field| first.get(names.name_in_file(field)).is_some();
-    let is_event = first.get("orrery").is_some_and(is_header) || has_field("event") || has_field("process");
     // A Jepsen history of client operations is not a log of events.
-    let is_history = first.get("f").is_some() && first.get("type").is_some();
-    let object_count = 1 + objects.by_ref().take(1_000).count();
-    is_event && !is_history && objects.unread_lines.0 as usize <= object_count
+    if first.get("f").is_some() && first.get("type").is_some() {
+        return false;
+    }
+    // Among the containers of an application, some print many lines of plain text.
+    let is_from_container = !objects.prefix.container.is_empty();
+    let others: Vec<bool> = objects.by_ref().take(1_000).map(|(_, object)| is_event(&object)).collect();
+    let mostly_events = 2 * others.iter().filter(|is_event| **is_event).count() > others.len() + 1;
+    (first.get("orrery").is_some_and(is_header) || is_event(&first) || mostly_events)
+        && (is_from_container || objects.unread_lines.0 as usize <= 1 + others.len())
 }
 
 /// Whether this value of the field `orrery` identifies the header line.
@@ -45,17 +54,77 @@ fn take_field(fields: &mut JsonObject<'_, Value>, name: &str) -> Option<Value> {
     fields.take(name).filter(|value| !value.is_null())
 }
 
-/// Reads the files of one run.
+/// Reads the files of one run, whose fields have these names.
 pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<RecordedRun, RecordedError> {
+    read_json_lines(sources, &FieldChoices::exactly(names))
+}
+
+/// Reads the files of one run, and guesses the names of the fields that weren't chosen.
+pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result<RecordedRun, RecordedError> {
     if sources.first().is_some_and(|source| is_orrery_run_output(source.text)) {
         return read_run_output(sources);
     }
     let mut builder = RunBuilder::default();
-    let mut lines = Vec::new();
-    let mut annotations = HeaderAnnotations::default();
-    for (file, source) in sources.iter().enumerate() {
+    let ParsedFiles { mut lines, loggers, annotations } = parse_files(sources, &mut builder)?;
+    let mut samples: Vec<LineSample<'_>> =
+        loggers.iter().map(|logger| LineSample { objects: Vec::new(), has_header: logger.has_header }).collect();
+    lines.iter().for_each(|line| samples[line.logger].objects.push(&line.fields));
+    let all_fields = describe_fields(&lines.iter().take(1_000).map(|line| &line.fields).collect::<Vec<_>>());
+    if let Some(name) = choices.required_names().find(|name| !samples.iter().any(|sample| sample.has(name))) {
+        let text = format!("no line has the field “{}”; expected one of: {all_fields}", sanitise_line(name));
+        return Err(RecordedError::Form(text));
+    }
+    let namings = Naming::for_samples(&samples, choices);
+    let names_any_process = name_processes(&mut lines, &loggers, &namings, sources);
+    read_times(&mut lines, &namings, &mut builder);
+    merge_files_by_time(&mut lines, &loggers)?;
+    let mut matcher = IdMatcher::default();
+    for line in lines {
+        let naming = &namings[line.logger];
+        add_line(&mut builder, &mut matcher, line, naming);
+    }
+    let has_message_ids = matcher.add_messages(&mut builder);
+    let has_clock = |event: &RecordedEvent| {
+        event.details.as_ref().is_some_and(|details| matches!(details.clock, Some(StatedClock::Vector(_))))
+    };
+    let has_clocks = builder.run.events.iter().any(has_clock);
+    if !has_message_ids && has_clocks {
+        infer_messages(&mut builder);
+    }
+    if !choices.is_exact && !loggers.iter().any(|logger| logger.has_header) {
+        let missing = match builder.run.processes.len() {
+            1 if !names_any_process => Some(format!(
+                "No field names the process, so all events are in one lane. If the log has several processes, {}.",
+                how_to_name(&[Field::Process])
+            )),
+            2.. if !has_message_ids && !has_clocks => Some(format!(
+                "No field names a message, so there are no arrows. If the log has message ids, {}.",
+                how_to_name(&[Field::Sends, Field::Receives])
+            )),
+            _ => None,
+        };
+        if let Some(missing) = missing {
+            builder.add_remark(0, None, format!("{missing} Its fields are: {all_fields}."));
+        }
+    }
+    annotations.add_to(&mut builder);
+    builder.build()
+}
+
+/// The event lines of all files, who wrote them, and what the header holds.
+#[derive(Default)]
+struct ParsedFiles<'a> {
+    lines: Vec<EventLine<'a>>,
+    loggers: Vec<Logger<'a>>,
+    annotations: HeaderAnnotations,
+}
+
+fn parse_files<'a>(sources: &[Source<'a>], builder: &mut RunBuilder) -> Result<ParsedFiles<'a>, RecordedError> {
+    let mut parsed = ParsedFiles::default();
+    for (file_index, source) in sources.iter().enumerate() {
         let mut objects = JsonObjects::new(source.text);
-        for (number, mut fields) in objects.by_ref() {
+        let (mut logger_by_container, mut has_header) = (BTreeMap::new(), false);
+        while let Some((line_number, mut fields)) = objects.next() {
             if fields.get("orrery").is_some_and(is_header) {
                 if let Some(title) = fields.get("title") {
                     builder.run.title = value_text(title);
@@ -63,62 +132,73 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
                 for name in string_items(take_field(&mut fields, "processes")) {
                     builder.intern_process(&name);
                 }
-                annotations = HeaderAnnotations::take_from(&mut fields);
+                (parsed.annotations, has_header) = (HeaderAnnotations::take_from(&mut fields), true);
                 continue;
             }
-            let process = take_field(&mut fields, names.name_in_file("process"))
-                .map(|name| value_text(&name))
-                .unwrap_or_default();
-            lines.push(EventLine { line_number: number, file_index: file, process, fields });
+            let (container, time) = (objects.prefix.container, objects.prefix.time);
+            let logger = *logger_by_container.entry(container).or_insert_with(|| {
+                parsed.loggers.push(Logger { file_index, container, has_header });
+                parsed.loggers.len() - 1
+            });
+            parsed.lines.push(EventLine { line_number, logger, time, fields, ..EventLine::default() });
         }
-        for line in objects.malformed_lines {
-            builder.add_remark(line, None, "this line breaks off, so it was left out.".to_owned());
+        if logger_by_container.len() > MAX_PROCESSES {
+            return Err(RecordedError::ManyProcesses { given: logger_by_container.len() });
+        }
+        let of_file = if sources.len() > 1 { format!(" of {}", sanitise_line(source.name)) } else { String::new() };
+        for (line, syntax_error) in objects.malformed_lines {
+            let problem = syntax_error.map_or("breaks off".to_owned(), |error| format!("isn't valid JSON ({error})"));
+            builder.add_remark(line, None, format!("this line{of_file} {problem}, so it was left out."));
         }
         if let (count @ 1.., first_line) = objects.unread_lines {
-            let text = if count == 1 {
-                "this line is no object in JSON, and was"
-            } else {
-                "some lines, from this one on, are no objects in JSON; they were"
+            let text = match count {
+                1 => format!("this line{of_file} is no object in JSON, and was left out."),
+                _ => format!("{count} lines{of_file}, from this one on, aren't JSON objects, so they were left out."),
             };
-            builder.add_remark(first_line, None, format!("{text} left out."));
+            builder.add_remark(first_line, None, text);
         }
     }
-    fill_missing_process_names(&mut lines, sources, names);
-    merge_files_by_time(&mut lines, names)?;
-    let mut matcher = IdMatcher::default();
+    Ok(parsed)
+}
+
+/// Moves the time of each line out of its fields, and remarks on times that can't be read.
+fn read_times(lines: &mut [EventLine<'_>], namings: &[Naming<'_>], builder: &mut RunBuilder) {
+    let (mut first_unread, mut unread_count) = (None, 0);
     for line in lines {
-        add_line(&mut builder, &mut matcher, line, names);
+        let Some((_, value)) = namings[line.logger].take(Field::Time, &mut line.fields) else { continue };
+        line.time = parse_time(&value).or(line.time);
+        if line.time.is_none() {
+            first_unread.get_or_insert((line.line_number, value));
+            unread_count += 1;
+        }
     }
-    let has_message_ids = matcher.add_messages(&mut builder);
-    let has_clock = |event: &RecordedEvent| {
-        event.details.as_ref().is_some_and(|details| matches!(details.clock, Some(StatedClock::Vector(_))))
-    };
-    if !has_message_ids && builder.run.events.iter().any(has_clock) {
-        infer_messages(&mut builder);
+    if let Some((line, value)) = first_unread {
+        let value: String = value_text(&value).chars().take(40).collect();
+        let events = counted(unread_count, "event has", "events have");
+        let text = format!(
+            "the time “{value}” can't be read, so {events} no time. Use a number, or a date like 2026-03-14T09:26:10Z."
+        );
+        builder.add_remark(line, None, text);
     }
-    annotations.add_to(&mut builder);
-    builder.build()
 }
 
 /// Puts the lines of a process that is in several files in the order of their times.
-fn merge_files_by_time(lines: &mut [EventLine<'_>], names: &FieldNames) -> Result<(), RecordedError> {
-    let mut files: BTreeMap<&str, (usize, bool)> = BTreeMap::new();
-    for line in lines.iter() {
-        let (first_file, shared) = files.entry(&line.process).or_insert((line.file_index, false));
-        *shared |= *first_file != line.file_index;
+fn merge_files_by_time(lines: &mut [EventLine<'_>], loggers: &[Logger<'_>]) -> Result<(), RecordedError> {
+    let mut lines_by_process: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (index, line) in lines.iter().enumerate() {
+        lines_by_process.entry(&line.process).or_default().push(index);
     }
-    let shared: Vec<String> =
-        files.iter().filter(|(_, (_, shared))| *shared).map(|(name, _)| (*name).to_owned()).collect();
-    for process in shared {
-        let indices: Vec<usize> = (0..lines.len()).filter(|index| lines[*index].process == process).collect();
-        let time = |index: &usize| lines[*index].fields.get(names.name_in_file("time")).and_then(parse_time);
-        let Some(mut times) = indices.iter().map(|index| Some((time(index)?, *index))).collect::<Option<Vec<_>>>()
-        else {
+    let file_of = |index: &usize| loggers[lines[*index].logger].file_index;
+    let is_shared = |indices: &Vec<usize>| indices.first().map(file_of) != indices.last().map(file_of);
+    let shared: Vec<Vec<usize>> = lines_by_process.into_values().filter(is_shared).collect();
+    for indices in shared {
+        if let Some(untimed) = indices.iter().find(|index| lines[**index].time.is_none()) {
+            let process = &lines[*untimed].process;
             let text = format!("{process} is in several files, and without times nobody knows the order of its events");
             return Err(RecordedError::Form(text));
-        };
-        times.sort_unstable();
-        let sorted: Vec<EventLine<'_>> = times.iter().map(|(_, index)| std::mem::take(&mut lines[*index])).collect();
+        }
+        let mut sorted: Vec<EventLine<'_>> = indices.iter().map(|index| std::mem::take(&mut lines[*index])).collect();
+        sorted.sort_by_key(|line| line.time);
         indices.into_iter().zip(sorted).for_each(|(index, line)| lines[index] = line);
     }
     Ok(())
@@ -127,20 +207,21 @@ fn merge_files_by_time(lines: &mut [EventLine<'_>], names: &FieldNames) -> Resul
 fn add_line(
     builder: &mut RunBuilder,
     matcher: &mut IdMatcher,
-    EventLine { line_number: number, process, mut fields, .. }: EventLine<'_>,
-    names: &FieldNames,
+    EventLine { line_number: number, process, time, mut fields, .. }: EventLine<'_>,
+    naming: &Naming<'_>,
 ) {
     let process = builder.intern_process(&process);
     let index_in_lane = matcher.next_in_lane(process);
-    let mut take = |name: &str| take_field(&mut fields, names.name_in_file(name));
-    let description = take("event").map(|text| value_text(&text)).unwrap_or_default();
-    let time = take("time").as_ref().and_then(parse_time);
-    let (sends, loses, receives) = (take("sends"), take("loses"), take("receives"));
+    let [description, sends, receives, clock] = [Field::Event, Field::Sends, Field::Receives, Field::Clock]
+        .map(|field| naming.take(field, &mut fields).map(|(_, value)| value));
+    let description = description.map(|text| value_text(&text)).unwrap_or_default();
+    let mut take = |name: &str| take_field(&mut fields, name);
+    let loses = take("loses");
     // One text for all messages, or a list with a text for each.
     let (texts, to) = (take("text"), take("to").map(|to| value_text(&to)));
     let texts: Vec<String> = string_items(texts).collect();
     let (begins, ends, note, name) = (take("begins"), take("ends"), take("note"), take("name"));
-    let (clock, state) = (take("clock"), take("state"));
+    let state = take("state");
     let clock = clock.and_then(|clock| parse_clock(builder, &clock));
     let state = state.map(|state| match state {
         Value::Object(state) => state.iter().map(|(name, value)| (name.clone(), value_text(value))).collect(),
@@ -301,35 +382,6 @@ impl IdMatcher {
         }
         has_messages
     }
-}
-
-/// The items of an array, or a single value, as strings.
-fn string_items(value: Option<Value>) -> impl Iterator<Item = String> {
-    let (items, single) = match value {
-        Some(Value::Array(items)) => (items, None),
-        single => (Vec::new(), single),
-    };
-    items.into_iter().chain(single).map(|item| value_text(&item))
-}
-
-/// Parses a time into microseconds: a date with a time, or a number of seconds. A number too large for seconds is taken
-/// as Unix time in milli-, micro- or nanoseconds.
-fn parse_time(value: &Value) -> Option<i64> {
-    const UNITS: [(f64, f64); 4] = [(1e11, 1e6), (1e14, 1e3), (1e17, 1.0), (1e20, 1e-3)];
-    let number = match value {
-        Value::Number(number) => number.as_f64()?,
-        Value::String(text) => match text.trim().parse() {
-            Ok(number) => number,
-            // Go's standard logger writes dates with slashes.
-            Err(_) => return i64::try_from(parse_timestamp(&text.replace('/', "-"))? / 1_000).ok(),
-        },
-        _ => return None,
-    };
-    let (_, micros_per_unit) = UNITS.iter().find(|(limit, _)| number.abs() < *limit)?;
-    let integer = value.as_i64().filter(|_| *micros_per_unit <= 1.0);
-    Some(integer.map_or((number * micros_per_unit).round() as i64, |integer| {
-        if *micros_per_unit < 1.0 { integer / 1_000 } else { integer }
-    }))
 }
 
 fn parse_clock(builder: &mut RunBuilder, clock: &Value) -> Option<StatedClock> {

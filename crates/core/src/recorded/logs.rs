@@ -2,8 +2,8 @@
 //!
 //! An event is a clock line, `host {"host": 2, "other": 1}`, with its description before it, after it or on the same
 //! line. The file may begin with a regular expression for events, and another for the lines between executions.
+//! A trace of TLC needs no expression: each of its states with a host and a clock is an event.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -14,6 +14,7 @@ use super::clocks::infer_messages;
 use super::members::JsonObject;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
 use super::source::{Source, sanitise_line};
+use super::tlc::{self, TlcState};
 use crate::model::ProcessId;
 
 /// Where the text of an event is, relative to the line with its clock.
@@ -79,6 +80,9 @@ const SAMPLED_LINES: usize = 1_000;
 
 /// Whether a text has a ShiViz pattern, or a line with a vector clock after the name of one of its processes.
 pub fn is_vector_clock_log(text: &str) -> bool {
+    if tlc::is_tlc_trace(text) && !text.lines().take(SAMPLED_LINES).any(is_regex_line) {
+        return tlc::states(text.lines(), 0).iter().any(|state| host_and_clock(state).is_some());
+    }
     text.lines().take(SAMPLED_LINES).any(|line| {
         is_regex_line(line)
             || find_clock(line).is_some_and(|(clock, entries)| {
@@ -188,9 +192,11 @@ fn parse_executions(text: &str, names: &mut NameInterner) -> Result<Vec<Executio
     }
     let layout =
         event_pattern.map(|pattern| layout_of(pattern)).unwrap_or_else(|| Some(guess_layout(&lines[patterns.len()..])));
+    let is_tlc_trace = event_pattern.is_none() && tlc::is_tlc_trace(text);
     let mut executions = Vec::new();
     for (name, from, to) in parts {
         let execution = match (layout, event_pattern) {
+            _ if is_tlc_trace => parse_tlc_states(&lines[from..to], from, names),
             (None, Some(pattern)) => parse_with_pattern(&compile_js_regex(pattern)?, &lines[from..to], from, names)?,
             _ => parse_with_layout(layout.unwrap_or(Layout::TextAfter), &lines[from..to], from, names),
         };
@@ -264,6 +270,41 @@ fn parse_with_pattern(
         execution.events.push(LoggedEvent { line, host, clock, description: event, fields });
     }
     Ok(execution)
+}
+
+fn parse_tlc_states(lines: &[&str], first_line: usize, names: &mut NameInterner) -> Execution {
+    let mut execution = Execution::default();
+    for (index, state) in tlc::states(lines.iter().copied(), first_line).iter().enumerate() {
+        let Some((host, clock)) = host_and_clock(state) else {
+            // No step has led to the initial state, so it needs no host.
+            if index > 0 {
+                let (count, first) = execution.unread_lines;
+                execution.unread_lines = (count + 1, if count == 0 { state.line } else { first });
+            }
+            continue;
+        };
+        let (host, clock) = (names.intern(&sanitise_line(host)), names.intern_clock(&clock, execution.events.last()));
+        let others = state.variables.iter().filter(|(name, _)| !is_named(name, "host") && !is_named(name, "clock"));
+        let fields = others.map(|(name, value)| (sanitise_line(name), sanitise_line(value))).collect();
+        let description = sanitise_line(state.action);
+        execution.events.push(LoggedEvent { line: state.line, host, clock, description, fields });
+    }
+    execution
+}
+
+/// Whether the name of a variable ends in this word, as `Clock` and `vectorClock` do.
+fn is_named(name: &str, word: &str) -> bool {
+    name.to_ascii_lowercase().ends_with(word)
+}
+
+/// The process that took the step to a state, and its vector clock, if that counts the step.
+fn host_and_clock<'a>(state: &'a TlcState<'_>) -> Option<(&'a str, LoggedClock<'a>)> {
+    let values = |word: &'static str| {
+        state.variables.iter().filter(move |(name, _)| is_named(name, word)).map(|(_, value)| value.as_str())
+    };
+    let (_, clock) = values("clock").find_map(find_clock)?;
+    let host = values("host").next()?.trim_matches('"');
+    clock.get(host).is_some_and(|count| *count > 0).then_some((host, clock))
 }
 
 /// The layout that fits more of the first lines.
@@ -374,5 +415,5 @@ fn parse_clock(clock: &str) -> Option<LoggedClock<'_>> {
     }
     let unescaped = clock.replace("\\\"", "\"");
     let entries: LoggedClock<'_> = serde_json::from_str(&unescaped).ok()?;
-    Some(JsonObject(entries.0.into_iter().map(|(name, value)| (Cow::Owned(name.into_owned()), value)).collect()))
+    Some(entries.into_owned())
 }

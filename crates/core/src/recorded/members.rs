@@ -21,6 +21,11 @@ impl<T> JsonObject<'_, T> {
         self.0.iter().find(|(key, _)| key == name).map(|(_, value)| value)
     }
 
+    /// The object with its own copy of the names, so that it can outlive the text.
+    pub fn into_owned(self) -> JsonObject<'static, T> {
+        JsonObject(self.0.into_iter().map(|(name, value)| (Cow::Owned(name.into_owned()), value)).collect())
+    }
+
     /// Takes a member out.
     pub fn take(&mut self, name: &str) -> Option<T> {
         let index = self.0.iter().position(|(key, _)| key == name)?;

@@ -8,13 +8,14 @@
 //! never hidden.
 
 mod source;
+mod big_numbers;
 mod builder;
 mod clocks;
 mod embedded_source;
 mod consoles;
 mod drawing;
 mod edit;
-mod fields;
+pub(crate) mod fields;
 mod fressian;
 mod header;
 pub(crate) mod input;
@@ -24,9 +25,14 @@ mod lines;
 mod members;
 mod logs;
 mod names;
+mod naming;
 mod objects;
+mod paths;
+mod prefix;
 mod printed;
 pub(crate) mod remarks;
+mod remote_calls;
+mod repair;
 mod run;
 mod scan;
 mod sequence;
@@ -36,6 +42,9 @@ mod stamps;
 mod stored;
 mod text;
 mod tikz_rows;
+mod tlc;
+mod unreadable;
+mod values;
 mod write_lines;
 mod write_sequence;
 mod write_text;
@@ -50,6 +59,7 @@ pub use crate::former::recorded::*;
 pub use builder::{RecordedError, RunBuilder};
 pub use drawing::UNKNOWN_FORMAT_ERROR;
 pub use edit::{Edit, apply_edit};
+use fields::FieldChoices;
 pub use fields::{FieldNames, field_names};
 use input::{RecordInput, read_inputs};
 pub use lines::read_lines;
@@ -114,10 +124,11 @@ impl RecordedForm {
             };
         }
         match () {
+            () if unreadable::is_itf_trace(text) => RecordedForm::Text,
             () if span_forms::contains_spans(text) => RecordedForm::Spans,
             () if journal::is_journal(text) => RecordedForm::Journal,
             () if text.contains("\\begin{tikzpicture}") => RecordedForm::Tikz,
-            () if lines::is_json_lines(text) => RecordedForm::Lines,
+            () if lines::is_json_lines(text, &FieldChoices::default()) => RecordedForm::Lines,
             () if logs::is_vector_clock_log(text) => RecordedForm::Log,
             () if !is_json && drawing::is_web_sequence(text) => RecordedForm::WebSequence,
             () => RecordedForm::Text,
@@ -126,13 +137,13 @@ impl RecordedForm {
 
     /// Detects the format of a text, given the names of its JSON fields.
     pub fn named(text: &str, names: &FieldNames) -> RecordedForm {
-        RecordedForm::of(text).refine_by_fields(text, names)
+        RecordedForm::of(text).refine_by_fields(text, &FieldChoices::exactly(names))
     }
 
     /// Turns the fallback `Text` into `Lines` if the text has JSON objects with these field names.
-    fn refine_by_fields(self, text: &str, names: &FieldNames) -> RecordedForm {
+    fn refine_by_fields(self, text: &str, choices: &FieldChoices) -> RecordedForm {
         match self {
-            RecordedForm::Text if lines::has_event_fields(text, names) => RecordedForm::Lines,
+            RecordedForm::Text if choices.has_any() && lines::is_json_lines(text, choices) => RecordedForm::Lines,
             form => form,
         }
     }
@@ -161,10 +172,10 @@ impl RecordedForm {
 /// Reads a record, which may be in several files, one for each process. Only logs with vector clocks can hold several
 /// executions.
 pub fn read(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedError> {
-    read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), None)
+    read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), &FieldChoices::default())
 }
 
 /// Reads a record whose JSON lines have these names for their fields.
 pub fn read_named(sources: &[Source<'_>], names: &FieldNames) -> Result<Vec<RecordedRun>, RecordedError> {
-    read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), Some(names))
+    read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), &FieldChoices::exactly(names))
 }

@@ -5,6 +5,8 @@ use std::borrow::Cow;
 use serde_json::Value;
 
 use super::members::JsonObject;
+use super::prefix::{LinePrefix, split_prefix};
+use super::repair::repair_object;
 
 /// Other names of the field `event`.
 pub const EVENT_SYNONYMS: &[&str] =
@@ -21,16 +23,24 @@ pub struct JsonObjects<'a> {
     line: u32,
     /// Lines that are no objects: how many, and the first.
     pub unread_lines: (u32, u32),
-    /// Numbers of the lines at which an invalid or truncated object begins.
-    pub malformed_lines: Vec<u32>,
+    /// Lines with an object that can't be read, each with its syntax error, or with `None` if it breaks off.
+    pub malformed_lines: Vec<(u32, Option<String>)>,
+    /// What stood before the last object on its line.
+    pub prefix: LinePrefix<'a>,
 }
 
 /// Fields under which some loggers nest the logged data.
-const PAYLOAD_FIELDS: [&str; 2] = ["fields", "jsonPayload"];
+pub const PAYLOAD_FIELDS: [&str; 2] = ["fields", "jsonPayload"];
 
 impl<'a> JsonObjects<'a> {
     pub fn new(text: &'a str) -> JsonObjects<'a> {
-        JsonObjects { rest: text, line: 1, unread_lines: (0, 0), malformed_lines: Vec::new() }
+        JsonObjects {
+            rest: text,
+            line: 1,
+            unread_lines: (0, 0),
+            malformed_lines: Vec::new(),
+            prefix: LinePrefix::default(),
+        }
     }
 
     fn advance(&mut self, length: usize) {
@@ -43,6 +53,31 @@ impl<'a> JsonObjects<'a> {
     fn line_length(&self) -> usize {
         self.rest.find('\n').unwrap_or(self.rest.len())
     }
+
+    /// Reads the object that begins here. If it can't be read, it is recorded and skipped.
+    fn read_object(&mut self) -> Option<JsonObject<'a, Value>> {
+        let mut stream = serde_json::Deserializer::from_str(self.rest).into_iter::<JsonObject<'a, Value>>();
+        if let Some(Ok(object)) = stream.next() {
+            self.advance(stream.byte_offset());
+            return Some(object);
+        }
+        let line = self.line;
+        let Some((json, length)) = repair_object(self.rest) else {
+            self.malformed_lines.push((line, None));
+            self.advance(self.line_length());
+            return None;
+        };
+        self.advance(length);
+        match serde_json::from_str::<JsonObject<'_, Value>>(&json) {
+            Ok(object) => Some(object.into_owned()),
+            Err(error) => {
+                // The parser counts lines from the start of the object, so its position is cut off.
+                let reason = error.to_string().split(" at line ").next().map(str::to_owned);
+                self.malformed_lines.push((line + error.line().saturating_sub(1) as u32, reason));
+                None
+            }
+        }
+    }
 }
 
 impl<'a> Iterator for JsonObjects<'a> {
@@ -50,7 +85,9 @@ impl<'a> Iterator for JsonObjects<'a> {
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
-            let separator_length = self.rest.len() - self.rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
+            // Files that were concatenated have byte-order marks between their lines.
+            let is_separator = |letter: char| letter.is_whitespace() || matches!(letter, ',' | '\u{feff}');
+            let separator_length = self.rest.len() - self.rest.trim_start_matches(is_separator).len();
             self.advance(separator_length);
             let first_char = self.rest.chars().next()?;
             let is_list = first_char == '[' && self.rest[1..].trim_start().starts_with(['{', ']']);
@@ -58,24 +95,18 @@ impl<'a> Iterator for JsonObjects<'a> {
                 self.advance(1);
                 continue;
             }
-            if first_char != '{' {
+            let prefix = if first_char == '{' { Some((LinePrefix::default(), 0)) } else { split_prefix(self.rest) };
+            let Some((prefix, prefix_length)) = prefix else {
                 self.unread_lines =
                     (self.unread_lines.0 + 1, if self.unread_lines.0 == 0 { self.line } else { self.unread_lines.1 });
                 self.advance(self.line_length());
                 continue;
-            }
+            };
+            self.advance(prefix_length);
             let line = self.line;
-            let mut stream = serde_json::Deserializer::from_str(self.rest).into_iter::<JsonObject<'a, Value>>();
-            match stream.next() {
-                Some(Ok(object)) => {
-                    let length = stream.byte_offset();
-                    self.advance(length);
-                    return Some((line, flatten_payload(object)));
-                }
-                _ => {
-                    self.malformed_lines.push(line);
-                    self.advance(self.line_length());
-                }
+            if let Some(object) = self.read_object() {
+                self.prefix = prefix;
+                return Some((line, flatten_payload(object)));
             }
         }
     }

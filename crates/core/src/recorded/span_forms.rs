@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::builder::RecordedError;
 use super::consoles::parse_console_span;
 use super::javascript::printed_objects;
+use super::remote_calls::remote_name;
 use super::source::{Source, sanitise_line, value_text};
 use super::zipkin::{add_zipkin_spans, is_zipkin, split_shared_ids};
 
@@ -18,6 +19,8 @@ pub struct RequestSpan {
     pub service: String,
     /// Which of several instances of the service it is.
     pub instance: String,
+    /// The service that it calls or publishes to, if it says so.
+    pub remote: String,
     pub name: String,
     pub kind: SpanKind,
     pub id: SpanId,
@@ -25,6 +28,8 @@ pub struct RequestSpan {
     pub links: Vec<SpanId>,
     /// Microseconds since 1970.
     pub start: i64,
+    /// Whether the file gives a start, because a start of 0 may also stand for none.
+    pub has_start: bool,
     pub end: i64,
     pub fields: Fields,
     /// Why it failed, if it did; may be empty.
@@ -40,10 +45,13 @@ pub type Fields = Vec<(String, String)>;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SpanKind {
-    /// Sends a request to another service, or produces a message for it.
+    /// Sends a request to another service.
     Client,
     /// It answers another service.
     Server,
+    /// Publishes a message, and expects no reply.
+    Producer,
+    Consumer,
     #[default]
     Other,
 }
@@ -51,12 +59,26 @@ pub enum SpanKind {
 impl SpanKind {
     /// Parses the name of a kind, or its number in OTLP.
     pub fn parse(kind: &str) -> SpanKind {
-        let kind = kind.to_ascii_uppercase();
-        match kind.rsplit(['.', '_']).next().unwrap_or_default() {
-            "3" | "CLIENT" | "4" | "PRODUCER" => SpanKind::Client,
+        match code_name(kind).as_str() {
             "2" | "SERVER" => SpanKind::Server,
+            "3" | "CLIENT" => SpanKind::Client,
+            "4" | "PRODUCER" => SpanKind::Producer,
+            "5" | "CONSUMER" => SpanKind::Consumer,
             _ => SpanKind::Other,
         }
+    }
+
+    /// Whether a span of this kind begins by sending something.
+    pub fn is_outgoing(self) -> bool {
+        matches!(self, SpanKind::Client | SpanKind::Producer)
+    }
+}
+
+/// A constant in its shortest form: `SERVER` for `SpanKind.SERVER` and `SPAN_KIND_SERVER`, and `2` for `2.0`.
+fn code_name(code: &str) -> String {
+    match code.trim().parse::<f64>() {
+        Ok(number) => number.to_string(),
+        Err(_) => code.trim().rsplit(['.', '_']).next().unwrap_or_default().to_ascii_uppercase(),
     }
 }
 
@@ -94,6 +116,9 @@ pub fn parse_spans(sources: &[Source<'_>]) -> Result<Vec<RequestSpan>, RecordedE
         }
     }
     split_shared_ids(&mut spans);
+    for span in spans.iter_mut().filter(|span| span.kind.is_outgoing() && span.remote.is_empty()) {
+        span.remote = remote_name(&span.fields);
+    }
     // Drop duplicates of spans that were exported more than once.
     let mut seen = BTreeSet::new();
     spans.retain(|span| seen.insert((span.id.clone(), span.service.clone(), span.start)) || span.id.1.is_empty());
@@ -176,7 +201,7 @@ pub fn status_error(status: Option<&Value>) -> Option<String> {
     let status = status?;
     let first_field_of =
         |names: [&str; 3]| names.iter().find_map(|name| status.get(name)).map(value_text).unwrap_or_default();
-    let code = first_field_of(["code", "status_code", "Code"]).to_uppercase();
+    let code = code_name(&first_field_of(["code", "status_code", "Code"]));
     let has_failed = code == "2" || code.ends_with("ERROR");
     has_failed.then(|| first_field_of(["message", "description", "Description"]))
 }
@@ -196,6 +221,8 @@ fn parse_otlp_span(span: &Value, resource: &Fields) -> RequestSpan {
         parent: Some(parse_id(span, "parentSpanId")).filter(|(_, parent)| !parent.is_empty()),
         links: array_field(span, "links").map(|link| parse_id(link, "spanId")).collect(),
         start: micros_field(span, "startTimeUnixNano"),
+        // The protocol leaves out a field that is 0, so an end is enough.
+        has_start: ["startTimeUnixNano", "endTimeUnixNano"].iter().any(|name| optional_integer(span, name).is_some()),
         end: micros_field(span, "endTimeUnixNano"),
         fields: attributes(span),
         events: array_field(span, "events").map(event).collect(),
@@ -227,6 +254,7 @@ fn parse_jaeger_span(span: &Value, trace: &Value) -> RequestSpan {
         parent: array_field(span, "references").find(is_parent).map(parse_id),
         links: array_field(span, "references").filter(|reference| !is_parent(reference)).map(parse_id).collect(),
         start,
+        has_start: optional_integer(span, "startTime").is_some(),
         end: start.saturating_add(micros_field(span, "duration")),
         error: (attribute(&tags, "error") == "true" || attribute(&tags, "otel.status_code") == "ERROR")
             .then(|| attribute(&tags, "otel.status_description")),
@@ -281,9 +309,15 @@ pub fn string_field(object: &Value, name: &str) -> String {
 
 /// Integer in a field, which may be written as a string or as a float; 0 if there is none.
 pub fn integer_field(object: &Value, name: &str) -> i64 {
-    match object.get(name) {
-        Some(Value::String(text)) => text.trim().parse().unwrap_or(0),
-        Some(Value::Number(number)) => number.as_i64().or(number.as_f64().map(|number| number as i64)).unwrap_or(0),
-        _ => 0,
+    optional_integer(object, name).unwrap_or(0)
+}
+
+/// Like [`integer_field`], but `None` if there is no number.
+pub fn optional_integer(object: &Value, name: &str) -> Option<i64> {
+    let from_float = |number: f64| number.is_finite().then_some(number as i64);
+    match object.get(name)? {
+        Value::String(text) => text.trim().parse().ok().or_else(|| from_float(text.trim().parse().ok()?)),
+        Value::Number(number) => number.as_i64().or_else(|| from_float(number.as_f64()?)),
+        _ => None,
     }
 }

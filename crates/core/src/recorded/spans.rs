@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::builder::{RecordedError, RunBuilder};
+use super::remote_calls::{add_remote_calls, unanswered_spans};
 use super::run::{EventDetails, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::Source;
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, parse_spans};
@@ -15,13 +16,14 @@ use crate::model::ProcessId;
 
 /// Length to which the name of a service's instance is cut, in characters.
 const MAX_INSTANCE_CHARS: usize = 8;
+const YEAR_MICROS: i64 = 365 * 24 * 3_600 * 1_000_000;
 
 /// Process of a span, with the numbers of its first and last event.
 #[derive(Clone, Copy, Default)]
-struct SpanEnds {
-    process: ProcessId,
-    start: u32,
-    end: u32,
+pub struct SpanEnds {
+    pub process: ProcessId,
+    pub start: u32,
+    pub end: u32,
 }
 
 /// What an event is for its span.
@@ -98,6 +100,8 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
             }
         }
     }
+    let next_attempts: BTreeMap<usize, usize> =
+        retries.values().flatten().map(|retry| (retry.previous_server, retry.server)).collect();
     for (index, span) in spans.iter().enumerate() {
         let span_ends = ends[index];
         match parents[index] {
@@ -113,12 +117,8 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
                 let is_call = span.kind == SpanKind::Server && caller_span.kind == SpanKind::Client;
                 if is_call && span.end - span.start <= caller_span.end - caller_span.start {
                     // If the client retried after this attempt, it receives the reply at that retry.
-                    let reply_receipt =
-                        retries.get(&parent).into_iter().flatten().find(|retry| retry.previous_server == index);
-                    let reply_receipt = reply_receipt
-                        .and_then(|retry| retry_events.get(&retry.server))
-                        .copied()
-                        .unwrap_or(caller_ends.end);
+                    let retry_event = next_attempts.get(&index).and_then(|server| retry_events.get(server));
+                    let reply_receipt = retry_event.copied().unwrap_or(caller_ends.end);
                     add_span_message(
                         &mut builder,
                         (span_ends.process, span_ends.end),
@@ -128,7 +128,8 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
                 }
             }
             Some(_) => {}
-            None if span.parent.is_some() => {
+            // The missing parent of a client or a producer is in the same service, so nothing is received.
+            None if span.parent.is_some() && !span.kind.is_outgoing() => {
                 let (to, received, text) = (Some(span_ends.process), vec![span_ends.start], span.name.as_str().into());
                 builder.add_message(RecordedMessage { to, received, text, ..RecordedMessage::default() });
             }
@@ -139,6 +140,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
             add_span_message(&mut builder, (cause.process, cause.start), (span_ends.process, span_ends.start), "link");
         }
     }
+    add_remote_calls(&mut builder, &spans, &ends, &unanswered_spans(&spans, &parents, &ends, &index_by_id))?;
     builder.build()
 }
 
@@ -210,7 +212,7 @@ fn find_retries(spans: &[RequestSpan], parents: &[Option<usize>]) -> BTreeMap<us
     retries
 }
 
-fn add_span_message(
+pub fn add_span_message(
     builder: &mut RunBuilder,
     (from, sent): (ProcessId, u32),
     (to, received): (ProcessId, u32),
@@ -229,8 +231,11 @@ fn add_span_message(
 /// Removes the spans without a start time, unless no span has one. Returns how many were removed.
 fn remove_untimed(spans: &mut Vec<RequestSpan>) -> usize {
     let original_count = spans.len();
-    if spans.iter().any(|span| span.start != 0) {
-        spans.retain(|span| span.start != 0);
+    // A start of 0 is a time in a trace that counts from its own beginning, but not in one that counts from 1970.
+    let counts_from_1970 = spans.iter().any(|span| span.start > YEAR_MICROS);
+    let is_timed = |span: &RequestSpan| span.start != 0 || (span.has_start && !counts_from_1970);
+    if spans.iter().any(is_timed) {
+        spans.retain(is_timed);
     }
     original_count - spans.len()
 }
@@ -242,11 +247,15 @@ fn process_names(spans: &[RequestSpan]) -> Vec<String> {
     for span in spans {
         instances.entry(&span.service).or_default().insert(&span.instance);
     }
+    let truncate = |name: &str| name.chars().take(MAX_INSTANCE_CHARS).collect::<String>();
+    let mut short_name_counts: BTreeMap<(&str, String), usize> = BTreeMap::new();
+    for (service, instances) in &instances {
+        instances.iter().for_each(|name| *short_name_counts.entry((*service, truncate(name))).or_default() += 1);
+    }
     let name = |span: &RequestSpan| {
         let service = if span.service.is_empty() { "unknown service" } else { &span.service };
         let service_instances = &instances[span.service.as_str()];
-        let truncate = |name: &str| name.chars().take(MAX_INSTANCE_CHARS).collect::<String>();
-        match service_instances.iter().filter(|other| truncate(other) == truncate(&span.instance)).count() {
+        match short_name_counts[&(span.service.as_str(), truncate(&span.instance))] {
             _ if service_instances.len() == 1 || span.instance.is_empty() => service.to_owned(),
             1 => format!("{service} {}", truncate(&span.instance)),
             _ => format!("{service} {}", span.instance),

@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::source::{sanitise_line, value_text};
-use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, array_field, hex_id, integer_field, string_field};
+use super::span_forms::{
+    Fields, RequestSpan, SpanId, SpanKind, array_field, hex_id, integer_field, optional_integer, string_field,
+};
 
 /// Suffix for the id of a client span that shares its id with a server span.
 const CALLER_SUFFIX: &str = " caller";
@@ -29,18 +31,24 @@ pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
         fields.push((string_field(pair, "key"), pair.get("value").map(value_text).unwrap_or_default()));
     }
     let error = fields.iter().find(|(name, value)| name == "error" && value != "false");
+    let service = |object: &Value, name: &str| object.get(name).map(|endpoint| string_field(endpoint, "serviceName"));
+    // Format v1 names the other end in an annotation: the server's address, or the message broker's.
+    let is_address = |pair: &&Value| ["sa", "ma"].contains(&string_field(pair, "key").as_str());
+    let remote = service(span, "remoteEndpoint")
+        .or_else(|| service(array_field(span, "binaryAnnotations").find(is_address)?, "endpoint"));
     let base_span = |service: &str| RequestSpan {
         service: sanitise_line(service),
         name: sanitise_line(&string_field(span, "name")),
         id: (trace.clone(), hex_id(&string_field(span, "id"))),
         parent: Some(hex_id(&string_field(span, "parentId"))).filter(|id| !id.is_empty()).map(|id| (trace.clone(), id)),
+        remote: sanitise_line(remote.as_deref().unwrap_or_default()),
         start,
+        has_start: optional_integer(span, "timestamp").is_some(),
         end: start.saturating_add(micros_field(span, "duration")),
         fields: fields.clone(),
         error: error.map(|(_, message)| message.clone()),
         ..RequestSpan::default()
     };
-    let service = |object: &Value, name: &str| object.get(name).map(|endpoint| string_field(endpoint, "serviceName"));
     let note =
         |note: &Value| (micros_field(note, "timestamp"), sanitise_line(&string_field(note, "value")), Fields::new());
     // Format v1 has the calls and replies of both sides among the annotations, each with its service.
@@ -58,7 +66,8 @@ pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
         let base = base_span(&service(annotation, "endpoint").unwrap_or_default());
         let time =
             |code: &str, fallback: i64| find_annotation(code).map_or(fallback, |note| micros_field(note, "timestamp"));
-        spans.push(RequestSpan { kind, start: time(begin, base.start), end: time(end, base.end), ..base });
+        let has_start = base.has_start || find_annotation(begin).is_some();
+        spans.push(RequestSpan { kind, has_start, start: time(begin, base.start), end: time(end, base.end), ..base });
     }
     if !is_v1 {
         let service = service(span, "localEndpoint")
@@ -76,14 +85,14 @@ pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
 /// server.
 pub fn split_shared_ids(spans: &mut [RequestSpan]) {
     let mut kinds: BTreeMap<SpanId, BTreeSet<bool>> = BTreeMap::new();
-    let is_call = |span: &RequestSpan| span.kind != SpanKind::Other;
+    let is_call = |span: &RequestSpan| span.kind.is_outgoing() || span.kind == SpanKind::Server;
     for span in spans.iter().filter(|span| is_call(span)) {
-        kinds.entry(span.id.clone()).or_default().insert(span.kind == SpanKind::Client);
+        kinds.entry(span.id.clone()).or_default().insert(span.kind.is_outgoing());
     }
     for span in spans {
         if is_call(span) && kinds.get(&span.id).is_some_and(|kinds| kinds.len() == 2) {
             let caller_id = (span.id.0.clone(), span.id.1.clone() + CALLER_SUFFIX);
-            if span.kind == SpanKind::Client {
+            if span.kind.is_outgoing() {
                 span.id = caller_id;
             } else {
                 span.parent = Some(caller_id);

@@ -1,0 +1,33 @@
+//! Notes that go with a verdict: which lines were left out, and why another checker may disagree.
+
+use super::check::Inconsistency;
+use super::datum::Datum;
+use super::operation::{History, OperationOutcome};
+use super::spec::{OperationKind, SequentialSpec};
+
+/// Most line numbers that are listed.
+const MAX_LISTED_LINES: usize = 10;
+
+/// Line numbers in words, such as “line 4” or “lines 1, 2, 9”.
+pub fn describe_lines(lines: &[u32]) -> String {
+    let mut lines = lines.to_vec();
+    lines.dedup();
+    let listed: Vec<String> = lines.iter().take(MAX_LISTED_LINES).map(u32::to_string).collect();
+    let noun = if lines.len() == 1 { "line" } else { "lines" };
+    match lines.len() - listed.len() {
+        0 => format!("{noun} {}", listed.join(", ")),
+        more => format!("{noun} {}, and {more} more", listed.join(", ")),
+    }
+}
+
+/// A note for a violation at a register's read of nil, which Knossos would accept.
+pub fn nil_read_note(history: &History, model: SequentialSpec, refusal: &Inconsistency) -> Option<&'static str> {
+    let operation = history.operations.get(refusal.operation as usize)?;
+    let is_register = matches!(model, SequentialSpec::Register | SequentialSpec::CasRegister);
+    let reads_nil = operation.function == OperationKind::Read
+        && matches!(operation.outcome, OperationOutcome::Ok(None | Some(Datum::Nil)));
+    (is_register && reads_nil).then_some(
+        "Knossos accepts any read of nil, but Orrery treats nil as a value. If nil means that the result is unknown, \
+         log the read as info.",
+    )
+}

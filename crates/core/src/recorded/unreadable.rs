@@ -1,0 +1,37 @@
+//! Recognizes files that look like recorded runs but can't be read, and says why.
+
+use super::fields::{Field, describe_fields, how_to_name, sampled_objects};
+use super::tlc::is_tlc_trace;
+
+/// Whether a text is a trace in the Informal Trace Format, which Quint and Apalache write.
+pub fn is_itf_trace(text: &str) -> bool {
+    let start: String = text.chars().filter(|letter| !letter.is_whitespace()).take(12).collect();
+    ["{\"#meta\":", "{\"vars\":", "{\"params\":", "{\"states\":"].iter().any(|key| start.starts_with(key))
+        && ["\"vars\"", "\"states\""].iter().all(|key| text.contains(key))
+}
+
+/// Why a trace of a model checker can't be read; `None` if the text is no such trace.
+pub fn explain_state_trace(text: &str) -> Option<&'static str> {
+    if is_itf_trace(text) {
+        return Some(
+            "this is an ITF trace from Quint or Apalache, which Orrery doesn't read because it lists global states \
+             rather than the events of processes; convert it to JSON lines with one event per line",
+        );
+    }
+    is_tlc_trace(text).then_some(
+        "this is a TLC trace without vector clocks; to read it, Orrery needs a variable Host with the process that \
+         took each step, and a variable Clock with that process's vector clock as JSON",
+    )
+}
+
+/// Why a series of JSON objects isn't read as a log; `None` if the text is no such series.
+pub fn explain_unknown_fields(text: &str) -> Option<String> {
+    let objects = sampled_objects(text);
+    (objects.len() > 1 && text.trim_start().starts_with(['{', '['])).then(|| {
+        format!(
+            "no field of these JSON lines is known to name a process or an event; {} with two of: {}",
+            how_to_name(&[Field::Process, Field::Event]),
+            describe_fields(&objects.iter().collect::<Vec<_>>())
+        )
+    })
+}

@@ -1,0 +1,45 @@
+//! Histories that were copied or retyped, and the notes that go with a verdict.
+
+use orrery::history::read;
+
+use crate::support::shell::{file, json, orrery};
+
+const VIOLATED: &str = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 2\n";
+
+#[test]
+fn every_kind_of_space_separates_columns() {
+    let edn = "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}";
+    for text in [VIOLATED, edn] {
+        let expected = read(text, None).expect("a history");
+        for space in ["\u{a0}", "\u{202f}", "\u{3000}", " \u{200b}", "\u{feff} "] {
+            assert_eq!(read(&text.replace(' ', space), None).as_ref(), Ok(&expected), "{space:?}");
+        }
+    }
+}
+
+#[test]
+fn a_damaged_operation_is_refused_rather_than_left_out() {
+    for damaged in ["1 ok read 2", "1:ok :read 2", "1,:ok,:read,2", "1 ok :read 2"] {
+        let error = read(&VIOLATED.replace("1 :ok :read 2", damaged), None).expect_err(damaged).to_string();
+        assert!(error.starts_with("line 4: this looks like an operation"), "{error}");
+    }
+}
+
+#[test]
+fn lines_that_are_left_out_are_named() {
+    let path = file("left-out.log", &format!("starting\n{VIOLATED}:nemesis :info :kill nil\n"));
+    let words = ["history", &path, "--model", "register", "--json"];
+    assert_eq!(json(&words, 1)[0]["left_out"], serde_json::json!([1, 6]));
+    let output = String::from_utf8(orrery(&words[..4]).stdout).expect("text");
+    assert!(output.contains("\n             on lines 1, 6\n"), "{output}");
+}
+
+#[test]
+fn a_violation_at_a_read_of_nil_mentions_knossos() {
+    for (answer, has_note) in [("nil", true), ("2", false)] {
+        let path = file(&format!("read-of-{answer}.log"), &VIOLATED.replace(":read 2", &format!(":read {answer}")));
+        let output = orrery(&["history", &path, "--model", "cas-register"]);
+        let text = String::from_utf8(output.stdout).expect("text");
+        assert_eq!((output.status.code(), text.contains("Knossos accepts any read of nil")), (Some(1), has_note));
+    }
+}
