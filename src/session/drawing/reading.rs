@@ -74,6 +74,7 @@ impl ReadingPanel {
             let title = &native.0.document.title;
             self.preview = Some(Ok(vec![format!("A run of Orrery: {title}.")]));
             self.parsed = Some(native);
+            self.fields.clear();
             return;
         }
         let form = first.form_with(&self.choices);
@@ -84,6 +85,7 @@ impl ReadingPanel {
         {
             let operations = counted(history.operations.len(), "operation", "operations");
             self.is_history = true;
+            self.fields.clear();
             self.preview = Some(Ok(vec![
                 format!("A client history with {operations}, as Jepsen writes it."),
                 "It opens under “Client history”, which says whether an order of the operations explains the answers."

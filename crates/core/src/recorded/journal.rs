@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::builder::{RecordedError, RunBuilder};
+use super::fields::sampled_prefix;
 use super::fressian::TRUNCATED_ENTRY;
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::{Source, sanitise_line};
@@ -12,7 +13,7 @@ use crate::history::{Form, FormKind, FormReader};
 pub fn is_journal(text: &str) -> bool {
     /// Number of entries that are looked at, however long they are.
     const SAMPLED_ENTRIES: usize = 20;
-    let mut reader = FormReader::new(text.trim_start().trim_start_matches(['[', '(']), 1);
+    let mut reader = FormReader::new(sampled_prefix(text).trim_start().trim_start_matches(['[', '(']), 1);
     let forms: Vec<Form> = std::iter::from_fn(|| reader.next_form().ok()?).take(SAMPLED_ENTRIES).collect();
     if forms.iter().any(is_entry) {
         return true;

@@ -159,12 +159,14 @@ impl<'a> Naming<'a> {
             names.flat_map(|name| samples.iter().flat_map(move |sample| sample.ids(field, name))).collect()
         };
         let (sent_ids, received_ids) = (OnceCell::new(), OnceCell::new());
-        let guess = |sample: &LineSample<'_>, field: Field| {
+        let guess = |sample: &LineSample<'_>, keys: &BTreeSet<&str>, field: Field| {
             let is_own_format = sample.has_header && sample.has(Field::Process.documented_name());
             if choices.is_exact || is_own_format || choices.get(field).is_some_and(|name| sample.has(name)) {
                 return Vec::new();
             }
-            let candidates = synonyms(field).iter().copied().filter(|name| !is_chosen(choices, name));
+            let occurs =
+                |name: &str| keys.contains(name) || name.split('.').next().is_some_and(|key| keys.contains(key));
+            let candidates = synonyms(field).iter().copied().filter(|name| occurs(name) && !is_chosen(choices, name));
             let is_confirmed = |name: &str| {
                 let other_ends = match field {
                     Field::Sends => received_ids.get_or_init(|| all_ids(Field::Receives)),
@@ -179,7 +181,12 @@ impl<'a> Naming<'a> {
                 _ => sample.other_synonyms(field, candidates, is_confirmed),
             }
         };
-        let naming = |sample| Naming { choices, synonyms: Field::ALL.map(|field| guess(sample, field)) };
+        let naming = |sample: &LineSample<'_>| {
+            // One pass for the keys saves a pass for each synonym that doesn't occur.
+            let mut keys = BTreeSet::new();
+            keys.extend(sample.objects.iter().flat_map(|object| &object.0).map(|(key, _)| &**key));
+            Naming { choices, synonyms: Field::ALL.map(|field| guess(sample, &keys, field)) }
+        };
         samples.iter().map(naming).collect()
     }
 
