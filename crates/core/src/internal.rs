@@ -4,9 +4,9 @@
 //! needs is declared `pub` in a `pub(crate)` module and listed here instead.
 
 pub use crate::former::contract::HasBehaviour;
-pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::history::notes::{describe_lines, nil_read_note};
 pub use crate::history::read::read_with_skipped_lines;
+pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
