@@ -15,6 +15,10 @@ pub use orrery_core::{
 #[doc(inline)]
 pub use orrery_scene::{paint, scene};
 
+// Only a page that is being edited fetches its texts.
+#[cfg_attr(not(feature = "editing"), allow(dead_code))]
+mod embedded;
+
 pub mod explore;
 pub mod question;
 pub mod lesson;

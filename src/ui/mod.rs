@@ -44,6 +44,9 @@ pub fn start() {
 /// Shows the page. Anything but a first visit waits until the tools have loaded; the error says why they could not be.
 #[wasm_bindgen]
 pub async fn open() -> Result<(), JsValue> {
+    if cfg!(feature = "editing") {
+        browser::texts::fetch_embedded().await?;
+    }
     if !app::is_first_visit() {
         tools::load_tools().await?;
     }

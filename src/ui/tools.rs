@@ -26,6 +26,7 @@ use super::workbench;
 use super::workers::jobs::ToolJobs;
 use super::workers::{check_runner, jobs, sweep_runner};
 use super::write;
+use crate::embedded::embedded_text;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::simple::{Layout, Options};
@@ -110,9 +111,6 @@ pub async fn load_tools() -> Result<(), JsValue> {
     load().await.map_err(|error| js_sys::Error::new(&error).into())
 }
 
-/// Styles that a first visit does not need.
-const STYLES: &str = include_str!("../../static/tools.css");
-
 /// Split point of the WebAssembly module: what only this function reaches is downloaded separately.
 #[cfg(feature = "parts")]
 #[wasm_split(tools, fallible)]
@@ -128,9 +126,9 @@ async fn part() -> Result<&'static Tools, std::convert::Infallible> {
 
 fn install() -> &'static Tools {
     session::load_tools();
-    sheets::adopt_styles(STYLES);
-    sheets::adopt_styles(watch::STYLES);
-    sheets::adopt_styles(work::STYLES);
+    sheets::adopt_styles(embedded_text!("static/tools.css"));
+    sheets::adopt_styles(embedded_text!("static/watch.css"));
+    sheets::adopt_styles(embedded_text!("static/work.css"));
     &Tools {
         top_strip: workbench::top_strip,
         workbench: workbench::page,

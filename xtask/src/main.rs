@@ -2,7 +2,9 @@
 //!
 //! Nothing but the standard library, so that the first command of a newcomer starts within seconds.
 
+mod bench_edit;
 mod bench_web;
+mod bindgen_cache;
 mod build;
 mod engines;
 mod new_algorithm;
@@ -27,6 +29,7 @@ Usage: cargo xtask <command> [options]
                                              --quick leaves it unoptimized and whole, for a browser test
   test [--native]                            run every test there is; --native leaves out the page and the browser
   new-algorithm NAME [--in FOLDER]           write an algorithm that runs, in crates/atlas/src/algorithms
+  bench-edit [--runs N] [--only EDIT,…]      measure the time from saving a file to the reloaded page
   bench-web [--runs N] [--only MEASURE]      measure the published page in Chromium
   screenshots [--out DIR]                    photograph the published page at several sizes, light and dark
   tools                                      only install what the other commands need
@@ -49,7 +52,11 @@ type TaskResult<T = ()> = Result<T, Failure>;
 fn main() -> ExitCode {
     let mut arguments = std::env::args().skip(1);
     let command = arguments.next().unwrap_or_else(|| "help".to_owned());
-    match run(&command, arguments.collect()) {
+    let outcome = match bindgen_cache::replaced_program() {
+        Some(program) => bindgen_cache::run(program, &std::env::args().skip(1).collect::<Vec<_>>()),
+        None => run(&command, arguments.collect()),
+    };
+    match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(Failure(sentence)) => {
             eprintln!("xtask {command}: {sentence}");
@@ -64,6 +71,7 @@ fn run(command: &str, arguments: Vec<String>) -> TaskResult {
         "build" => build::run(arguments),
         "test" => test::run(arguments),
         "new-algorithm" => new_algorithm::run(arguments),
+        "bench-edit" => bench_edit::run(arguments),
         "bench-web" => bench_web::run(arguments),
         "screenshots" => screenshots::run(arguments),
         "tools" => tools::run(arguments),

@@ -1,7 +1,7 @@
 //! `cargo xtask serve`: the page on this machine, built again after every change.
 
 use crate::options::Options;
-use crate::{TaskResult, build, process, tools};
+use crate::{TaskResult, bindgen_cache, build, process, tools};
 use std::net::{Ipv4Addr, TcpListener};
 
 const FIRST_PORT: u16 = 8080;
@@ -16,6 +16,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     let port = free_port(port)?;
 
     let mut trunk = tools::trunk()?;
+    bindgen_cache::install(&mut trunk)?;
     // Not into dist/, where a published page may lie under test meanwhile.
     trunk.args(["serve", "--dist", "target/serve", "--port", &port.to_string()]);
     if open {

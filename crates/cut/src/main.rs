@@ -45,6 +45,9 @@ const ANY_TYPE: &str =
 /// Folders with texts, beside the page.
 const TEXTS: [&str; 5] = ["explore", "labs", "lessons", "questions", "source"];
 
+/// The files that `embedded_text!` may name: a folder, and the end of their names.
+const EMBEDDED: [(&str, &str); 2] = [("static", ".css"), ("docs", "language.md")];
+
 type Done<T = ()> = Result<T, Box<dyn Error>>;
 
 fn main() -> Done {
@@ -56,6 +59,8 @@ fn main() -> Done {
     let mut programs = vec![staging.join(format!("{script}_bg.wasm"))];
     if env::var_os(CUT_VARIABLE).is_some() {
         programs.extend(cut(&source, &staging, &script, release)?);
+    } else {
+        gather_embedded(&source, &staging)?;
     }
     if release {
         optimize(&programs)?;
@@ -118,6 +123,21 @@ fn gather_texts(staging: &Path) -> Done {
     let name = format!("texts-{}.json", digest(text.as_bytes()));
     fs::write(staging.join(&name), text)?;
     name_in_page(staging, "texts", &name)
+}
+
+/// Writes the texts that a page that is being edited fetches instead of having them compiled in: see `src/embedded.rs`.
+fn gather_embedded(source: &Path, staging: &Path) -> Done {
+    let mut texts = BTreeMap::new();
+    for (folder, ending) in EMBEDDED {
+        for entry in fs::read_dir(source.join(folder))? {
+            let path = format!("{folder}/{}", entry?.file_name().to_string_lossy());
+            if path.ends_with(ending) {
+                let text = fs::read_to_string(source.join(&path))?;
+                texts.insert(path, text);
+            }
+        }
+    }
+    Ok(fs::write(staging.join("embedded.json"), serde_json::to_string(&texts)?)?)
 }
 
 /// Writes the name of a file into the page, as `<meta name="orrery:WHAT">`.

@@ -10,6 +10,8 @@ use js_sys::{JSON, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
+use crate::embedded;
+
 /// Delay from the arrival of the tools until all texts are prefetched, ms.
 const PREFETCH_DELAY_MS: u32 = 3_000;
 /// The element that names the file with all texts.
@@ -51,6 +53,12 @@ pub async fn prefetch_all() -> bool {
     let Some(texts) = fetch(&file).await.and_then(|text| JSON::parse(&text).ok()) else { return false };
     ALL_TEXTS.set(texts);
     true
+}
+
+/// Fetches the texts that a published page has compiled in: see [`embedded`].
+pub async fn fetch_embedded() -> Result<(), JsValue> {
+    let texts = fetch("embedded.json").await.and_then(|text| serde_json::from_str(&text).ok());
+    texts.map(embedded::provide).ok_or_else(|| js_sys::Error::new("The file embedded.json could not be loaded.").into())
 }
 
 async fn fetch(address: &str) -> Option<String> {

@@ -10,10 +10,13 @@ use yew::prelude::*;
 use super::browser::sheets;
 use super::calm::WatchParts;
 use super::{audience, watch, write};
+use crate::embedded::embedded_text;
 use crate::session::{ChallengeView, Input, Phase, Session};
 
 /// The styles of challenges and of their list.
-pub const STYLES: &str = include_str!("../../../static/challenge.css");
+pub fn styles() -> &'static str {
+    embedded_text!("static/challenge.css")
+}
 
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
@@ -21,7 +24,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
         return audience::exercise_parts(session).or_else(|| write::watch_parts(session, dispatch));
     };
     let watch = session.watch_view()?;
-    sheets::adopt_styles(STYLES);
+    sheets::adopt_styles(styles());
     Some(WatchParts {
         heading: heading::heading(session, &view, &watch, dispatch),
         overlay: html! {

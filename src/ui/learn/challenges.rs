@@ -13,7 +13,7 @@ use crate::ui::widgets::icon::icon;
 
 /// Tabs for lessons, challenges and laboratories.
 pub fn tabs(session: &Session, dispatch: &Callback<Input>) -> Html {
-    sheets::adopt_styles(challenge::STYLES);
+    sheets::adopt_styles(challenge::styles());
     let tab = |name: &'static str, shows_challenges: bool| {
         let is_current = session.workspace.challenges.is_list_shown == shows_challenges;
         html! {

@@ -24,9 +24,6 @@ use crate::ui::layout::code::listing;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
-/// Styles of what explains a run that is watched.
-pub const STYLES: &str = include_str!("../../../static/watch.css");
-
 /// The parts of the page for a run that is watched; none while something else is asked or taught.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
     let view = session.watch_view()?;

@@ -9,6 +9,7 @@ pub use run::{button_rects, set_picture_options, watch_parts};
 
 use yew::prelude::*;
 
+use crate::embedded::embedded_text;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, ProgramErrorView, WorkMessage, WriteMessage, WriteView};
 use crate::ui::app::App;
@@ -17,13 +18,15 @@ use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
 use editor::Editor;
 
-const STYLES: &str = include_str!("../../../static/write.css");
+fn styles() -> &'static str {
+    embedded_text!("static/write.css")
+}
 
 /// The program's editor with its error strip and its buttons; `None` while the page shows something else.
 pub fn program_editor(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
     let session = app.session.borrow();
     let view = run::visible_write_view(&session)?;
-    sheets::adopt_styles(STYLES);
+    sheets::adopt_styles(styles());
     let foot = footer(&view, dispatch);
     let error = view.first_error.as_ref().map(|error| error_strip(error, dispatch));
     Some(html! {

@@ -2,7 +2,11 @@
 
 use yew::prelude::*;
 
-const MANUAL: &str = include_str!("../../../docs/language.md");
+use crate::embedded::embedded_text;
+
+fn manual() -> &'static str {
+    embedded_text!("docs/language.md")
+}
 
 /// The language reference, opened by a button. Its rows are built only while it is open.
 #[function_component]
@@ -22,7 +26,7 @@ pub fn Reference() -> Html {
         <div {onkeydown}>
             <button type="button" class="wide" aria-expanded={is_open.to_string()} onclick={move |_| toggle()}>{ "Language" }</button>
             if *is_open {
-                <section class="reference" tabindex="0" aria-label="The language">{ for MANUAL.split("\n## ").map(section) }</section>
+                <section class="reference" tabindex="0" aria-label="The language">{ for manual().split("\n## ").map(section) }</section>
             }
         </div>
     }
