@@ -195,7 +195,7 @@ impl Appearance for Greeting {
 }
 
 pub fn scenarios() -> Vec<BuiltinScenario> {
-    let hello = MessageId { from: A, to: B, nth: 0, copy: 0 };
+    let hello = MessageId::new(A, B, 0);
     vec![BuiltinScenario {
         id: "lost-hello",
         title: "A greeting is lost",

@@ -4,9 +4,7 @@ use std::error::Error;
 use std::rc::Rc;
 
 use orrery::catalog;
-use orrery::check::{
-    CheckRequest, PropertyResult, SearchGoal, SearchLimits, SearchOrder, StagedCheck, apply_initial_faults,
-};
+use orrery::check::{CheckRequest, PropertyResult, SearchGoal, SearchLimits, StagedCheck, apply_initial_faults};
 use orrery::faults::Fault;
 use orrery::history::{self, ConsistencyModel, HistoryVerdict, SequentialSpec};
 use orrery::model::{ProcessId, RoleStyle};
@@ -61,17 +59,8 @@ pub fn search() -> Printed {
     let mut world = (*run.world_at(0)).clone();
     let from = apply_initial_faults(&mut world);
 
-    let limits = SearchLimits { depth: 1_000, states: 1_000_000, bytes: 1 << 30, cycles: true, sleep: false };
-    let goals = vec![(0, SearchGoal::Violation)]; // of the algorithm's first property
-    let request = CheckRequest {
-        goals,
-        pace: None,
-        budget: None,
-        repeats: false,
-        symmetry: false,
-        order: SearchOrder::Breadth,
-        limits,
-    };
+    // Property 0 is the first one that the algorithm declares.
+    let request = CheckRequest::new([(0, SearchGoal::Violation)]).limits(SearchLimits::default().states(500_000));
     let mut search = StagedCheck::new(world, request);
     while !search.run_for(10_000) {}
     Ok(match search.answer(0) {

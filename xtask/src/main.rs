@@ -11,6 +11,7 @@ mod new_algorithm;
 mod nginx;
 mod options;
 mod process;
+mod public_api;
 mod screenshots;
 mod serve;
 mod size;
@@ -29,6 +30,7 @@ Usage: cargo xtask <command> [options]
                                              --quick leaves it unoptimized and whole, for a browser test
   test [--native]                            run every test there is; --native leaves out the page and the browser
   new-algorithm NAME [--in FOLDER]           write an algorithm that runs, in crates/atlas/src/algorithms
+  api [--accept]                             compare the public items with their list, or update the list
   bench-edit [--runs N] [--only EDIT,…]      measure the time from saving a file to the reloaded page
   bench-web [--runs N] [--only MEASURE]      measure the published page in Chromium
   screenshots [--out DIR]                    photograph the published page at several sizes, light and dark
@@ -71,6 +73,7 @@ fn run(command: &str, arguments: Vec<String>) -> TaskResult {
         "build" => build::run(arguments),
         "test" => test::run(arguments),
         "new-algorithm" => new_algorithm::run(arguments),
+        "api" => public_api::run(arguments),
         "bench-edit" => bench_edit::run(arguments),
         "bench-web" => bench_web::run(arguments),
         "screenshots" => screenshots::run(arguments),

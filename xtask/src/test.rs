@@ -3,7 +3,7 @@
 use crate::options::Options;
 use crate::process::{run as run_command, spoken};
 use crate::times::Kind;
-use crate::{Failure, TaskResult, engines, nginx, root, tools};
+use crate::{Failure, TaskResult, engines, nginx, public_api, root, tools};
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::Command;
@@ -29,11 +29,13 @@ const NATIVE: &[Stage] = &[
         )
     }),
     ("released API", || cargo("check --package orrery-released-api --locked")),
+    ("public items", public_api::check),
     ("documentation", documentation),
     ("licences and origins", packages),
     // These compile the whole library once more, and play few runs: optimizing takes longer than it saves.
     ("tests inside layers", || native("--lib --config profile.dev.package.orrery.opt-level=0")),
     ("tests across layers", || native("--bins --test all")),
+    ("documented examples", || cargo("test --package orrery --doc --locked")),
 ];
 
 const PAGE: &str = "page and its size";
@@ -152,7 +154,7 @@ fn native(targets: &str) -> TaskResult {
 /// Builds the documentation, that of private items too, to find links that lead nowhere.
 fn documentation() -> TaskResult {
     let line = "doc --workspace --no-deps --document-private-items --locked";
-    run_command(cargo_command(line).env("RUSTDOCFLAGS", "-D warnings"), &format!("`cargo {line}`"))
+    run_command(cargo_command(line).env("RUSTDOCFLAGS", "-D warnings --cfg internal_docs"), &format!("`cargo {line}`"))
 }
 
 /// Checks licences and origins against deny.toml.

@@ -26,6 +26,7 @@ mod memo;
 mod schedule;
 mod shorten;
 mod staged_check;
+mod builders;
 
 #[doc(hidden)]
 pub use crate::former::check::*;

@@ -78,6 +78,13 @@ pub struct MessageId {
     pub copy: u8,
 }
 
+impl MessageId {
+    /// The `nth` message, counted from 0, that `from` sends to `to`. It names the original, not a duplicate.
+    pub const fn new(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
+        MessageId { from, to, nth, copy: 0 }
+    }
+}
+
 impl fmt::Display for MessageId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}→{} #{}", self.from, self.to, u64::from(self.nth) + 1)?;

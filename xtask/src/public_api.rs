@@ -1,0 +1,142 @@
+//! `cargo xtask api`: compares the public items of the library with the list in `tests/public-api.txt`.
+//!
+//! Everything public is promised forever, so a new public item should be a decision that shows up in a diff. The items
+//! come from rustdoc's JSON output. That format is unstable, but `rust-toolchain.toml` pins the compiler that writes it.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::options::Options;
+use crate::{Failure, TaskResult, process, root};
+
+const LIST: &str = "tests/public-api.txt";
+
+/// `orrery`, and the crates whose layers it re-exports.
+const PACKAGES: [&str; 4] = ["orrery-core", "orrery-atlas", "orrery-scene", "orrery"];
+
+/// The module of a crate that only Orrery's other crates use.
+const INTERNAL: &str = "internal";
+
+/// How many differences are printed.
+const SHOWN: usize = 30;
+
+pub fn run(arguments: Vec<String>) -> TaskResult {
+    let mut options = Options::new(arguments);
+    let accept = options.flag("--accept");
+    options.end()?;
+    if !accept {
+        return check();
+    }
+    let text: String = public_items()?.into_iter().map(|item| item + "\n").collect();
+    fs::write(root().join(LIST), text).map_err(|error| format!("{LIST} cannot be written: {error}.").into())
+}
+
+pub fn check() -> TaskResult {
+    let text = fs::read_to_string(root().join(LIST)).map_err(|error| format!("{LIST} cannot be read: {error}."))?;
+    let listed: BTreeSet<String> = text.lines().map(str::to_owned).collect();
+    let found = public_items()?;
+    if found == listed {
+        println!("The {} public items are those in {LIST}.", found.len());
+        return Ok(());
+    }
+    found.difference(&listed).take(SHOWN).for_each(|item| println!("new:     {item}"));
+    listed.difference(&found).take(SHOWN).for_each(|item| println!("missing: {item}"));
+    Err(Failure(format!(
+        "the public items differ from {LIST}. Bring back what is missing, and make what is new private unless users \
+         need it. Then `cargo xtask api --accept` updates the list."
+    )))
+}
+
+fn public_items() -> TaskResult<BTreeSet<String>> {
+    let mut items = BTreeSet::new();
+    for package in PACKAGES {
+        let documentation = documentation(package)?;
+        let library = Library { index: &documentation["index"] };
+        library.add_members(library.item(&documentation["root"]), "", &mut items);
+    }
+    Ok(items)
+}
+
+fn documentation(package: &str) -> TaskResult<Value> {
+    let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    cargo.args(["rustdoc", "--quiet", "--locked", "--lib", "--package", package, "--"]);
+    cargo.args(["-Zunstable-options", "--output-format=json", "--document-hidden-items", "--cap-lints=allow"]);
+    // Naming the crate keeps the build scripts of our dependencies from noticing, which would rebuild them.
+    let name = package.replace('-', "_");
+    process::run(cargo.env("RUSTC_BOOTSTRAP", &name).current_dir(root()), "`cargo rustdoc`")?;
+    let target = std::env::var_os("CARGO_TARGET_DIR").map_or(root().join("target"), Into::into);
+    let file = target.join(format!("doc/{name}.json"));
+    let text = fs::read(&file).map_err(|error| format!("{} cannot be read: {error}.", file.display()))?;
+    serde_json::from_slice(&text).map_err(|error| format!("{} cannot be read: {error}.", file.display()).into())
+}
+
+/// The items of one crate, by their number.
+struct Library<'a> {
+    index: &'a Value,
+}
+
+impl<'a> Library<'a> {
+    /// The item with this number, or null if it belongs to another crate.
+    fn item(&self, id: &Value) -> &'a Value {
+        &self.index[id.to_string()]
+    }
+
+    fn items(&self, ids: &'a Value) -> Vec<&'a Value> {
+        ids.as_array().into_iter().flatten().map(|id| self.item(id)).collect()
+    }
+
+    /// Adds the path of everything that can be named through `owner`, whose own path ends in `prefix`.
+    fn add_members(&self, owner: &'a Value, prefix: &str, paths: &mut BTreeSet<String>) {
+        for member in self.members(owner) {
+            let import = &member["inner"]["use"];
+            let (name, item) = match import.is_null() {
+                true => (&member["name"], member),
+                false => (&import["name"], self.item(&import["id"])),
+            };
+            if import["is_glob"] == true {
+                self.add_members(item, prefix, paths);
+            } else if let Some(name) = name.as_str().filter(|name| *name != INTERNAL) {
+                paths.insert(format!("{prefix}{name}"));
+                // The members of a deprecated alias are listed under the current name.
+                if item["name"] == name {
+                    self.add_members(item, &format!("{prefix}{name}::"), paths);
+                }
+            }
+        }
+    }
+
+    /// The items of a module or a trait, or the fields, variants, and inherent methods of a type.
+    fn members(&self, owner: &'a Value) -> Vec<&'a Value> {
+        let Some(inner) = owner["inner"].as_object().and_then(|kinds| kinds.values().next()) else { return Vec::new() };
+        let kind = &inner["kind"];
+        let lists = [&inner["items"], &inner["variants"], &kind["plain"]["fields"], &kind["struct"]["fields"]];
+        let blocks = self.items(&inner["impls"]).into_iter().map(|block| &block["inner"]["impl"]);
+        let inherent = blocks.filter(|block| block["trait"].is_null()).map(|block| &block["items"]);
+        lists.into_iter().chain(inherent).flat_map(|ids| self.items(ids)).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn fields_methods_and_reexports_are_listed_but_internal_items_are_not() {
+        let index = json!({
+            "0": {"name": "top", "inner": {"module": {"items": [1, 5, 6]}}},
+            "1": {"name": "Plan", "inner": {"struct": {"kind": {"plain": {"fields": [2]}}, "impls": [3]}}},
+            "2": {"name": "seed", "inner": {"struct_field": {}}},
+            "3": {"inner": {"impl": {"trait": null, "items": [4]}}},
+            "4": {"name": "new", "inner": {"function": {}}},
+            "5": {"inner": {"use": {"name": "Setup", "id": 1, "is_glob": false}}},
+            "6": {"name": "internal", "inner": {"module": {"items": [1]}}},
+        });
+        let mut paths = BTreeSet::new();
+        Library { index: &index }.add_members(&index["0"], "", &mut paths);
+        assert_eq!(Vec::from_iter(paths), ["Plan", "Plan::new", "Plan::seed", "Setup"]);
+    }
+}
