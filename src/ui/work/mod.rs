@@ -6,4 +6,3 @@ mod saving;
 pub use list::{item_list, section, warning};
 pub use saving::{Saving, connect, on_closing};
 
-pub const STYLES: &str = include_str!("../../../static/work.css");
