@@ -90,7 +90,7 @@ pub mod session;
 pub mod ui;
 
 // Only a page that is being edited fetches its texts.
-#[cfg_attr(not(feature = "editing"), allow(dead_code))]
+#[cfg_attr(not(feature = "editing"), allow(unused))]
 mod embedded;
 // Outside the browser, only tests connect a store.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
