@@ -22,9 +22,16 @@ struct Tools {
     handle: fn(&mut Session, Input),
     /// After any message: lessons and challenges judge what was done.
     after_message: fn(&mut Session, &SessionMessage),
+    /// After a file of questions has arrived: a lesson may have been waiting for it.
+    resume_lesson: fn(&mut Session),
 }
 
-const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, handle: dispatch_input, after_message: refresh_tools };
+const ALL_TOOLS: Tools = Tools {
+    apply: dispatch_to_tool,
+    handle: dispatch_input,
+    after_message: refresh_tools,
+    resume_lesson: Session::resume_pending_lesson,
+};
 
 thread_local! {
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
@@ -72,6 +79,13 @@ fn dispatch_input(session: &mut Session, input: Input) {
 pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
     if let Some(tools) = TOOLS.get() {
         (tools.after_message)(session, message);
+    }
+}
+
+/// Continues a lesson that was waiting for a file. Before the tools are loaded, no lesson can be waiting.
+pub(super) fn resume_lesson(session: &mut Session) {
+    if let Some(tools) = TOOLS.get() {
+        (tools.resume_lesson)(session);
     }
 }
 

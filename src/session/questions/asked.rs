@@ -260,7 +260,7 @@ impl Session {
         {
             self.open_pending_question(question_id);
         }
-        self.resume_pending_lesson();
+        crate::session::tools::resume_lesson(self);
         self.reveal_load_failure(had_failed);
     }
 
