@@ -96,6 +96,8 @@ fn hosts_containers_and_spans_tell_processes_apart() {
         let run = one(&text);
         assert_eq!((arrows(&run), remarks(&run)), (vec!["a: ask > b: got".to_owned()], vec![]), "{text}");
     }
+    let same_host = log(bare, [r#","pid":1,"hostname":"h""#, r#","pid":2,"hostname":"h""#]);
+    assert_eq!(arrows(&one(&same_host)), ["1: ask > 2: got"]);
     let noisy = format!("{}{}", "db | ready to accept connections\n".repeat(5), log(["a | ", "b | "], bare));
     assert_eq!(
         remarks(&one(&noisy)),

@@ -146,7 +146,7 @@ fn a_price_is_asked_in_every_form() {
         assert_eq!((run.name_of(ProcessId(1)), &*run.messages[0].text), ("B", "price?"), "{text}");
         assert_eq!(run.messages[0].received.len(), 1, "{text}");
     }
-    assert_eq!(one(mermaid).remarks[0].text, "Left out, because it means no message: 1 × numbering, 1 × repetition.");
+    assert_eq!(one(mermaid).remarks[0].text, "These were ignored because they add no message: 1 × numbering, 1 × repetition.");
 }
 
 /// Spans of two services as exporters write them: first the last one that has ended.

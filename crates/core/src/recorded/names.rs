@@ -100,11 +100,18 @@ fn name_after_hosts(lines: &mut [EventLine<'_>], loggers: &[Logger<'_>]) {
         *name_counts.entry(host).or_default() += 1;
         *host_counts.entry(name).or_default() += 1;
     }
+    // The main process of every container has the id 1, and it is usually the only one that logs.
+    let has_container = pairs.iter().any(|(host, name)| name == "1" && name_counts[host.as_str()] == 1);
+    // Either all process ids get their host or none does, so that the lanes are named alike.
+    let ids_need_host = has_container || host_counts.values().any(|count| *count > 1);
     for line in lines {
         let Some(host) = host_of(line) else { continue };
-        // The main process of every container has the id 1.
-        let is_in_container = line.process == "1" || !loggers[line.logger].container.is_empty();
-        if host_counts[line.process.as_str()] > 1 || (line.name_kind == NameKind::Local && is_in_container) {
+        let is_in_container = !loggers[line.logger].container.is_empty();
+        let needs_host = match line.name_kind {
+            NameKind::Local => ids_need_host || is_in_container,
+            _ => host_counts[line.process.as_str()] > 1,
+        };
+        if needs_host {
             line.process = if name_counts[host.as_str()] == 1 { host } else { format!("{host} {}", line.process) };
         }
     }

@@ -178,7 +178,7 @@ impl DiagramReader {
         if !self.skipped_counts.is_empty() {
             let parts: Vec<String> =
                 self.skipped_counts.iter().map(|(construct, count)| format!("{count} × {construct}")).collect();
-            self.builder.add_remark(0, None, format!("Left out, because it means no message: {}.", parts.join(", ")));
+            self.builder.add_remark(0, None, format!("These were ignored because they add no message: {}.", parts.join(", ")));
         }
         let (skipped_branches, unread_lines) = (self.skipped_branches.clone(), self.unread_lines.clone());
         self.remark_on_lines(&skipped_branches, "this branch was left out, because a run takes only the first branch");
