@@ -26,7 +26,7 @@ impl SpeakerNotes {
             && session.lecture_drawing_link().is_none()
             && session.workspace.lectures.open.as_ref().is_none_or(|open| open.waiting.is_none());
         let (answer, explanation) = shows_run.then(|| right_answer(session)).flatten().unwrap_or_default();
-        let next_press = if shows_run { next_press(session) } else { "" }.to_owned();
+        let next_press = if shows_run { next_press(session) } else { MOVES_ON }.to_owned();
         let (progress, title, note, next) = match view {
             Some(view) if view.next_title.is_empty() => {
                 (view.progress, view.title, view.note, "This is the end of the lecture.".to_owned())
@@ -90,7 +90,9 @@ fn right_answer(session: &Session) -> Option<(String, String)> {
     Some((answers.join(", or "), active.turn_consequence.clone().unwrap_or(judgement.sentence)))
 }
 
-/// What Page Down does at the current question, if that isn't just to move on.
+const MOVES_ON: &str = "Moves on.";
+
+/// What Page Down does in the run that is shown.
 fn next_press(session: &Session) -> &'static str {
     let is_framed = session.view.presenting.is_some_and(|presenting| presenting.framed);
     match session.questions.active.as_ref().map(|active| (active.phase, active.stop_event)) {
@@ -99,7 +101,7 @@ fn next_press(session: &Session) -> &'static str {
         Some((Phase::Open, _)) if is_framed => "Reveals the answer.",
         Some((Phase::Open, _)) => "Highlights the choices.",
         Some((Phase::Running, _)) => "Skips ahead to the outcome.",
-        Some((Phase::Told, _)) | None => "",
+        Some((Phase::Told, _)) | None => MOVES_ON,
     }
 }
 
