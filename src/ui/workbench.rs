@@ -19,7 +19,7 @@ use super::work;
 use crate::document::full_title;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{ActMessage, Input, PanelMessage, SelectionMessage, Shown};
+use crate::session::{ActMessage, Input, Panel, PanelMessage, SelectionMessage, Shown};
 
 /// Time between two updates of a film's progress bar, ms.
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
@@ -30,7 +30,13 @@ pub fn top_strip(app: &App, dispatch: &Callback<Input>) -> Html {
     if full_session.view.presenting.is_some() || app.embed.is_some() {
         return html! {};
     }
-    html! { <>{ learn::lesson_strip(&full_session, dispatch) }{ question::strip(&full_session, dispatch) }</> }
+    html! {
+        <>
+            if full_session.view.panel == Panel::None { { work::warning(&full_session, dispatch) } }
+            { learn::lesson_strip(&full_session, dispatch) }
+            { question::strip(&full_session, dispatch) }
+        </>
+    }
 }
 
 /// The workbench's pictures and tools, in tab order; or a placeholder while the run loads.
@@ -132,7 +138,7 @@ pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Ht
     html! {
         <>
             { progress_notice(&full_session, dispatch) }
-            { work::warning(&full_session, dispatch) }
+            if full_session.view.panel != Panel::None { { work::warning(&full_session, dispatch) } }
             { panels::panel(&full_session, ctx.link(), dispatch, key_settings, app.film.as_ref().map(Film::progress), canvas_inputs) }
         </>
     }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, notice, open, overflow, painted, press, ready, start } from "./harness.mjs";
+import { addressed, axe, notice, open, overflow, painted, press, ready, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -103,7 +103,6 @@ test("a reload keeps a drawing, and a worksheet's answer that is still being typ
   await click(page, "Draw");
   await page.locator(".draw-text textarea").fill(DRAWING);
   await reloadNow(page);
-  await click(page, "Draw");
   assert.equal(await page.locator(".draw-text textarea").inputValue(), DRAWING);
   await click(page, "Let me fill in the timestamps");
   await page.waitForFunction(() => location.hash.startsWith("#worksheet="));
@@ -205,5 +204,37 @@ test("a damaged entry is reported, and costs neither itself nor the good ones", 
   await click(page, "Delete unreadable data");
   assert.deepEqual([await names(), await notice(page), await page.locator(".work-problem").count()], [["Good"], "", 0]);
   assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a reload returns to this tab's program, not to a draft that another tab began over it", async () => {
+  const { page, context } = await openWrite();
+  await nameProgram(page, "One");
+  await addressed(page);
+  const mine = await editor(page).inputValue();
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await ready(other);
+  await edit(other, () => 'algorithm "Two": "Another one"\non PING from q\n');
+  await page.waitForFunction(() => localStorage.getItem("orrery.programs").includes("Two"));
+  await reloadNow(page);
+  assert.equal(await editor(page).inputValue(), mine);
+  await context.close();
+});
+
+test("on a phone, the warning that nothing is saved covers no answer", async () => {
+  const refuseWrites = (page) =>
+    page.addInitScript(() => {
+      Storage.prototype.setItem = () => {
+        throw new DOMException("full", "QuotaExceededError");
+      };
+    });
+  const { page, context } = await open(site, { path: "/#lesson=transactions/1", view: null, width: 390, height: 844, prepare: refuseWrites });
+  await page.locator(".answer").first().click();
+  const warning = await page.locator(".work-warning").boundingBox();
+  for (const button of await page.locator(".main button:visible, .lesson button:visible").all()) {
+    const box = await button.boundingBox();
+    assert.ok(box.y + box.height <= warning.y || box.y >= warning.y + warning.height, await button.textContent());
+  }
   await context.close();
 });

@@ -27,6 +27,8 @@ pub struct SavedWork {
     /// Whether everything has been exported since the last change.
     pub(super) is_exported: bool,
     pub(super) file_request: Option<FileRequest>,
+    /// Whether the page was reloaded while the drawing was open, and hasn't shown it again yet.
+    pub(crate) returns_to_drawing: bool,
 }
 
 /// What is wrong with the store.

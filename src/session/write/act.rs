@@ -78,6 +78,8 @@ pub struct WritingPanel {
     pub saved: SavedPrograms,
     /// For each saved program whose run doesn't follow its text yet, that text, by the program's name.
     pub(in crate::session) saved_drafts: BTreeMap<String, String>,
+    /// The saved program that this tab had open before it was reloaded.
+    pub(crate) name_before_reload: Option<String>,
     /// Program that was deleted last, with its index.
     pub(in crate::session) last_deleted: Option<(usize, StoredProgram)>,
     /// Line that is being edited. Consecutive edits in it are undone together.

@@ -111,10 +111,13 @@ impl Session {
     /// After a link has opened a run, as a reload or Back does: continues the saved program that runs in it.
     pub(in crate::session) fn recognize_program(&mut self) {
         let (text, saved) = (self.program_text(), &self.workspace.writing.saved);
+        let own_name = self.workspace.writing.name_before_reload.as_ref();
         if text.is_empty() || saved.open_name.is_some() || self.view.presenting.is_some() {
             return;
         }
-        if let Some(program) = saved.list.iter().find(|program| program.text().as_deref() == Some(text)) {
+        // A draft in another tab can have the same last valid text as this tab's program.
+        let own = saved.list.iter().filter(|program| Some(&program.name) == own_name);
+        if let Some(program) = own.chain(&saved.list).find(|program| program.text().as_deref() == Some(text)) {
             self.continue_saved_program(program.name.clone());
         }
     }

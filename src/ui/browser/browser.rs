@@ -162,7 +162,7 @@ pub fn reveal_highlighted_line(viewport: &Element, fraction: f64) {
 }
 
 /// Storage of this tab: it outlives a reload and no more.
-fn tab_storage() -> Option<web_sys::Storage> {
+pub fn tab_storage() -> Option<web_sys::Storage> {
     web_sys::window()?.session_storage().ok().flatten()
 }
 

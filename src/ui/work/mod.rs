@@ -2,6 +2,7 @@
 
 mod list;
 mod saving;
+mod tab;
 
 pub use list::{item_list, section, warning};
 pub use saving::{Saving, connect, on_closing};

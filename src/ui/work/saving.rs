@@ -7,7 +7,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement};
 use yew::Callback;
 
-use crate::session::{FileRequest, Input, PanelMessage, Session, WorkMessage, connect_store, save_changes};
+use super::tab;
+use crate::session::{FileRequest, Input, Panel, PanelMessage, Session, WorkMessage, connect_store, save_changes};
 use crate::store::{Backend, Backup, StorageError};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -34,6 +35,8 @@ impl Backend for LocalStorage {
 /// Loads the user's work into the session. An embedded page neither loads nor saves anything.
 pub fn connect(session: &mut Session) {
     if !browser::is_embedded() {
+        session.workspace.writing.name_before_reload = tab::program();
+        session.workspace.work.returns_to_drawing = tab::was_drawing();
         connect_store(session, Rc::new(LocalStorage));
     }
 }
@@ -53,6 +56,11 @@ impl Saving {
             self.listeners = listen(session, dispatch);
         }
         save_changes(&mut session.borrow_mut());
+        // The run in the address opens first, because opening a run closes every panel.
+        let is_run_open = session.borrow().run.opening.is_none() && session.borrow().workspace.awaited.is_none();
+        if is_run_open && std::mem::take(&mut session.borrow_mut().workspace.work.returns_to_drawing) {
+            dispatch.emit(PanelMessage::Show(Panel::Draw).into());
+        }
         let request = session.borrow_mut().workspace.work.take_file_request();
         match request {
             // A browser that blocks downloads says so itself.
@@ -76,7 +84,11 @@ pub fn on_closing(callback: Callback<()>) -> Vec<EventListener> {
 
 fn listen(session: &SharedSession, dispatch: &Callback<Input>) -> Vec<EventListener> {
     let Some(window) = web_sys::window() else { return Vec::new() };
-    let mut listeners = on_closing(Callback::from(|()| _ = commit_focused_field()));
+    let closing_session = session.clone();
+    let mut listeners = on_closing(Callback::from(move |()| {
+        commit_focused_field();
+        tab::remember(&closing_session.borrow());
+    }));
     // A page that comes back from the browser's back-forward cache has missed the storage events in between.
     for name in ["storage", "pageshow"] {
         let dispatch = dispatch.clone();
