@@ -25,7 +25,22 @@ macro_rules! embedded_text {
     };
 }
 
-pub(crate) use embedded_text;
+/// A text that is gathered from the folders of all algorithms, given by its name in `build.rs`.
+#[cfg(not(all(feature = "editing", target_arch = "wasm32")))]
+macro_rules! gathered_text {
+    ($name:literal) => {
+        include_str!(concat!(env!("OUT_DIR"), "/", $name))
+    };
+}
+
+#[cfg(all(feature = "editing", target_arch = "wasm32"))]
+macro_rules! gathered_text {
+    ($name:literal) => {
+        crate::embedded::fetched($name)
+    };
+}
+
+pub(crate) use {embedded_text, gathered_text};
 
 /// Provides the fetched texts, by path. They are kept for as long as the page is open.
 pub fn provide(texts: BTreeMap<String, String>) {

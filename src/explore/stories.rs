@@ -1,21 +1,24 @@
 //! Story of each shipped run, and the idea of each algorithm, in words for a first look.
 //!
-//! `texts/stories.tsv` has a line for each run, `texts/ideas.tsv` one for each algorithm; their first lines name the
-//! columns.
+//! In an algorithm's folder, `stories.tsv` has a line for each run and `idea.tsv` has one for the algorithm. The tables
+//! here join those of all algorithms, and each line begins with the algorithm's id.
 
 use std::cell::Cell;
 
-const STORIES: &str = include_str!("texts/stories.tsv");
-const IDEAS: &str = include_str!("texts/ideas.tsv");
+use crate::embedded::gathered_text;
 
 thread_local! {
     /// Table of stories. It is large, so in the page it is empty until the second part of the program is loaded.
-    static LOADED_STORIES: Cell<&'static str> = const { Cell::new(if cfg!(feature = "parts") { "" } else { STORIES }) };
+    static LOADED_STORIES: Cell<&'static str> = const { Cell::new("") };
 }
 
 /// Makes the stories available. Their text is linked into the WebAssembly file that calls this function.
 pub fn load_stories() {
-    LOADED_STORIES.set(STORIES);
+    LOADED_STORIES.set(all_stories());
+}
+
+fn all_stories() -> &'static str {
+    gathered_text!("stories.tsv")
 }
 
 /// Story of a shipped run.
@@ -44,13 +47,14 @@ pub struct Idea {
 
 /// The story of this run.
 pub fn story(algorithm: &str, scenario: &str) -> Option<Story> {
-    let [ends_at, situation, question, end] = find_row(LOADED_STORIES.get(), &format!("{algorithm}\t{scenario}\t"))?;
+    let stories = if cfg!(feature = "parts") { LOADED_STORIES.get() } else { all_stories() };
+    let [ends_at, situation, question, end] = find_row(stories, &format!("{algorithm}\t{scenario}\t"))?;
     Some(Story { ends_at: ends_at.parse().ok()?, situation, question, ending: end })
 }
 
 /// The idea of this algorithm.
 pub fn idea(algorithm: &str) -> Option<Idea> {
-    let [purpose, rule, heading] = find_row(IDEAS, &format!("{algorithm}\t"))?;
+    let [purpose, rule, heading] = find_row(gathered_text!("ideas.tsv"), &format!("{algorithm}\t"))?;
     Some(Idea { purpose, rule, heading })
 }
 
@@ -73,11 +77,11 @@ mod tests {
     #[test]
     fn every_scenario_has_a_story_within_the_length_limits() {
         for entry in catalog::ALL {
-            assert!(idea(entry.card.id).is_some(), "{} has no line in texts/ideas.tsv", entry.card.id);
+            assert!(idea(entry.card.id).is_some(), "{} has no line in its idea.tsv", entry.card.id);
             for shipped in (entry.scenarios)() {
                 let story = story(entry.card.id, shipped.id);
                 let story =
-                    story.unwrap_or_else(|| panic!("{} {}: no line in texts/stories.tsv", entry.card.id, shipped.id));
+                    story.unwrap_or_else(|| panic!("{} {}: no line in its stories.tsv", entry.card.id, shipped.id));
                 assert!(story.ends_at > 0, "{} {}", entry.card.id, shipped.id);
                 assert!(story.ending.chars().count() <= 90 && story.question.chars().count() <= 60, "{}", shipped.id);
             }

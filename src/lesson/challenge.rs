@@ -144,7 +144,7 @@ pub fn shipped_challenges() -> Vec<Challenge> {
     return Vec::new();
     #[cfg(not(target_arch = "wasm32"))]
     {
-        let parsed = read_challenges(include_str!("shipped/challenges.json"));
+        let parsed = read_challenges(crate::embedded::gathered_text!("challenges.json"));
         debug_assert!(parsed.is_ok(), "{parsed:?}");
         parsed.unwrap_or_default()
     }

@@ -19,7 +19,7 @@ impl Questions {
     /// the first algorithm; the page fetches the other files and passes them to [`Questions::add`].
     pub fn shipped() -> Questions {
         let mut questions = Questions::default();
-        for (algorithm, text) in SHIPPED {
+        for (algorithm, text) in shipped_files() {
             let added = questions.add(algorithm, text);
             debug_assert_eq!(added, Ok(()), "{algorithm}");
         }
@@ -71,7 +71,13 @@ pub(super) fn parse_questions(text: &str) -> Result<Vec<Question>, QuestionError
 }
 
 #[cfg(target_arch = "wasm32")]
-const SHIPPED: &[(&str, &str)] = &[("two-phase-commit", include_str!("shipped/two-phase-commit.json"))];
+fn shipped_files() -> [(&'static str, &'static str); 1] {
+    use crate::embedded::embedded_text;
+    let text = embedded_text!("crates/atlas/src/algorithms/atomic_commitment/two_phase_commit/questions.json");
+    [("two-phase-commit", text)]
+}
 
 #[cfg(not(target_arch = "wasm32"))]
-use crate::catalog::QUESTIONS as SHIPPED;
+fn shipped_files() -> &'static [(&'static str, &'static str)] {
+    crate::catalog::QUESTIONS
+}

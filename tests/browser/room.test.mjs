@@ -123,7 +123,7 @@ test("Page Down frames the answers and then reveals the right one, and a digit a
 });
 
 test("no answer runs out of its box, before and after it was given", async () => {
-  const folder = new URL("../../src/question/shipped/", import.meta.url);
+  const folder = new URL("../../dist/questions/", import.meta.url);
   const places = readdirSync(folder).flatMap((file) => {
     const counted = new Map();
     return JSON.parse(readFileSync(new URL(file, folder), "utf8")).map(({ scenario, ask, answers }) => {

@@ -14,14 +14,15 @@ use orrery::sim::Action;
 use orrery::trace::Decision;
 
 use crate::support::sessions::play;
+use crate::support::texts;
 
 fn read(file: &str) -> String {
     fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(file)).expect("the file is there")
 }
 
-/// As the file is now, so that it can be changed without building anything.
+/// As the files are now, so that they can be changed without building anything.
 fn challenges() -> Vec<Challenge> {
-    read_challenges(&read("src/lesson/shipped/challenges.json")).unwrap_or_else(|error| panic!("{error}"))
+    read_challenges(&texts::challenges()).unwrap_or_else(|error| panic!("{error}"))
 }
 
 /// For each challenge acts that nearly do it, with all rules.
@@ -247,7 +248,7 @@ fn a_bad_link_or_file_is_refused_in_a_sentence() {
     let whole = Attempt { challenge: "lost-write".to_owned(), is_rule_off: true, decisions: Vec::new() };
     assert_eq!(whole.to_link().as_deref(), Some("#challenge=lost-write/without"));
     assert_eq!(Attempt::from_link("#challenge=lost-write/without"), Ok(whole));
-    let text = read("src/lesson/shipped/challenges.json");
+    let text = texts::challenges();
     for (text, place) in [
         ("{}".to_owned(), "cannot be read"),
         (" ".repeat(200_000), "longer than"),

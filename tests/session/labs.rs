@@ -1,5 +1,6 @@
 //! Laboratories: what they compute, the way through each, and their addresses.
 
+use orrery::catalog::QUESTIONS;
 use orrery::history::{self, SequentialSpec};
 use orrery::lab::certain::{INITIAL_VALUES, Round};
 use orrery::lab::partition::{ClientResult, Policy, StoreSettings};
@@ -217,9 +218,8 @@ fn every_way_on_leads_somewhere() {
     for link in WORDS.lines().filter_map(|line| line.strip_prefix("link-")?.split_once(" = ")?.1.split('|').next()) {
         match link.strip_prefix("#question=").and_then(QuestionRef::parse) {
             Some(next) => {
-                let file =
-                    format!("{}/src/question/shipped/{}.json", env!("CARGO_MANIFEST_DIR"), next.algorithm.unwrap());
-                assert!(std::fs::read_to_string(file).unwrap().contains(&format!("\"{}\",", next.scenario)), "{link}");
+                let (_, text) = QUESTIONS.iter().find(|(id, _)| Some(*id) == next.algorithm.as_deref()).expect(link);
+                assert!(text.contains(&format!("\"{}\",", next.scenario)), "{link}");
             }
             None => assert!(Lab::from_link(link).is_some(), "{link}"),
         }

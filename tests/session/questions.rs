@@ -2,13 +2,11 @@
 
 use crate::support::golden;
 
-use std::fs;
-use std::path::PathBuf;
 use std::rc::Rc;
 
 use golden::golden;
 
-use crate::support::Dice;
+use crate::support::{Dice, texts};
 use orrery::catalog::{self, CatalogEntry};
 use orrery::model::ProcessId;
 use orrery::question::{Event, GivenAnswer, Pattern, Question, Questions};
@@ -28,20 +26,10 @@ const SAME_ANSWER: &[(&str, &str)] = &[
 /// As the files are now, so that they can be changed without building anything.
 fn questions() -> Questions {
     let mut questions = Questions::default();
-    for (algorithm, text) in files() {
+    for (algorithm, text) in texts::questions() {
         questions.add(&algorithm, &text).unwrap_or_else(|error| panic!("{algorithm}: {error}"));
     }
     questions
-}
-
-/// Every file of questions, by the id of its algorithm.
-fn files() -> Vec<(String, String)> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("src/question/shipped");
-    let paths = fs::read_dir(folder).expect("the folder is there").map(|entry| entry.expect("readable").path());
-    let mut paths: Vec<PathBuf> = paths.collect();
-    paths.sort();
-    let id = |path: &PathBuf| path.file_stem().expect("a name").to_string_lossy().into_owned();
-    paths.iter().map(|path| (id(path), fs::read_to_string(path).expect("readable"))).collect()
 }
 
 fn record(entry: &CatalogEntry, plan: Plan) -> Recording {
@@ -118,7 +106,7 @@ fn any_question() -> Question {
 #[test]
 fn every_file_is_built_in() {
     let shipped = Questions::shipped();
-    for (algorithm, _) in files() {
+    for (algorithm, _) in texts::questions() {
         assert!(catalog::find(&algorithm).is_some(), "there is no algorithm {algorithm}");
         assert_eq!(shipped.of_algorithm(&algorithm), questions().of_algorithm(&algorithm), "{algorithm}");
     }

@@ -19,6 +19,7 @@ pub mod schedules;
 pub mod sessions;
 pub mod shell;
 pub mod steps;
+pub mod texts;
 pub mod transient_faults;
 
 use std::rc::Rc;

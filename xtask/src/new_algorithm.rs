@@ -4,20 +4,26 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use orrery_gather::{Atlas, CHAPTERS};
+
 use crate::options::Options;
 use crate::process::answer;
 use crate::{Failure, TaskResult, root};
 
 /// The files of an algorithm's folder.
-const FILES: [(&str, &str); 5] = [
+const FILES: [(&str, &str); 8] = [
     ("mod.rs", include_str!("../template/mod.rs")),
     ("card.rs", include_str!("../template/card.rs")),
     ("properties.rs", include_str!("../template/properties.rs")),
     ("scenarios.rs", include_str!("../template/scenarios.rs")),
     ("tests.rs", include_str!("../template/tests.rs")),
+    ("idea.tsv", include_str!("../template/idea.tsv")),
+    ("stories.tsv", include_str!("../template/stories.tsv")),
+    ("questions.json", include_str!("../template/questions.json")),
 ];
 
-const CATALOGUE: &str = "crates/atlas/src/catalog/atlas.rs";
+/// The distance between ranks, which leaves room to put an algorithm between two others.
+const RANK_STEP: u64 = 10;
 /// Folder of an algorithm if no other is named.
 const DEFAULT_FOLDER: &str = "own";
 
@@ -91,8 +97,8 @@ fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
     let read = |path: &str| {
         fs::read_to_string(root.join(path)).map_err(|error| Failure(format!("{path} cannot be read: {error}.")))
     };
-    let catalogue = read(CATALOGUE)?;
-    if home.exists() || catalogue.contains(&format!("\"{}\"", name.id)) {
+    let atlas = Atlas::read(root).map_err(|error| Failure(format!("{error}.")))?;
+    if home.exists() || atlas.algorithms().any(|algorithm| algorithm.id == name.id) {
         return Err(format!("there is an algorithm `{}` already.", name.id).into());
     }
     let mut changed = Vec::new();
@@ -106,7 +112,12 @@ fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
             with_module(&read("crates/atlas/src/algorithms/mod.rs")?, folder),
         ));
     }
-    changed.push((CATALOGUE.to_owned(), listed(&catalogue, name, folder)?));
+    let (chapter, rank) = position_in_course(&atlas, folder).unwrap_or((&name.title, RANK_STEP));
+    if atlas.chapters.iter().all(|other| other.title != chapter) {
+        changed.push((CHAPTERS.to_owned(), with_chapter(&read(CHAPTERS)?, chapter)));
+    }
+    let listing_file = format!("crates/atlas/src/algorithms/{folder}/{}/listing.json", name.file);
+    changed.push((listing_file, listing(name, chapter, rank)));
     for (file, template) in FILES {
         let text = name.fill_in(template).replace("use orrery::", "use crate::");
         changed.push((format!("crates/atlas/src/algorithms/{folder}/{}/{file}", name.file), text));
@@ -131,18 +142,21 @@ fn with_module(text: &str, name: &str) -> String {
     lines.join("\n") + "\n"
 }
 
-/// The atlas with one more line, after the last algorithm of the same folder; without any, in a chapter of its own.
-fn listed(catalogue: &str, name: &Name, folder: &str) -> TaskResult<String> {
-    let Name { id, file, type_name, title } = name;
-    let line = format!("        \"{id}\" = {folder}::{file}::{type_name};\n");
-    let mut text = catalogue.to_owned();
-    let last = text.rfind(&format!(" = {folder}::")).and_then(|entry| Some(entry + text[entry..].find(";\n")? + 2));
-    match (last, text.rfind("}\n")) {
-        (Some(after), _) => text.insert_str(after, &line),
-        (None, Some(end)) => text.insert_str(end, &format!("    \"{title}\" {{\n{line}    }}\n")),
-        (None, None) => return Err(format!("{CATALOGUE} has no list of algorithms that this command knows.").into()),
-    }
-    Ok(text)
+/// The chapter of the last algorithm in this family, and a rank at the end of that chapter.
+fn position_in_course<'a>(atlas: &'a Atlas, family: &str) -> Option<(&'a str, u64)> {
+    let chapter =
+        atlas.chapters.iter().rfind(|chapter| chapter.algorithms.iter().any(|other| other.family == family))?;
+    Some((&chapter.title, chapter.algorithms.last()?.rank + RANK_STEP))
+}
+
+/// The list of chapters with one more at its end.
+fn with_chapter(chapters: &str, title: &str) -> String {
+    let others = chapters.trim_end().trim_end_matches(']').trim_end();
+    format!("{others},\n  {{\"title\": {title:?}}}\n]\n")
+}
+
+fn listing(Name { id, type_name, .. }: &Name, chapter: &str, rank: u64) -> String {
+    format!("{{\n  \"id\": {id:?},\n  \"type\": {type_name:?},\n  \"chapter\": {chapter:?},\n  \"rank\": {rank}\n}}\n")
 }
 
 #[cfg(test)]
@@ -168,17 +182,25 @@ mod tests {
     }
 
     #[test]
-    fn the_catalogue_lists_it_beside_the_others_of_its_folder() {
-        let catalogue = fs::read_to_string(root().join(CATALOGUE)).expect("the catalogue can be read");
-        let name = Name::new("token-ring").expect("it is a name");
-        let beside = listed(&catalogue, &name, "mutual_exclusion").expect("it has its list");
-        assert_eq!(beside.lines().count(), catalogue.lines().count() + 1);
-        let line = beside.lines().position(|line| line.contains("\"token-ring\"")).expect("it is listed");
-        assert!(beside.lines().take(line).any(|line| line.contains("\"suzuki-kasami\"")));
-        assert_eq!(beside.lines().nth(line + 1), Some("    }"), "it is the last of its chapter");
-        let alone = listed(&catalogue, &name, "own").expect("it has its list");
-        assert!(
-            alone.ends_with("    \"Token ring\" {\n        \"token-ring\" = own::token_ring::TokenRing;\n    }\n}\n")
-        );
+    fn a_new_algorithm_is_gathered_after_its_family_or_in_a_chapter_of_its_own() {
+        let project = std::env::temp_dir().join(format!("orrery-new-algorithm-{}", std::process::id()));
+        for (file, text) in [
+            (CHAPTERS, "[\n  {\"title\": \"Clocks\"}\n]\n"),
+            ("crates/atlas/src/algorithms/mod.rs", "//! No algorithms yet.\n"),
+        ] {
+            let file = project.join(file);
+            fs::create_dir_all(file.parent().expect("it is in a folder")).expect("the folder can be made");
+            fs::write(file, text).expect("the file can be written");
+        }
+        let add = |id| write(&project, &Name::new(id).expect("it is a name"), "own").is_ok();
+        assert_eq!(["token-ring", "gossip", "gossip"].map(add), [true, true, false]);
+
+        let atlas = Atlas::read(&project).expect("the listings can be read");
+        let chapter = &atlas.chapters[1];
+        let listed: Vec<_> = chapter.algorithms.iter().map(|algorithm| algorithm.type_name.as_str()).collect();
+        assert_eq!((chapter.title.as_str(), listed), ("Token ring", vec!["TokenRing", "Gossip"]));
+        let [(_, ideas), (_, stories)] = atlas.tables().expect("the tables can be read");
+        assert!(ideas.contains("\ngossip\t") && stories.starts_with("token-ring\tlost-hello\t"));
+        fs::remove_dir_all(project).expect("the folder can be removed");
     }
 }

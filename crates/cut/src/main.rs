@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 use std::{env, fs};
 
+use orrery_gather::Atlas;
 use wasm_split_cli_support::{Options, transform};
 
 /// How the names of the program's files begin, after its name in Cargo.toml.
@@ -46,7 +47,11 @@ const ANY_TYPE: &str =
 const TEXTS: [&str; 5] = ["explore", "labs", "lessons", "questions", "source"];
 
 /// The files that `embedded_text!` may name: a folder, and the end of their names.
-const EMBEDDED: [(&str, &str); 2] = [("static", ".css"), ("docs", "language.md")];
+const EMBEDDED: [(&str, &str); 3] = [
+    ("static", ".css"),
+    ("docs", "language.md"),
+    ("crates/atlas/src/algorithms/atomic_commitment/two_phase_commit", "questions.json"),
+];
 
 type Done<T = ()> = Result<T, Box<dyn Error>>;
 
@@ -55,17 +60,42 @@ fn main() -> Done {
         |name: &str| env::var_os(name).map(PathBuf::from).ok_or(format!("{name} is not set: Trunk calls this program"));
     let (source, staging) = (folder("TRUNK_SOURCE_DIR")?, folder("TRUNK_STAGING_DIR")?);
     let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let atlas = Atlas::read(&source)?;
     let script = script(&staging)?;
     let mut programs = vec![staging.join(format!("{script}_bg.wasm"))];
     if env::var_os(CUT_VARIABLE).is_some() {
         programs.extend(cut(&source, &staging, &script, release)?);
     } else {
-        gather_embedded(&source, &staging)?;
+        gather_embedded(&atlas, &source, &staging)?;
     }
     if release {
         optimize(&programs)?;
     }
+    write_exercises(&atlas, &staging)?;
+    keep_only_rust(&staging.join("source"))?;
     gather_texts(&staging)
+}
+
+/// Writes the questions and challenges from the algorithms' folders to where the page fetches them.
+fn write_exercises(atlas: &Atlas, staging: &Path) -> Done {
+    fs::create_dir_all(staging.join("questions"))?;
+    for (id, text) in atlas.questions()? {
+        fs::write(staging.join(format!("questions/{id}.json")), text)?;
+    }
+    Ok(fs::write(staging.join("lessons/challenges.json"), atlas.challenges()?)?)
+}
+
+/// Removes the texts that Trunk copied along with the algorithms' source code, so that they aren't published twice.
+fn keep_only_rust(folder: &Path) -> Done {
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        if path.is_dir() {
+            keep_only_rust(&path)?;
+        } else if path.extension().is_none_or(|extension| extension != "rs") {
+            fs::remove_file(path)?;
+        }
+    }
+    Ok(())
 }
 
 /// Replaces the staged program with its first part, and returns the files of the other parts.
@@ -126,8 +156,8 @@ fn gather_texts(staging: &Path) -> Done {
 }
 
 /// Writes the texts that a page that is being edited fetches instead of having them compiled in: see `src/embedded.rs`.
-fn gather_embedded(source: &Path, staging: &Path) -> Done {
-    let mut texts = BTreeMap::new();
+fn gather_embedded(atlas: &Atlas, source: &Path, staging: &Path) -> Done {
+    let mut texts = BTreeMap::from(atlas.tables()?.map(|(name, table)| (name.to_owned(), table)));
     for (folder, ending) in EMBEDDED {
         for entry in fs::read_dir(source.join(folder))? {
             let path = format!("{folder}/{}", entry?.file_name().to_string_lossy());

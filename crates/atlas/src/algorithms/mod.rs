@@ -1,8 +1,9 @@
-//! The atlas: one folder a family, and in it one folder an algorithm. The chapters are in `crates/atlas/src/catalog/atlas.rs`.
+//! The atlas: one folder a family, and in it one folder an algorithm. The chapters are in `catalog/chapters.json`.
 //!
 //! Inside an algorithm's folder: `mod.rs` is the page beside the textbook (state, messages, handlers), `card.rs` its
 //! card and pseudocode, `properties.rs` what it promises, `scenarios.rs` the runs that come with it, `appearance.rs`
-//! how the pictures show a process, `words.rs` the sentences that tell its steps.
+//! how the pictures show a process, `words.rs` the sentences that tell its steps. `listing.json` puts it in the
+//! catalog, and `idea.tsv`, `stories.tsv`, `questions.json`, and `challenges.json` hold its texts.
 
 pub mod atomic_commitment;
 pub mod broadcast;

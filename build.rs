@@ -1,0 +1,22 @@
+//! Gathers the texts in the algorithms' folders for `gathered_text!` in `src/embedded.rs`.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use orrery_gather::{ALGORITHMS, Atlas};
+
+fn main() -> Result<(), Box<dyn Error>> {
+    if env::var_os("CARGO_FEATURE_EDITING").is_some() && env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
+        // A page that is being edited fetches its texts, so a change to one must not start a build.
+        println!("cargo::rerun-if-changed=build.rs");
+        return Ok(());
+    }
+    println!("cargo::rerun-if-changed={ALGORITHMS}");
+    let atlas = Atlas::read(Path::new("."))?;
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    for (name, table) in atlas.tables()? {
+        fs::write(out.join(name), table)?;
+    }
+    Ok(fs::write(out.join("challenges.json"), atlas.challenges()?)?)
+}

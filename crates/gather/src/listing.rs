@@ -1,0 +1,130 @@
+//! Finds the algorithms, and reads from each one's `listing.json` where it belongs in the course.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use crate::{ALGORITHMS, CHAPTERS, Error, read};
+
+const LISTING: &str = "listing.json";
+const FIELDS: [&str; 5] = ["id", "type", "chapter", "rank", "other-names"];
+
+/// All algorithms, by chapter.
+pub struct Atlas {
+    pub chapters: Vec<Chapter>,
+    /// The files that change when an algorithm is added, removed, or listed differently. No text is among them.
+    pub sources: Vec<PathBuf>,
+}
+
+/// A chapter of the course.
+pub struct Chapter {
+    pub title: String,
+    /// The ids of related algorithms in other chapters.
+    pub related: Vec<String>,
+    /// The algorithms, in the order of study.
+    pub algorithms: Vec<Algorithm>,
+}
+
+/// An algorithm's folder, and what its listing says.
+pub struct Algorithm {
+    pub id: String,
+    pub folder: PathBuf,
+    /// The name of the module that contains the algorithm's module.
+    pub family: String,
+    pub module: String,
+    /// The name of the type that implements the algorithm.
+    pub type_name: String,
+    /// Its position in its chapter. Lower ranks come first.
+    pub rank: u64,
+    /// Other names for the search, separated by semicolons.
+    pub other_names: Option<String>,
+}
+
+impl Atlas {
+    /// Reads the listings of the project in the folder `top`.
+    pub fn read(top: &Path) -> Result<Atlas, Error> {
+        let families = top.join(ALGORITHMS);
+        let mut chapters = read_chapters(&top.join(CHAPTERS))?;
+        let mut sources = vec![top.join(CHAPTERS), families.join("mod.rs")];
+        for family in subfolders(&families)?.iter().filter(|family| family.join("mod.rs").exists()) {
+            sources.push(family.join("mod.rs"));
+            for folder in subfolders(family)? {
+                if folder.join("mod.rs").exists() || folder.join(LISTING).exists() {
+                    sources.push(folder.join(LISTING));
+                    add_algorithm(&mut chapters, family, folder)?;
+                }
+            }
+        }
+        for chapter in &mut chapters {
+            chapter.algorithms.sort_by_key(|algorithm| algorithm.rank);
+        }
+        Ok(Atlas { chapters, sources })
+    }
+
+    /// All algorithms, in the order of the course.
+    pub fn algorithms(&self) -> impl Iterator<Item = &Algorithm> {
+        self.chapters.iter().flat_map(|chapter| &chapter.algorithms)
+    }
+}
+
+fn read_chapters(file: &Path) -> Result<Vec<Chapter>, Error> {
+    let json = read_json(file)?;
+    let list = json.as_array().ok_or_else(|| Error::new(file, "expected a list of chapters"))?;
+    let chapter = |chapter: &Value| {
+        let related: Option<Vec<String>> = serde_json::from_value(chapter["also"].clone())
+            .map_err(|_| Error::new(file, "\"also\" must be a list of ids"))?;
+        let title = text_field(file, chapter, "title")?;
+        Ok(Chapter { title, related: related.unwrap_or_default(), algorithms: Vec::new() })
+    };
+    list.iter().map(chapter).collect()
+}
+
+fn add_algorithm(chapters: &mut [Chapter], family: &Path, folder: PathBuf) -> Result<(), Error> {
+    let file = folder.join(LISTING);
+    let listing = read_json(&file)?;
+    let mut fields = listing.as_object().into_iter().flat_map(|listing| listing.keys());
+    if let Some(unknown) = fields.find(|field| !FIELDS.contains(&field.as_str())) {
+        return Err(Error::new(&file, format!("unknown field {unknown:?}; expected one of: {}", FIELDS.join(", "))));
+    }
+    let id = text_field(&file, &listing, "id")?;
+    if let Some(other) = chapters.iter().flat_map(|chapter| &chapter.algorithms).find(|other| other.id == id) {
+        return Err(Error::new(&file, format!("{} already has the id {id:?}; choose another", other.folder.display())));
+    }
+    let title = text_field(&file, &listing, "chapter")?;
+    let Some(chapter) = chapters.iter_mut().find(|chapter| chapter.title == title) else {
+        return Err(Error::new(&file, format!("unknown chapter {title:?}; use one from {CHAPTERS}, or add it there")));
+    };
+    chapter.algorithms.push(Algorithm {
+        id,
+        family: name_of(family),
+        module: name_of(&folder),
+        type_name: text_field(&file, &listing, "type")?,
+        rank: listing["rank"].as_u64().ok_or_else(|| Error::new(&file, "\"rank\" must be a whole number"))?,
+        other_names: listing.get("other-names").map(|_| text_field(&file, &listing, "other-names")).transpose()?,
+        folder,
+    });
+    Ok(())
+}
+
+fn read_json(file: &Path) -> Result<Value, Error> {
+    let missing = || Error::new(file, "this file is missing; docs/adding-an-algorithm.md describes it");
+    serde_json::from_str(&read(file)?.ok_or_else(missing)?).map_err(|error| Error::new(file, error))
+}
+
+fn text_field(file: &Path, object: &Value, name: &str) -> Result<String, Error> {
+    object[name].as_str().map(str::to_owned).ok_or_else(|| Error::new(file, format!("{name:?} must be a string")))
+}
+
+/// The folders in a folder, sorted so that the result doesn't depend on the file system.
+fn subfolders(folder: &Path) -> Result<Vec<PathBuf>, Error> {
+    let paths = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut paths: Vec<PathBuf> = paths.map_err(|error| Error::new(folder, error))?;
+    paths.retain(|path| path.is_dir());
+    paths.sort();
+    Ok(paths)
+}
+
+fn name_of(folder: &Path) -> String {
+    folder.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
