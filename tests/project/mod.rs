@@ -2,6 +2,7 @@
 
 mod architecture;
 mod examples;
+mod labels;
 mod names;
 mod readme;
 mod sentences;

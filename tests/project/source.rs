@@ -8,6 +8,17 @@ use orrery::session::{PlaybackMessage, Session, ViewMessage};
 /// Where the page keeps what it can load: see `index.html`.
 const SERVED: [&str; 2] = ["crates/atlas/src/algorithms/", "crates/core/src/sim/stack.rs"];
 
+/// The labels that a line of this file names, as string literals or as constants from the `label.rs` next to it.
+fn labels_in(line: &str, file: &Path) -> Vec<String> {
+    let constants = line.split("label::").skip(1).map(|rest| {
+        let name = rest.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default();
+        let declared = std::fs::read_to_string(file.with_file_name("label.rs")).expect("the folder has its labels");
+        let (_, value) = declared.split_once(&format!("const {name}: &str = \"")).expect("the label is declared");
+        value.split('"').next().unwrap_or_default().to_owned()
+    });
+    line.split('"').skip(1).step_by(2).map(str::to_owned).chain(constants).collect()
+}
+
 #[test]
 fn every_step_of_every_algorithm_lights_the_line_that_names_it() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -36,9 +47,10 @@ fn every_step_of_every_algorithm_lights_the_line_that_names_it() {
                             text.contains("step(") || text.contains("ignore("),
                             "{name}, event {event}: {file}:{line} is {text}"
                         );
-                        let quoted = effects.steps.iter().any(|step| text.contains(&format!("\"{}\"", step.label)));
+                        let labels = labels_in(text, &root.join(&file));
+                        let named = effects.steps.iter().any(|step| labels.iter().any(|label| label == step.label));
                         let ignored = effects.ignored.is_some();
-                        assert!(quoted || ignored || !text.contains('"'), "{name}, event {event}: {text}");
+                        assert!(named || ignored || labels.is_empty(), "{name}, event {event}: {text}");
                         lines += 1;
                     }
                 }

@@ -11,9 +11,11 @@ use crate::process::answer;
 use crate::{Failure, TaskResult, root};
 
 /// The files of an algorithm's folder.
-const FILES: [(&str, &str); 8] = [
+const FILES: [(&str, &str); 10] = [
     ("mod.rs", include_str!("../template/mod.rs")),
     ("card.rs", include_str!("../template/card.rs")),
+    ("label.rs", include_str!("../template/label.rs")),
+    ("reason.rs", include_str!("../template/reason.rs")),
     ("properties.rs", include_str!("../template/properties.rs")),
     ("scenarios.rs", include_str!("../template/scenarios.rs")),
     ("tests.rs", include_str!("../template/tests.rs")),

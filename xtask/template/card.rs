@@ -1,5 +1,6 @@
 //! What the algorithm assumes, costs and says, line by line.
 
+use super::label;
 use orrery::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -21,10 +22,10 @@ pub const CARD: Card = Card {
     costs: &[],
     // The text of the source. The labels are those of `ctx.step`.
     pseudocode: &[
-        line("greet", "upon start, and upon GREET:  missing := others; send HELLO to them"),
-        line("answer", "upon HELLO from j:  send WELCOME to j"),
-        line("welcome", "upon WELCOME from j:  missing := missing ∖ {j}"),
-        line("again", "upon no answer for too long:  send HELLO to all in missing"),
+        line(label::GREET, "upon start, and upon GREET:  missing := others; send HELLO to them"),
+        line(label::ANSWER, "upon HELLO from j:  send WELCOME to j"),
+        line(label::WELCOME, "upon WELCOME from j:  missing := missing ∖ {j}"),
+        line(label::AGAIN, "upon no answer for too long:  send HELLO to all in missing"),
     ],
     // Where this differs from the source, and what it leaves out.
     simplified: &[],

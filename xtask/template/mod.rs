@@ -3,7 +3,9 @@
 //! Source: author, title, year, section.
 
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 #[cfg(test)]
 mod tests;
@@ -81,7 +83,7 @@ impl Algorithm for NewAlgorithm {
     }
 
     fn on_timer(&mut self, Timer::AnswersDue: Timer, ctx: &mut Context<'_, Self>) {
-        ctx.step("again");
+        ctx.step(label::AGAIN);
         self.greet(ctx);
     }
 
@@ -90,7 +92,7 @@ impl Algorithm for NewAlgorithm {
     }
 
     fn refusal(&self, Request::Greet: &Request) -> Option<&'static str> {
-        (!self.missing.is_empty()).then_some("it still waits for answers")
+        (!self.missing.is_empty()).then_some(reason::STILL_WAITING)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -101,7 +103,7 @@ impl Algorithm for NewAlgorithm {
 /// One function for each "upon" of the source. `ctx.step` names the line of the pseudocode.
 impl NewAlgorithm {
     fn upon_greet(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("greet");
+        ctx.step(label::GREET);
         self.missing = ctx.others().collect();
         self.greet(ctx);
     }
@@ -112,15 +114,15 @@ impl NewAlgorithm {
     }
 
     fn upon_hello(&mut self, from: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("answer");
+        ctx.step(label::ANSWER);
         ctx.send(from, Message::Welcome);
     }
 
     fn upon_welcome(&mut self, from: ProcessId, ctx: &mut Context<'_, Self>) {
         if !self.missing.remove(&from) {
-            return ctx.ignore("it has answered before");
+            return ctx.ignore(reason::ALREADY_ANSWERED);
         }
-        ctx.step("welcome");
+        ctx.step(label::WELCOME);
         if self.missing.is_empty() {
             ctx.cancel_timer(Timer::AnswersDue);
             ctx.indicate(Indication::Complete);

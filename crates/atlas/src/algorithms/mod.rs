@@ -2,8 +2,9 @@
 //!
 //! Inside an algorithm's folder: `mod.rs` is the page beside the textbook (state, messages, handlers), `card.rs` its
 //! card and pseudocode, `properties.rs` what it promises, `scenarios.rs` the runs that come with it, `appearance.rs`
-//! how the pictures show a process, `words.rs` the sentences that tell its steps. `listing.json` puts it in the
-//! catalog, and `idea.tsv`, `stories.tsv`, `questions.json`, and `challenges.json` hold its texts.
+//! how the pictures show a process, `words.rs` the sentences that tell its steps. `label.rs` and `reason.rs`
+//! declare the labels of its steps and its reasons for ignoring an event. `listing.json` puts it in the catalog, and
+//! `idea.tsv`, `stories.tsv`, `questions.json`, and `challenges.json` hold its texts.
 
 pub mod atomic_commitment;
 pub mod broadcast;

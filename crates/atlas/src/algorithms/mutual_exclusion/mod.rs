@@ -7,6 +7,7 @@ pub mod lease_lock;
 pub mod maekawa;
 pub mod mutex_client;
 pub mod raymond;
+mod reason;
 pub mod ricart_agrawala;
 pub mod suzuki_kasami;
 pub mod token_ring_mutex;

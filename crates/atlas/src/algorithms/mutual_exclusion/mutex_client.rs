@@ -1,6 +1,7 @@
 //! The client interface that the algorithms of mutual exclusion share: a process asks for the critical section, is in
 //! it for a while, and leaves it.
 
+use super::reason;
 use crate::sim::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
@@ -30,9 +31,9 @@ impl Request {
     pub fn refusal_in(self, state: State) -> Option<&'static str> {
         match (self, state) {
             (Request::Enter, State::Released) | (Request::Leave, State::Held) => None,
-            (Request::Enter, State::Wanted) => Some("it has asked already"),
-            (Request::Enter, State::Held) => Some("it is inside already"),
-            (Request::Leave, State::Released | State::Wanted) => Some("it is not inside"),
+            (Request::Enter, State::Wanted) => Some(reason::ALREADY_ASKED),
+            (Request::Enter, State::Held) => Some(reason::ALREADY_INSIDE),
+            (Request::Leave, State::Released | State::Wanted) => Some(reason::NOT_INSIDE),
         }
     }
 }

@@ -4,6 +4,7 @@
 use std::fmt::Display;
 use std::hash::Hash;
 
+use super::reason;
 use crate::faults::When;
 use crate::model::{IndicationKind, MILLISECOND, ProcessId, Set, Time};
 use crate::sim::{self, Action, Plan, RequestKind};
@@ -51,7 +52,7 @@ impl Request {
     /// Why a process with links to `others` refuses this request; `None` if it accepts.
     pub fn refused_by(self, others: &Set<ProcessId>) -> Option<&'static str> {
         match self {
-            Request::Send(to) if !others.contains(&to) => Some("there is no link to that process"),
+            Request::Send(to) if !others.contains(&to) => Some(reason::NO_LINK),
             Request::Send(_) | Request::Local => None,
         }
     }

@@ -1,5 +1,6 @@
 //! What Spanner's commit wait assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -24,20 +25,23 @@ pub const CARD: Card = Card {
         ("messages for a read", "4, and no locks"),
     ],
     pseudocode: &[
-        line("write", "client, upon WRITE:  send WRITE to the shard, or to that of x if both are written"),
-        line("lock", "shard, upon WRITE or PREPARE:  when nobody else writes here, lock"),
-        line("prepare", "    the shard of y, for both:  last := last + 1; send PREPARED(last) to that of x"),
-        line("choose", "when locked, and prepared if both are written:"),
-        line("choose", "    s := greatest of: latest time when the request came, PREPARED, last + 1;  last := s"),
+        line(label::WRITE, "client, upon WRITE:  send WRITE to the shard, or to that of x if both are written"),
+        line(label::LOCK, "shard, upon WRITE or PREPARE:  when nobody else writes here, lock"),
+        line(label::PREPARE, "    the shard of y, for both:  last := last + 1; send PREPARED(last) to that of x"),
+        line(label::CHOOSE, "when locked, and prepared if both are written:"),
+        line(label::CHOOSE, "    s := greatest of: latest time when the request came, PREPARED, last + 1;  last := s"),
         line(
-            "commit",
+            label::COMMIT,
             "when s is certainly past:  write (value, s); send DONE(s) to the client, COMMIT(s) to the other shard",
         ),
-        line("apply", "upon COMMIT(s):  write (value, s); unlock"),
-        line("read", "client, upon READ:  s := latest time that it can be now; send READ(s) to both shards"),
-        line("promise", "shard, upon READ(s):  last := max(last, s), so that nothing later gets a timestamp up to s"),
-        line("answer", "    when no transaction that is under way can get one either:  send VALUE(value at s)"),
-        line("end", "client, upon all answers:  the transaction is over"),
+        line(label::APPLY, "upon COMMIT(s):  write (value, s); unlock"),
+        line(label::READ, "client, upon READ:  s := latest time that it can be now; send READ(s) to both shards"),
+        line(
+            label::PROMISE,
+            "shard, upon READ(s):  last := max(last, s), so that nothing later gets a timestamp up to s",
+        ),
+        line(label::ANSWER, "    when no transaction that is under way can get one either:  send VALUE(value at s)"),
+        line(label::END, "client, upon all answers:  the transaction is over"),
     ],
     simplified: &[
         "Each shard is a group of replicas that agree by Paxos. Here it is one process that does not fail.",

@@ -10,8 +10,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod shard;
 mod versions;
@@ -105,28 +107,28 @@ impl Algorithm for Spanner {
             (Self::Shard(shard), message) => shard.on_message(from, message, ctx),
             (Self::Client(client), Message::Done { number, at }) => client.upon_done(number, at, ctx),
             (Self::Client(client), Message::Value { number, value }) => client.upon_value(from, number, value, ctx),
-            (Self::Client(_), _) => ctx.ignore("it is meant for a shard"),
+            (Self::Client(_), _) => ctx.ignore(reason::FOR_SHARD),
         }
     }
 
     fn on_timer(&mut self, Timer::WaitOver: Timer, ctx: &mut Ctx<'_>) {
         match self {
             Self::Shard(shard) => shard.upon_wait_over(ctx),
-            Self::Client(_) => ctx.ignore("it is meant for a shard"),
+            Self::Client(_) => ctx.ignore(reason::FOR_SHARD),
         }
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => client.begin(request, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(NOT_A_CLIENT)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(reason::NOT_A_CLIENT)),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Shard(_) => Some(NOT_A_CLIENT),
-            Self::Client(client) => client.pending_request.is_some().then_some("its last transaction has not ended"),
+            Self::Shard(_) => Some(reason::NOT_A_CLIENT),
+            Self::Client(client) => client.pending_request.is_some().then_some(reason::TRANSACTION_IN_PROGRESS),
         }
     }
 
@@ -147,8 +149,6 @@ impl Algorithm for Spanner {
     }
 }
 
-const NOT_A_CLIENT: &str = "only clients have transactions";
-
 impl Client {
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         self.last_number += 1;
@@ -160,28 +160,28 @@ impl Client {
             Request::WriteY(value) => (Y, value, false),
             Request::WriteBoth(value) => (X, value, true),
             Request::ReadBoth => {
-                ctx.step("read");
+                ctx.step(label::READ);
                 (self.read_timestamp, self.read_values) = (now_interval(ctx).1, Map::new());
                 return ctx.send_all([X, Y], &Message::Read { number, at: self.read_timestamp });
             }
         };
-        ctx.step("write");
+        ctx.step(label::WRITE);
         ctx.send(shard, Message::Write { number, value, both });
     }
 
     fn upon_done(&mut self, number: u32, at: u64, ctx: &mut Ctx<'_>) {
         if number != self.last_number || self.pending_request.take().is_none() {
-            return ctx.ignore("that transaction is over");
+            return ctx.ignore(reason::TRANSACTION_OVER);
         }
-        ctx.step("end");
+        ctx.step(label::END);
         ctx.indicate(Indication::Written { at });
     }
 
     fn upon_value(&mut self, from: ProcessId, number: u32, value: u32, ctx: &mut Ctx<'_>) {
         if number != self.last_number || self.pending_request != Some(Request::ReadBoth) {
-            return ctx.ignore("that transaction is over");
+            return ctx.ignore(reason::TRANSACTION_OVER);
         }
-        ctx.step("end");
+        ctx.step(label::END);
         self.read_values.insert(from, value);
         if let (Some(&x), Some(&y)) = (self.read_values.get(&X), self.read_values.get(&Y)) {
             self.pending_request = None;

@@ -1,6 +1,6 @@
 //! A shard: it holds one variable, and lets one transaction at a time write it.
 
-use super::{Ctx, Message, Timer, TransactionId, Versions, Y, now_interval};
+use super::{Ctx, Message, Timer, TransactionId, Versions, Y, label, now_interval, reason};
 use crate::sim::prelude::*;
 
 /// A shard's variables.
@@ -52,27 +52,27 @@ impl Shard {
             Message::Prepare { transaction, value } => self.enqueue(transaction, value, ShardRole::Participant, ctx),
             Message::Prepared { transaction, at } => match self.lock.as_ref() {
                 Some(write) if write.id == transaction => self.choose_timestamp(at, ctx),
-                _ => ctx.ignore("that transaction is over"),
+                _ => ctx.ignore(reason::TRANSACTION_OVER),
             },
             Message::Commit { transaction, at } => match self.lock.take() {
                 Some(write) if write.id == transaction => {
-                    ctx.step("apply");
+                    ctx.step(label::APPLY);
                     self.apply(&write, at, ctx);
                 }
                 other => {
                     self.lock = other;
-                    ctx.ignore("that transaction is over");
+                    ctx.ignore(reason::TRANSACTION_OVER);
                 }
             },
             Message::Read { number, at } => {
                 if !ctx.options().no_promise {
-                    ctx.step("promise");
+                    ctx.step(label::PROMISE);
                     self.last = self.last.max(at);
                 }
                 self.waiting_reads.push((from, number, at));
                 self.serve_reads(ctx);
             }
-            Message::Done { .. } | Message::Value { .. } => ctx.ignore("it is meant for a client"),
+            Message::Done { .. } | Message::Value { .. } => ctx.ignore(reason::FOR_CLIENT),
         }
     }
 
@@ -87,11 +87,11 @@ impl Shard {
         if self.lock.is_some() || self.queue.is_empty() {
             return;
         }
-        ctx.step("lock");
+        ctx.step(label::LOCK);
         let mut write = self.queue.remove(0);
         let (transaction, value, role) = (write.id, write.value, write.role);
         if role == ShardRole::Participant {
-            ctx.step("prepare");
+            ctx.step(label::PREPARE);
             self.last += 1;
             write.timestamp = self.last;
             ctx.send(super::X, Message::Prepared { transaction, at: self.last });
@@ -107,7 +107,7 @@ impl Shard {
     /// Chooses the timestamp, and waits until that time has certainly passed.
     fn choose_timestamp(&mut self, min_timestamp: u64, ctx: &mut Ctx<'_>) {
         let Some(write) = &mut self.lock else { return };
-        ctx.step("choose");
+        ctx.step(label::CHOOSE);
         write.timestamp = min_timestamp.max(write.requested_at).max(self.last + 1);
         self.last = write.timestamp;
         // Wait until the lower end of the TrueTime interval has passed the timestamp.
@@ -120,9 +120,9 @@ impl Shard {
 
     pub(super) fn upon_wait_over(&mut self, ctx: &mut Ctx<'_>) {
         let Some(write) = self.lock.take_if(|write| write.role != ShardRole::Participant) else {
-            return ctx.ignore("nothing waits to be committed");
+            return ctx.ignore(reason::NOTHING_TO_COMMIT);
         };
-        ctx.step("commit");
+        ctx.step(label::COMMIT);
         let (transaction, at) = (write.id, write.timestamp);
         let (client, number) = transaction;
         if write.role == ShardRole::Coordinator {
@@ -152,7 +152,7 @@ impl Shard {
             self.waiting_reads.iter().copied().partition(|(_, _, at)| *at <= safe_time);
         self.waiting_reads = waiting;
         for (client, number, at) in due {
-            ctx.step("answer");
+            ctx.step(label::ANSWER);
             self.max_read_timestamp.0 = self.max_read_timestamp.0.max(at);
             ctx.send(client, Message::Value { number, value: self.versions.at(at) });
         }

@@ -7,7 +7,7 @@ use crate::algorithms::words::names;
 pub fn tell(step: &StepView<'_, Spanner>) -> Option<String> {
     let from = step.sender().unwrap_or(step.me);
     match step.after {
-        _ if step.ignore_reason() == Some("that transaction is over") => {
+        _ if step.ignore_reason() == Some(reason::TRANSACTION_OVER) => {
             Some(format!("{from}’s message comes too late: that is over."))
         }
         _ if step.ignore_reason().is_some() => None,
@@ -72,7 +72,7 @@ fn tell_shard(step: &StepView<'_, Spanner>, from: ProcessId, after: &Shard) -> O
                 let at = Time(*at);
                 format!("{me} will write nothing more with a timestamp up to {at}: {me} answers {from}.")
             }
-            false if step.ran_line("promise") => {
+            false if step.ran_line(label::PROMISE) => {
                 format!("One write is still under way, and may get an earlier timestamp: {me} lets {from} wait.")
             }
             false => format!("{me} does not promise anything and cannot be sure: {me} lets {from} wait."),
@@ -83,18 +83,18 @@ fn tell_shard(step: &StepView<'_, Spanner>, from: ProcessId, after: &Shard) -> O
                 Some((client, at)) => {
                     format!("{me} gives the write timestamp {at} and does not wait: {me} answers {client}.")
                 }
-                None if step.ran_line("choose") && is_ready => {
+                None if step.ran_line(label::CHOOSE) && is_ready => {
                     let at = Time(lock_timestamp?);
                     format!("{from} is ready too: {me} gives the write timestamp {at} and waits until {at} is past.")
                 }
-                None if step.ran_line("choose") => {
+                None if step.ran_line(label::CHOOSE) => {
                     let at = Time(lock_timestamp?);
                     format!("{me} gives the write timestamp {at} and waits until {at} is surely past.")
                 }
-                None if step.ran_line("prepare") => {
+                None if step.ran_line(label::PREPARE) => {
                     format!("{me} locks {variable} and tells {from} the earliest timestamp that {variable} can take.")
                 }
-                None if step.ran_line("lock") => {
+                None if step.ran_line(label::LOCK) => {
                     format!("The write needs {Y} too: {me} locks {variable} and asks {Y} to lock the other value.")
                 }
                 None => format!("Another write is under way at {me}: {from} must wait."),

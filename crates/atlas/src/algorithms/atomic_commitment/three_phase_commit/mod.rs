@@ -10,7 +10,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -152,7 +154,7 @@ impl Algorithm for ThreePhaseCommit {
         match message {
             Message::Commit => self.upon_outcome(Phase::Committed, ctx),
             Message::Abort => self.upon_outcome(Phase::Aborted, ctx),
-            _ if self.state == Phase::Recovered => ctx.ignore("it has forgotten the transaction"),
+            _ if self.state == Phase::Recovered => ctx.ignore(reason::TRANSACTION_FORGOTTEN),
             Message::CanCommit => self.upon_can_commit(from, ctx),
             Message::Vote { yes } => self.upon_vote(from, yes, ctx),
             Message::PreCommit => self.upon_move(from, Phase::Prepared, ctx),
@@ -179,10 +181,10 @@ impl Algorithm for ThreePhaseCommit {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Commit if self.id != COORDINATOR => Some("only the coordinator begins"),
-            Request::Refuse if self.id == COORDINATOR => Some("the coordinator does not vote"),
-            Request::Refuse if self.will_vote_no => Some("it will vote no already"),
-            _ if self.state != Phase::Initial => Some("there is one transaction in a run"),
+            Request::Commit if self.id != COORDINATOR => Some(reason::ONLY_COORDINATOR_BEGINS),
+            Request::Refuse if self.id == COORDINATOR => Some(reason::COORDINATOR_DOES_NOT_VOTE),
+            Request::Refuse if self.will_vote_no => Some(reason::ALREADY_VOTING_NO),
+            _ if self.state != Phase::Initial => Some(reason::ONLY_ONE_TRANSACTION),
             _ => None,
         }
     }
@@ -218,7 +220,7 @@ impl Algorithm for ThreePhaseCommit {
 /// The coordinator, and whoever takes its place.
 impl ThreePhaseCommit {
     fn upon_commit_request(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("begin");
+        ctx.step(label::BEGIN);
         self.state = Phase::Wait;
         self.ask_followers(&Message::CanCommit, ctx);
     }
@@ -241,9 +243,9 @@ impl ThreePhaseCommit {
 
     fn upon_vote(&mut self, from: ProcessId, yes: bool, ctx: &mut Ctx<'_>) {
         if self.state != Phase::Wait {
-            return ctx.ignore("decided already");
+            return ctx.ignore(reason::ALREADY_DECIDED);
         }
-        ctx.step("vote");
+        ctx.step(label::VOTE);
         if !yes {
             return self.decide(ctx);
         }
@@ -253,16 +255,16 @@ impl ThreePhaseCommit {
             if ctx.options().skip_pre_commit {
                 return self.decide(ctx);
             }
-            ctx.step("pre-commit");
+            ctx.step(label::PRE_COMMIT);
             self.ask_followers(&Message::PreCommit, ctx);
         }
     }
 
     fn upon_ack(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         if self.is_decided() || !self.is_coordinator() {
-            return ctx.ignore("it does not wait for that");
+            return ctx.ignore(reason::NOT_AWAITED);
         }
-        ctx.step("ack");
+        ctx.step(label::ACK);
         self.answered.insert(from);
         if self.has_every_answer(ctx) {
             self.decide(ctx);
@@ -271,7 +273,7 @@ impl ThreePhaseCommit {
 
     /// A process that has not answered by now has crashed.
     fn upon_answers_due(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("answers-due");
+        ctx.step(label::ANSWERS_DUE);
         self.decide(ctx);
     }
 
@@ -281,7 +283,7 @@ impl ThreePhaseCommit {
             Phase::Prepared => (Phase::Committed, Message::Commit),
             _ => (Phase::Aborted, Message::Abort),
         };
-        ctx.step(if outcome == Phase::Committed { "commit" } else { "abort" });
+        ctx.step(if outcome == Phase::Committed { label::COMMIT } else { label::ABORT });
         self.apply_outcome(outcome, ctx);
         ctx.send_all(self.followers(ctx), &message);
     }
@@ -298,15 +300,15 @@ impl ThreePhaseCommit {
 impl ThreePhaseCommit {
     fn upon_can_commit(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         if self.state != Phase::Initial {
-            return ctx.ignore("another coordinator was faster");
+            return ctx.ignore(reason::OTHER_COORDINATOR_FASTER);
         }
         if self.will_vote_no {
-            ctx.step("vote-no");
+            ctx.step(label::VOTE_NO);
             ctx.indicate(Indication::VotesNo);
             self.apply_outcome(Phase::Aborted, ctx);
             return ctx.send(from, Message::Vote { yes: false });
         }
-        ctx.step("vote-yes");
+        ctx.step(label::VOTE_YES);
         self.state = Phase::Wait;
         ctx.indicate(Indication::VotesYes);
         ctx.send(from, Message::Vote { yes: true });
@@ -319,9 +321,9 @@ impl ThreePhaseCommit {
             return self.send_outcome(from, ctx);
         }
         if from < self.coordinator {
-            return ctx.ignore("it takes that coordinator for crashed");
+            return ctx.ignore(reason::COORDINATOR_SUSPECTED);
         }
-        ctx.step("move");
+        ctx.step(label::MOVE);
         self.coordinator = from;
         self.state = state;
         ctx.send(from, Message::Ack);
@@ -331,14 +333,14 @@ impl ThreePhaseCommit {
 
     fn upon_outcome(&mut self, outcome: Phase, ctx: &mut Ctx<'_>) {
         if self.is_decided() {
-            return ctx.ignore("it has decided already");
+            return ctx.ignore(reason::HAS_DECIDED);
         }
-        ctx.step("outcome");
+        ctx.step(label::OUTCOME);
         self.apply_outcome(outcome, ctx);
     }
 
     fn upon_coordinator_due(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("coordinator-due");
+        ctx.step(label::COORDINATOR_DUE);
         self.coordinator = ProcessId(self.coordinator.0 + 1);
         if ctx.options().decide_alone {
             let outcome = if self.state == Phase::Prepared { Phase::Committed } else { Phase::Aborted };
@@ -347,7 +349,7 @@ impl ThreePhaseCommit {
         if self.is_coordinator() {
             return self.take_over(ctx);
         }
-        ctx.step("help");
+        ctx.step(label::HELP);
         ctx.send(self.coordinator, Message::Help);
         ctx.set_timer(Timer::CoordinatorDue, ctx.options().coordinator_timeout);
     }
@@ -357,13 +359,13 @@ impl ThreePhaseCommit {
             return self.send_outcome(from, ctx);
         }
         if self.is_coordinator() {
-            return ctx.ignore("it coordinates already");
+            return ctx.ignore(reason::ALREADY_COORDINATING);
         }
         self.take_over(ctx);
     }
 
     fn take_over(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("take-over");
+        ctx.step(label::TAKE_OVER);
         self.coordinator = self.id;
         ctx.cancel_timer(Timer::CoordinatorDue);
         let is_prepared = self.state == Phase::Prepared;
@@ -377,7 +379,7 @@ impl ThreePhaseCommit {
     }
 
     fn send_outcome(&self, to: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("answer");
+        ctx.step(label::ANSWER);
         ctx.send(to, if self.state == Phase::Committed { Message::Commit } else { Message::Abort });
     }
 

@@ -1,6 +1,6 @@
 //! A participant's half of the pseudocode.
 
-use super::{COORDINATOR, Indication, Log, Message, Outcome, Phase, Timer, Transaction, TwoPhaseCommit};
+use super::{COORDINATOR, Indication, Log, Message, Outcome, Phase, Timer, Transaction, TwoPhaseCommit, label, reason};
 use crate::sim::prelude::*;
 
 /// A participant's variables.
@@ -16,7 +16,7 @@ type Ctx<'a> = Context<'a, TwoPhaseCommit>;
 impl Cohort {
     pub(super) fn upon_refuse(&mut self, ctx: &mut Ctx<'_>) {
         if self.will_vote_no {
-            return ctx.ignore("it will vote no already");
+            return ctx.ignore(reason::ALREADY_VOTING_NO);
         }
         self.will_vote_no = true;
     }
@@ -24,8 +24,8 @@ impl Cohort {
     pub(super) fn upon_prepare(&mut self, transaction: Transaction, ctx: &mut Ctx<'_>) {
         match self.log.phase(transaction) {
             Phase::Init => {}
-            Phase::Prepared => return ctx.ignore("has voted already"),
-            Phase::Decided(_) => return ctx.ignore("knows the outcome already"),
+            Phase::Prepared => return ctx.ignore(reason::ALREADY_VOTED),
+            Phase::Decided(_) => return ctx.ignore(reason::OUTCOME_KNOWN),
         }
         if std::mem::take(&mut self.will_vote_no) {
             self.vote_no(transaction, ctx);
@@ -35,7 +35,7 @@ impl Cohort {
     }
 
     fn vote_yes(&mut self, transaction: Transaction, ctx: &mut Ctx<'_>) {
-        ctx.step("vote-yes");
+        ctx.step(label::VOTE_YES);
         self.log.records.insert(transaction, Phase::Prepared);
         if !ctx.options().no_force_prepared {
             ctx.store(self.log.clone());
@@ -46,7 +46,7 @@ impl Cohort {
     }
 
     fn vote_no(&mut self, transaction: Transaction, ctx: &mut Ctx<'_>) {
-        ctx.step("vote-no");
+        ctx.step(label::VOTE_NO);
         ctx.indicate(Indication::Voted { transaction, yes: false });
         self.apply_outcome(transaction, Outcome::Abort, ctx);
         ctx.send(COORDINATOR, Message::Vote { transaction, yes: false });
@@ -56,10 +56,10 @@ impl Cohort {
     /// acknowledged again: the coordinator may have lost the acknowledgements in a crash.
     pub(super) fn upon_decision(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
         if self.log.outcome(transaction).is_none() {
-            ctx.step("decision");
+            ctx.step(label::DECISION);
             self.apply_outcome(transaction, outcome, ctx);
         }
-        ctx.step("acknowledge");
+        ctx.step(label::ACKNOWLEDGE);
         ctx.send(COORDINATOR, Message::Ack(transaction));
     }
 
@@ -75,10 +75,10 @@ impl Cohort {
 
     pub(super) fn upon_decision_due(&mut self, ctx: &mut Ctx<'_>) {
         if self.in_doubt().next().is_none() {
-            return ctx.ignore("not in doubt");
+            return ctx.ignore(reason::NOT_IN_DOUBT);
         }
         if ctx.options().cohort_timeout_abort {
-            ctx.step("inquire");
+            ctx.step(label::INQUIRE);
             let in_doubt: Vec<_> = self.in_doubt().collect();
             return in_doubt.into_iter().for_each(|transaction| self.apply_outcome(transaction, Outcome::Abort, ctx));
         }
@@ -86,7 +86,7 @@ impl Cohort {
     }
 
     fn inquire(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("inquire");
+        ctx.step(label::INQUIRE);
         for transaction in self.in_doubt() {
             ctx.send_all(ctx.others(), &Message::Inquire(transaction));
         }
@@ -95,22 +95,22 @@ impl Cohort {
 
     pub(super) fn upon_inquiry(&mut self, from: ProcessId, transaction: Transaction, ctx: &mut Ctx<'_>) {
         let outcome = match self.log.phase(transaction) {
-            Phase::Prepared => return ctx.ignore("in doubt itself"),
+            Phase::Prepared => return ctx.ignore(reason::ALSO_IN_DOUBT),
             Phase::Init => {
-                ctx.step("answer-init");
+                ctx.step(label::ANSWER_INIT);
                 self.apply_outcome(transaction, Outcome::Abort, ctx);
                 Outcome::Abort
             }
             Phase::Decided(outcome) => outcome,
         };
-        ctx.step("answer");
+        ctx.step(label::ANSWER);
         ctx.send(from, Message::Decision { transaction, outcome });
     }
 
     pub(super) fn upon_recovery(log: Log, ctx: &mut Ctx<'_>) -> Self {
         let mut cohort = Cohort { log, will_vote_no: false };
         if cohort.in_doubt().next().is_some() {
-            ctx.step("recover");
+            ctx.step(label::RECOVER);
             cohort.inquire(ctx);
         }
         cohort

@@ -1,6 +1,6 @@
 //! The coordinator's half of the pseudocode.
 
-use super::{Indication, Log, Message, Outcome, Phase, Timer, Transaction, TwoPhaseCommit};
+use super::{Indication, Log, Message, Outcome, Phase, Timer, Transaction, TwoPhaseCommit, label, reason};
 use crate::sim::prelude::*;
 
 /// The coordinator's variables.
@@ -20,9 +20,9 @@ type Ctx<'a> = Context<'a, TwoPhaseCommit>;
 impl Coordinator {
     pub(super) fn upon_commit(&mut self, ctx: &mut Ctx<'_>) {
         if self.is_voting() {
-            return ctx.ignore("the votes of the last transaction are not in yet");
+            return ctx.ignore(reason::VOTING_IN_PROGRESS);
         }
-        ctx.step("begin");
+        ctx.step(label::BEGIN);
         let transaction = self.log.latest_transaction + 1;
         self.log.latest_transaction = transaction;
         self.voting_on = Some(transaction);
@@ -35,9 +35,9 @@ impl Coordinator {
 
     pub(super) fn upon_vote(&mut self, from: ProcessId, transaction: Transaction, yes: bool, ctx: &mut Ctx<'_>) {
         if self.voting_on != Some(transaction) {
-            return ctx.ignore("decided already");
+            return ctx.ignore(reason::ALREADY_DECIDED);
         }
-        ctx.step("vote");
+        ctx.step(label::VOTE);
         if yes {
             self.voted_yes.insert(from);
         } else {
@@ -62,13 +62,13 @@ impl Coordinator {
     }
 
     pub(super) fn upon_votes_due(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(transaction) = self.voting_on else { return ctx.ignore("decided already") };
-        ctx.step("votes-due");
+        let Some(transaction) = self.voting_on else { return ctx.ignore(reason::ALREADY_DECIDED) };
+        ctx.step(label::VOTES_DUE);
         self.decide(transaction, Outcome::Abort, ctx);
     }
 
     fn decide(&mut self, transaction: Transaction, outcome: Outcome, ctx: &mut Ctx<'_>) {
-        ctx.step(outcome.name());
+        ctx.step(if outcome == Outcome::Commit { label::COMMIT } else { label::ABORT });
         self.voting_on = None;
         ctx.cancel_timer(Timer::VotesDue);
         self.log.records.insert(transaction, Phase::Decided(outcome));
@@ -94,18 +94,18 @@ impl Coordinator {
         // decision.
         let Some(missing) = self.unacked.get_mut(&transaction) else {
             let is_decided = self.log.outcome(transaction).is_some();
-            return ctx.ignore(if is_decided { "ended already" } else { "not decided yet" });
+            return ctx.ignore(if is_decided { reason::ALREADY_ENDED } else { reason::NOT_DECIDED });
         };
         if !missing.remove(&from) {
-            return ctx.ignore("acknowledged already");
+            return ctx.ignore(reason::ALREADY_ACKNOWLEDGED);
         }
-        ctx.step("ack");
+        ctx.step(label::ACK);
         self.try_end(transaction, ctx);
     }
 
     fn try_end(&mut self, transaction: Transaction, ctx: &mut Ctx<'_>) {
         if self.unacked.get(&transaction).is_some_and(Set::is_empty) {
-            ctx.step("end");
+            ctx.step(label::END);
             self.unacked.remove(&transaction);
             self.log.ended.insert(transaction);
             ctx.store(self.log.clone());
@@ -113,8 +113,8 @@ impl Coordinator {
     }
 
     pub(super) fn upon_inquiry(&mut self, from: ProcessId, transaction: Transaction, ctx: &mut Ctx<'_>) {
-        let Some(outcome) = self.log.outcome(transaction) else { return ctx.ignore("not decided yet") };
-        ctx.step("answer");
+        let Some(outcome) = self.log.outcome(transaction) else { return ctx.ignore(reason::NOT_DECIDED) };
+        ctx.step(label::ANSWER);
         ctx.send(from, Message::Decision { transaction, outcome });
     }
 
@@ -125,11 +125,11 @@ impl Coordinator {
             let cohorts = ctx.others().collect();
             match coordinator.log.outcome(transaction) {
                 None => {
-                    ctx.step("presume");
+                    ctx.step(label::PRESUME);
                     coordinator.decide(transaction, Outcome::Abort, ctx);
                 }
                 Some(outcome) if !coordinator.log.ended.contains(&transaction) => {
-                    ctx.step("resend");
+                    ctx.step(label::RESEND);
                     coordinator.announce(transaction, outcome, cohorts, ctx);
                 }
                 Some(_) => {}

@@ -13,7 +13,9 @@ mod appearance;
 mod card;
 mod cohort;
 mod coordinator;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -171,9 +173,9 @@ impl Algorithm for TwoPhaseCommit {
             (Self::Coordinator(coordinator), Message::Inquire(t)) => coordinator.upon_inquiry(from, t, ctx),
             (Self::Cohort(cohort), Message::Inquire(t)) => cohort.upon_inquiry(from, t, ctx),
             (Self::Coordinator(_), Message::Prepare(_) | Message::Decision { .. }) => {
-                ctx.ignore("for participants only");
+                ctx.ignore(reason::FOR_PARTICIPANTS);
             }
-            (Self::Cohort(_), Message::Vote { .. } | Message::Ack(_)) => ctx.ignore("for the coordinator only"),
+            (Self::Cohort(_), Message::Vote { .. } | Message::Ack(_)) => ctx.ignore(reason::FOR_COORDINATOR),
         }
     }
 
@@ -181,8 +183,8 @@ impl Algorithm for TwoPhaseCommit {
         match (self, timer) {
             (Self::Coordinator(coordinator), Timer::VotesDue) => coordinator.upon_votes_due(ctx),
             (Self::Cohort(cohort), Timer::DecisionDue) => cohort.upon_decision_due(ctx),
-            (Self::Coordinator(_), Timer::DecisionDue) => ctx.ignore("for participants only"),
-            (Self::Cohort(_), Timer::VotesDue) => ctx.ignore("for the coordinator only"),
+            (Self::Coordinator(_), Timer::DecisionDue) => ctx.ignore(reason::FOR_PARTICIPANTS),
+            (Self::Cohort(_), Timer::VotesDue) => ctx.ignore(reason::FOR_COORDINATOR),
         }
     }
 
@@ -190,19 +192,19 @@ impl Algorithm for TwoPhaseCommit {
         match (self, request) {
             (Self::Coordinator(coordinator), Request::Commit) => coordinator.upon_commit(ctx),
             (Self::Cohort(cohort), Request::Refuse) => cohort.upon_refuse(ctx),
-            (Self::Coordinator(_), Request::Refuse) => ctx.ignore("the coordinator does not vote"),
-            (Self::Cohort(_), Request::Commit) => ctx.ignore("only the coordinator begins a transaction"),
+            (Self::Coordinator(_), Request::Refuse) => ctx.ignore(reason::COORDINATOR_DOES_NOT_VOTE),
+            (Self::Cohort(_), Request::Commit) => ctx.ignore(reason::ONLY_COORDINATOR_BEGINS),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match (self, request) {
             (Self::Coordinator(coordinator), Request::Commit) => {
-                coordinator.is_voting().then_some("the votes of the last transaction are not in yet")
+                coordinator.is_voting().then_some(reason::VOTING_IN_PROGRESS)
             }
-            (Self::Cohort(cohort), Request::Refuse) => cohort.will_vote_no().then_some("it will vote no already"),
-            (Self::Coordinator(_), Request::Refuse) => Some("the coordinator does not vote"),
-            (Self::Cohort(_), Request::Commit) => Some("only the coordinator begins a transaction"),
+            (Self::Cohort(cohort), Request::Refuse) => cohort.will_vote_no().then_some(reason::ALREADY_VOTING_NO),
+            (Self::Coordinator(_), Request::Refuse) => Some(reason::COORDINATOR_DOES_NOT_VOTE),
+            (Self::Cohort(_), Request::Commit) => Some(reason::ONLY_COORDINATOR_BEGINS),
         }
     }
 

@@ -1,5 +1,6 @@
 //! What Byzantine reliable broadcast assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -29,13 +30,13 @@ pub const CARD: Card = Card {
         ("from the broadcast to the delivery", "3 message delays with four or more processes, and 1 or 2 with fewer"),
     ],
     pseudocode: &[
-        line("send", "upon BROADCAST(m), at the sender:  send SEND(m) to all"),
-        line("echo", "upon the first SEND(m) from the sender:  send ECHO(m) to all"),
-        line("count echo", "upon the first ECHO(m) from p:  p repeats m"),
-        line("ready", "when more than (N + f)/2 repeat m, and no READY is sent yet:  send READY(m) to all"),
-        line("count ready", "upon the first READY(m) from p:  p is ready for m"),
-        line("join", "when f + 1 are ready for m, and no READY is sent yet:  send READY(m) to all"),
-        line("deliver", "when 2f + 1 are ready for m, and nothing is delivered yet:  deliver m"),
+        line(label::SEND, "upon BROADCAST(m), at the sender:  send SEND(m) to all"),
+        line(label::ECHO, "upon the first SEND(m) from the sender:  send ECHO(m) to all"),
+        line(label::COUNT_ECHO, "upon the first ECHO(m) from p:  p repeats m"),
+        line(label::READY, "when more than (N + f)/2 repeat m, and no READY is sent yet:  send READY(m) to all"),
+        line(label::COUNT_READY, "upon the first READY(m) from p:  p is ready for m"),
+        line(label::JOIN, "when f + 1 are ready for m, and no READY is sent yet:  send READY(m) to all"),
+        line(label::DELIVER, "when 2f + 1 are ready for m, and nothing is delivered yet:  deliver m"),
     ],
     simplified: &[
         "One message of one sender. For more, each message carries its sender and a number.",

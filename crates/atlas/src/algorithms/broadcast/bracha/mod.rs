@@ -8,7 +8,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -105,7 +107,7 @@ impl Algorithm for Bracha {
             return ctx.ignore(reason);
         }
         let Request(m) = request;
-        ctx.step("send");
+        ctx.step(label::SEND);
         self.sent = Some(m);
         ctx.send_all(ctx.others(), &Message::Send(m));
         self.echo(m, ctx);
@@ -113,8 +115,8 @@ impl Algorithm for Bracha {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match (self.is_sender, self.sent) {
-            (false, _) => Some(NOT_SENDER),
-            (true, Some(_)) => Some(SENT_ALREADY),
+            (false, _) => Some(reason::NOT_SENDER),
+            (true, Some(_)) => Some(reason::SENT_ALREADY),
             (true, None) => None,
         }
     }
@@ -143,9 +145,6 @@ impl Algorithm for Bracha {
     }
 }
 
-const NOT_SENDER: &str = "only the sender broadcasts";
-const SENT_ALREADY: &str = "it has sent its message already";
-
 /// Greatest f with N > 3f.
 fn max_faulty(process_count: u16) -> u16 {
     (process_count - 1) / 3
@@ -165,13 +164,13 @@ fn count_senders(by_sender: &Map<ProcessId, Content>, m: Content) -> u16 {
 impl Bracha {
     fn upon_send(&mut self, from: ProcessId, m: Content, ctx: &mut Context<'_, Self>) {
         if from != SENDER || self.sent_echo.is_some() {
-            return ctx.ignore("only the sender's first message counts");
+            return ctx.ignore(reason::NOT_FIRST_FROM_SENDER);
         }
         self.echo(m, ctx);
     }
 
     fn echo(&mut self, m: Content, ctx: &mut Context<'_, Self>) {
-        ctx.step("echo");
+        ctx.step(label::ECHO);
         self.sent_echo = Some(m);
         ctx.send_all(ctx.others(), &Message::Echo(m));
         self.upon_echo(ctx.me(), m, ctx);
@@ -179,9 +178,9 @@ impl Bracha {
 
     fn upon_echo(&mut self, from: ProcessId, m: Content, ctx: &mut Context<'_, Self>) {
         if self.echoes.contains_key(&from) {
-            return ctx.ignore("only the first ECHO of each process counts");
+            return ctx.ignore(reason::DUPLICATE_ECHO);
         }
-        ctx.step("count echo");
+        ctx.step(label::COUNT_ECHO);
         self.echoes.insert(from, m);
         if count_senders(&self.echoes, m) < echo_quorum(ctx.count(), ctx.options()) {
             return;
@@ -189,7 +188,7 @@ impl Bracha {
         if ctx.options().no_ready {
             self.deliver(m, ctx);
         } else if self.sent_ready.is_none() {
-            ctx.step("ready");
+            ctx.step(label::READY);
             self.send_ready(m, ctx);
         }
     }
@@ -202,13 +201,13 @@ impl Bracha {
 
     fn upon_ready(&mut self, from: ProcessId, m: Content, ctx: &mut Context<'_, Self>) {
         if self.readies.contains_key(&from) {
-            return ctx.ignore("only the first READY of each process counts");
+            return ctx.ignore(reason::DUPLICATE_READY);
         }
-        ctx.step("count ready");
+        ctx.step(label::COUNT_READY);
         self.readies.insert(from, m);
         let max_liars = max_faulty(ctx.count());
         if count_senders(&self.readies, m) > max_liars && self.sent_ready.is_none() && !ctx.options().no_amplification {
-            ctx.step("join");
+            ctx.step(label::JOIN);
             self.send_ready(m, ctx);
         }
         if count_senders(&self.readies, m) > 2 * max_liars {
@@ -218,7 +217,7 @@ impl Bracha {
 
     fn deliver(&mut self, m: Content, ctx: &mut Context<'_, Self>) {
         if self.delivered.is_none() {
-            ctx.step("deliver");
+            ctx.step(label::DELIVER);
             self.delivered = Some(m);
             ctx.indicate(Deliver(m));
         }

@@ -18,10 +18,10 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
     };
     let max_liars = max_faulty(step.process_count);
     Some(match message {
-        Message::Send(m) if step.ran_line("deliver") => {
+        Message::Send(m) if step.ran_line(label::DELIVER) => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and delivers {m}.")
         }
-        Message::Send(m) if step.ran_line("ready") => {
+        Message::Send(m) if step.ran_line(label::READY) => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and is ready for {m}.")
         }
         Message::Send(m) => {
@@ -30,19 +30,19 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
         Message::Echo(m) => {
             let sender_count = count_senders(&after.echoes, m);
             match sender_count {
-                _ if step.ran_line("deliver") && !step.ran_line("ready") => {
+                _ if step.ran_line(label::DELIVER) && !step.ran_line(label::READY) => {
                     format!(
                         "{sender_count} of {} repeat {m}: here that is enough, and {me} delivers {m}.",
                         step.process_count
                     )
                 }
-                _ if step.ran_line("deliver") => {
+                _ if step.ran_line(label::DELIVER) => {
                     format!(
                         "{sender_count} of {} repeat {m}, and enough are ready: {me} delivers {m}.",
                         step.process_count
                     )
                 }
-                _ if step.ran_line("ready") => {
+                _ if step.ran_line(label::READY) => {
                     format!(
                         "{sender_count} of {} repeat {m}: {me} is ready to deliver {m}, and says so.",
                         step.process_count
@@ -65,15 +65,15 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
         Message::Ready(m) => {
             let sender_count = count_senders(&after.readies, m);
             match sender_count {
-                _ if step.ran_line("join") && step.ran_line("deliver") => {
+                _ if step.ran_line(label::JOIN) && step.ran_line(label::DELIVER) => {
                     format!("More are ready for {m} than can lie: {me} joins them, and delivers {m}.")
                 }
-                _ if step.ran_line("join") => {
+                _ if step.ran_line(label::JOIN) => {
                     format!(
                         "{sender_count} are ready for {m}, and no more than {max_liars} can lie: {me} is ready for {m} too."
                     )
                 }
-                _ if step.ran_line("deliver") => {
+                _ if step.ran_line(label::DELIVER) => {
                     format!("{sender_count} of {} are ready for {m}: {me} delivers {m}.", step.process_count)
                 }
                 _ if after.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
@@ -88,8 +88,8 @@ pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
 fn tell_ignored(step: &StepView<'_, Bracha>, reason: &str) -> Option<String> {
     let me = step.me;
     Some(match (reason, step.sender()) {
-        (NOT_SENDER, _) => format!("Only {SENDER} broadcasts here: {me} repeats what {SENDER} says."),
-        (SENT_ALREADY, _) => format!("{me} has sent its message already: there is only one."),
+        (reason::NOT_SENDER, _) => format!("Only {SENDER} broadcasts here: {me} repeats what {SENDER} says."),
+        (reason::SENT_ALREADY, _) => format!("{me} has sent its message already: there is only one."),
         (_, Some(from)) => format!("{from} says this a second time: only the first time counts."),
         _ => return None,
     })

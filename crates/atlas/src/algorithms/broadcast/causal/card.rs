@@ -1,5 +1,6 @@
 //! The card of FIFO and causal-order broadcast.
 
+use super::label;
 use crate::algorithms::broadcast::reliable;
 use crate::algorithms::failure_detection::heartbeat;
 use crate::sim::prelude::*;
@@ -29,14 +30,14 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  V := (0, …, 0);  buffer := ∅"),
-        line("broadcast", "upon BROADCAST m at i:  V[i] := V[i] + 1;  DELIVER (i, V[i], m)"),
-        line("broadcast", "    reliably broadcast DATA(V, m)"),
-        line("receive", "upon reliable delivery of DATA(T, m) of j ≠ i:"),
-        line("receive", "    buffer := buffer ∪ {(j, T, m)}"),
-        line("deliver", "while there is (j, T, m) in buffer with"),
-        line("deliver", "      T[j] = V[j] + 1  and, in causal order,  T[k] ≤ V[k] for all k ≠ j:"),
-        line("deliver", "    remove it;  V[j] := V[j] + 1;  DELIVER (j, T[j], m)"),
-        line("hold", "what is left in buffer waits for what it names"),
+        line(label::BROADCAST, "upon BROADCAST m at i:  V[i] := V[i] + 1;  DELIVER (i, V[i], m)"),
+        line(label::BROADCAST, "    reliably broadcast DATA(V, m)"),
+        line(label::RECEIVE, "upon reliable delivery of DATA(T, m) of j ≠ i:"),
+        line(label::RECEIVE, "    buffer := buffer ∪ {(j, T, m)}"),
+        line(label::DELIVER, "while there is (j, T, m) in buffer with"),
+        line(label::DELIVER, "      T[j] = V[j] + 1  and, in causal order,  T[k] ≤ V[k] for all k ≠ j:"),
+        line(label::DELIVER, "    remove it;  V[j] := V[j] + 1;  DELIVER (j, T[j], m)"),
+        line(label::HOLD, "what is left in buffer waits for what it names"),
     ],
     simplified: &[
         "There is one group of processes, for good. The paper's groups change, and agree on who belongs to them before they \

@@ -8,6 +8,7 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
 mod scenarios;
@@ -119,7 +120,7 @@ impl Algorithm for Causal {
     }
 
     fn on_request(&mut self, Request(number): Request, ctx: &mut Ctx<'_>) {
-        ctx.step("broadcast");
+        ctx.step(label::BROADCAST);
         let me = ctx.me();
         self.v[me.index()] += 1;
         self.received[me.index()] += 1;
@@ -157,7 +158,7 @@ impl Causal {
         for Deliver(Data { key: (j, _), payload }) in deliveries {
             // The own message was delivered when it was broadcast.
             if j != ctx.me() {
-                ctx.step("receive");
+                ctx.step(label::RECEIVE);
                 self.received[j.index()] += 1;
                 let sequence_number = payload.stamp[j.index()];
                 self.buffer.push((j, payload));
@@ -175,13 +176,13 @@ impl Causal {
             self.buffer.iter().position(|(j, message)| self.is_deliverable(*j, message, ctx.options()))
         {
             let (j, message) = self.buffer.remove(index);
-            ctx.step("deliver");
+            ctx.step(label::DELIVER);
             let count = &mut self.v[j.index()];
             *count = message.stamp[j.index()].max(*count);
             self.deliver(j, &message, ctx);
         }
         if !self.buffer.is_empty() {
-            ctx.step("hold");
+            ctx.step(label::HOLD);
         }
     }
 

@@ -1,5 +1,6 @@
 //! What total-order broadcast by agreed numbers assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -24,15 +25,15 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  clock := 0; queue := ∅"),
-        line("broadcast", "upon BROADCAST m:  name it i; send DATA(i, m) to all others"),
-        line("broadcast", "    propose a number for it too"),
-        line("propose", "upon DATA(i, m) from j:  clock := clock + 1"),
-        line("propose", "    queue[i] := (m, clock by self); send PROPOSE(i, clock) to j"),
-        line("collect", "upon PROPOSE(i, n) from j:  note n by j"),
-        line("agree", "    when everybody has proposed:  s := the greatest; send FINAL(i, s) to all others"),
-        line("final", "upon FINAL(i, s), and at the sender:  queue[i] := (m, s, final); clock := max(clock, s)"),
-        line("deliver", "    while the smallest number in queue is final:  take that message out, DELIVER it"),
-        line("hold", "    what is behind a smaller number waits"),
+        line(label::BROADCAST, "upon BROADCAST m:  name it i; send DATA(i, m) to all others"),
+        line(label::BROADCAST, "    propose a number for it too"),
+        line(label::PROPOSE, "upon DATA(i, m) from j:  clock := clock + 1"),
+        line(label::PROPOSE, "    queue[i] := (m, clock by self); send PROPOSE(i, clock) to j"),
+        line(label::COLLECT, "upon PROPOSE(i, n) from j:  note n by j"),
+        line(label::AGREE, "    when everybody has proposed:  s := the greatest; send FINAL(i, s) to all others"),
+        line(label::FINAL, "upon FINAL(i, s), and at the sender:  queue[i] := (m, s, final); clock := max(clock, s)"),
+        line(label::DELIVER, "    while the smallest number in queue is final:  take that message out, DELIVER it"),
+        line(label::HOLD, "    what is behind a smaller number waits"),
     ],
     simplified: &[
         "Nobody crashes. In ISIS the group agrees on a new list of members after a crash, and somebody else finishes what \

@@ -8,8 +8,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -118,7 +120,7 @@ impl Algorithm for Isis {
 
 impl Isis {
     fn upon_broadcast(&mut self, payload: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("broadcast");
+        ctx.step(label::BROADCAST);
         self.sent += 1;
         let data = Data { key: (self.id, self.sent), payload };
         ctx.indicate(Indication::Broadcast(data.clone()));
@@ -137,19 +139,19 @@ impl Isis {
     }
 
     fn upon_data(&mut self, from: ProcessId, data: &Data<u32>, ctx: &mut Ctx<'_>) {
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         let number = self.propose(data);
         ctx.send(from, Message::Propose { key: data.key, number });
     }
 
     fn upon_propose(&mut self, from: ProcessId, key: BroadcastId, number: u32, ctx: &mut Ctx<'_>) {
-        let Some(proposals) = self.proposals.get_mut(&key) else { return ctx.ignore("the number is final already") };
-        ctx.step("collect");
+        let Some(proposals) = self.proposals.get_mut(&key) else { return ctx.ignore(reason::NUMBER_FINAL) };
+        ctx.step(label::COLLECT);
         proposals.insert(from, number);
         if !ctx.all().all(|process| proposals.contains_key(&process)) {
             return;
         }
-        ctx.step("agree");
+        ctx.step(label::AGREE);
         let greatest = proposals.iter().map(|(&process, &number)| (number, process)).max();
         self.proposals.remove(&key);
         if let Some(stamp) = greatest {
@@ -161,19 +163,19 @@ impl Isis {
     fn upon_final(&mut self, key: BroadcastId, stamp: Stamp, ctx: &mut Ctx<'_>) {
         self.finalise(key, stamp, ctx);
         if self.queue.contains_key(&key) {
-            ctx.step("hold");
+            ctx.step(label::HOLD);
             ctx.buffer();
         }
     }
 
     fn finalise(&mut self, key: BroadcastId, stamp: Stamp, ctx: &mut Ctx<'_>) {
-        let Some(queued) = self.queue.get_mut(&key) else { return ctx.ignore("it does not know the message") };
-        ctx.step("final");
+        let Some(queued) = self.queue.get_mut(&key) else { return ctx.ignore(reason::UNKNOWN_MESSAGE) };
+        ctx.step(label::FINAL);
         (queued.stamp, queued.is_final) = (stamp, true);
         self.clock = self.clock.max(stamp.0);
         while let Some(key) = self.next_deliverable(ctx.options()) {
             let Some(queued) = self.queue.remove(&key) else { return };
-            ctx.step("deliver");
+            ctx.step(label::DELIVER);
             self.delivered.push(key);
             ctx.indicate(Indication::Deliver(Data { key, payload: queued.payload }));
         }

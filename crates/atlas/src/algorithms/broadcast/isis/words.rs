@@ -28,7 +28,7 @@ pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
             let highest = proposals.values().copied().chain([*number]).max()?;
             let agreed_text = format!("All have proposed for {m}, and {highest} is the highest");
             match after.delivered.get(before.delivered.len()..)? {
-                _ if !step.ran_line("agree") => {
+                _ if !step.ran_line(label::AGREE) => {
                     let proposal_count = proposals.len() + usize::from(!proposals.contains_key(from));
                     format!(
                         "{from} proposes {number} for {m}: {me} has {proposal_count} of {} numbers, and needs all.",

@@ -1,5 +1,6 @@
 //! The card of best-effort, lazy and eager reliable broadcast.
 
+use super::label;
 use crate::algorithms::failure_detection::heartbeat;
 use crate::sim::prelude::*;
 
@@ -34,15 +35,15 @@ pub const CARD: Card = Card {
         ("from broadcast to the last delivery, without a crash", "1 message delay"),
     ],
     pseudocode: &[
-        line("broadcast", "upon BROADCAST m:  n := n + 1;  take DATA(self, n, m) as received"),
-        line("broadcast", "    send DATA(self, n, m) to all others"),
-        line("deliver", "upon DATA or RELAY(o, n, m), (o, n) ∉ delivered:"),
-        line("deliver", "    delivered := delivered ∪ {(o, n)};  DELIVER (o, n, m)"),
-        line("eager", "    eager, o ≠ self:  send RELAY(o, n, m) to all others"),
-        line("keep", "    lazy:  from[o] := from[o] ∪ {(n, m)}"),
-        line("orphan", "           o ∉ correct:  send RELAY(o, n, m) to all others"),
-        line("crash", "upon SUSPECT p (lazy):  correct := correct ∖ {p}"),
-        line("repair", "    ∀ (n, m) ∈ from[p]:  send RELAY(p, n, m) to all others"),
+        line(label::BROADCAST, "upon BROADCAST m:  n := n + 1;  take DATA(self, n, m) as received"),
+        line(label::BROADCAST, "    send DATA(self, n, m) to all others"),
+        line(label::DELIVER, "upon DATA or RELAY(o, n, m), (o, n) ∉ delivered:"),
+        line(label::DELIVER, "    delivered := delivered ∪ {(o, n)};  DELIVER (o, n, m)"),
+        line(label::EAGER, "    eager, o ≠ self:  send RELAY(o, n, m) to all others"),
+        line(label::KEEP, "    lazy:  from[o] := from[o] ∪ {(n, m)}"),
+        line(label::ORPHAN, "           o ∉ correct:  send RELAY(o, n, m) to all others"),
+        line(label::CRASH, "upon SUSPECT p (lazy):  correct := correct ∖ {p}"),
+        line(label::REPAIR, "    ∀ (n, m) ∈ from[p]:  send RELAY(p, n, m) to all others"),
     ],
     simplified: &[
         "The textbook's sender relays its own message a second time in eager mode; here it has sent it already.",

@@ -6,8 +6,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -122,7 +124,7 @@ impl<P: Payload> Algorithm for Reliable<P> {
     }
 
     fn on_request(&mut self, Broadcast(payload): Broadcast<P>, ctx: &mut Ctx<'_, P>) {
-        ctx.step("broadcast");
+        ctx.step(label::BROADCAST);
         self.n += 1;
         let data = Data { key: (ctx.me(), self.n), payload };
         self.upon_data(data.clone(), ctx);
@@ -154,23 +156,23 @@ impl<P: Payload> Algorithm for Reliable<P> {
 impl<P: Payload> Reliable<P> {
     fn upon_data(&mut self, data: Data<P>, ctx: &mut Ctx<'_, P>) {
         if !self.delivered.insert(data.key) && !ctx.options().no_dedup {
-            return ctx.ignore("it has arrived before");
+            return ctx.ignore(reason::DUPLICATE);
         }
-        ctx.step("deliver");
+        ctx.step(label::DELIVER);
         ctx.indicate(Deliver(data.clone()));
         let origin = data.key.0;
         match ctx.options().relays {
             RelayMode::BestEffort => {}
             RelayMode::Eager if origin == ctx.me() => {}
             RelayMode::Eager => {
-                ctx.step("eager");
+                ctx.step(label::EAGER);
                 self.relay(data, ctx);
             }
             RelayMode::Lazy => {
-                ctx.step("keep");
+                ctx.step(label::KEEP);
                 self.from.insert(data.key, data.payload.clone());
                 if self.crashed.contains(&origin) {
-                    ctx.step("orphan");
+                    ctx.step(label::ORPHAN);
                     self.relay(data, ctx);
                 }
             }
@@ -189,7 +191,7 @@ impl<P: Payload> Reliable<P> {
         ctx: &mut Ctx<'_, P>,
         handler: impl FnOnce(&mut Heartbeat, &mut Context<'_, Heartbeat>),
     ) {
-        let Some(detector) = &mut self.detector else { return ctx.ignore("there is no detector in this mode") };
+        let Some(detector) = &mut self.detector else { return ctx.ignore(reason::NO_DETECTOR) };
         let ((), indications) = ctx.call(|ctx| handler(detector, ctx));
         for indication in indications {
             match indication {
@@ -200,13 +202,13 @@ impl<P: Payload> Reliable<P> {
     }
 
     fn upon_crash(&mut self, p: ProcessId, ctx: &mut Ctx<'_, P>) {
-        ctx.step("crash");
+        ctx.step(label::CRASH);
         self.crashed.insert(p);
         if ctx.options().lazy_forget {
             return;
         }
         for (&key, payload) in self.from.range((p, 0)..=(p, u32::MAX)) {
-            ctx.step("repair");
+            ctx.step(label::REPAIR);
             self.relay(Data { key, payload: payload.clone() }, ctx);
         }
     }

@@ -14,7 +14,7 @@ pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
         StepCause::Message { from, message: Message::Data(data) | Message::Relay(data) } => {
             tell_arrival(step, *from, data.key)?
         }
-        StepCause::Message { from, .. } if step.ignore_reason() == Some("no suspicion is taken back") => {
+        StepCause::Message { from, .. } if step.ignore_reason() == Some(heartbeat::reason::SUSPICION_IS_FINAL) => {
             format!("{from} gives a sign, but {me} never takes a suspicion back: nothing changes.")
         }
         StepCause::Message { from, message: Message::Detector(message) } => tell_detection(step).or_else(|| {
@@ -23,9 +23,9 @@ pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
                 _ => format!("{me} hears from {from}: {from} is up."),
             })
         })?,
-        StepCause::Timer { .. } => tell_detection(step).or_else(|| match step.ran_line("ping") {
+        StepCause::Timer { .. } => tell_detection(step).or_else(|| match step.ran_line(heartbeat::label::PING) {
             true => Some(format!("{me} asks all others whether they are up.")),
-            false => step.ran_line("beat").then(|| format!("{me} tells all others that {me} is up.")),
+            false => step.ran_line(heartbeat::label::BEAT).then(|| format!("{me} tells all others that {me} is up.")),
         })?,
         StepCause::Start | StepCause::Recovery => return None,
     })
@@ -38,17 +38,17 @@ fn tell_arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, k
     Some(match step.ignore_reason() {
         Some(_) if origin == me => format!("{m} comes back to {me}, which sent it first: nothing changes."),
         Some(_) => format!("{me} has delivered {m} already: the copy from {from} changes nothing."),
-        None if step.ran_line("orphan") => match has_relayed {
+        None if step.ran_line(label::ORPHAN) => match has_relayed {
             true => format!("{me} believes that {origin} is down: {me} delivers {m} and sends it to all others."),
             false => format!("{me} believes that {origin} is down: {me} delivers {m}, and still sends it to nobody."),
         },
-        None if step.ran_line("keep") && is_duplicate => {
+        None if step.ran_line(label::KEEP) && is_duplicate => {
             format!("{me} does not remember {m}: {me} delivers {m} once more, and keeps a copy.")
         }
-        None if step.ran_line("keep") => {
+        None if step.ran_line(label::KEEP) => {
             format!("{m} is new to {me}: {me} delivers {m} and keeps a copy, in case {origin} has crashed.")
         }
-        None if step.ran_line("eager") => match has_relayed {
+        None if step.ran_line(label::EAGER) => match has_relayed {
             true if is_duplicate => {
                 format!("{me} does not remember {m}: {me} delivers {m} once more, and sends it to all again.")
             }
@@ -69,13 +69,13 @@ fn tell_detection<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String
     Some(match (&suspected[..], &restored[..]) {
         ([], [p]) => format!("{p} is up after all: {me} no longer believes that {p} is down."),
         ([], _) => return None,
-        ([p], _) if step.ran_line("repair") => match step.sent().next() {
+        ([p], _) if step.ran_line(label::REPAIR) => match step.sent().next() {
             Some(_) => {
                 format!("{me} hears nothing from {p} and believes that {p} is down: {me} sends {p}’s messages to all.")
             }
             None => format!("{me} hears nothing from {p}, and still sends {p}’s messages to nobody."),
         },
-        (_, _) if step.ran_line("repair") => {
+        (_, _) if step.ran_line(label::REPAIR) => {
             let count = suspected.len();
             format!("{me} hears nothing from {count} others, and sends on what it has of them, in case they crashed.")
         }

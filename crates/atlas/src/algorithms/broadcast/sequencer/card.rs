@@ -1,5 +1,6 @@
 //! What total-order broadcast with a sequencer assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -27,17 +28,17 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  n := 0; next := 1; received := ∅; order := ∅"),
-        line("broadcast", "upon BROADCAST m:  name it i, for example B2"),
-        line("submit", "    the sequencer broadcasts:  send SUBMIT(i, m) to the sequencer"),
-        line("send-to-all", "    the sender broadcasts:  received[i] := m; send DATA(i, m) to all others"),
-        line("number", "upon SUBMIT(i, m) at the sequencer, and for its own messages:"),
-        line("number", "    n := n + 1; order[n] := i; received[i] := m; send SEQUENCED(n, i, m) to all others"),
-        line("sequenced", "upon SEQUENCED(k, i, m):  order[k] := i; received[i] := m"),
-        line("data", "upon DATA(i, m):  received[i] := m"),
-        line("order", "    at the sequencer:  n := n + 1; order[n] := i; send ORDER(n, i) to all others"),
-        line("ordered", "upon ORDER(k, i):  order[k] := i"),
-        line("deliver", "while order[next] and its message are here:  DELIVER it; next := next + 1"),
-        line("hold", "what has a greater number waits"),
+        line(label::BROADCAST, "upon BROADCAST m:  name it i, for example B2"),
+        line(label::SUBMIT, "    the sequencer broadcasts:  send SUBMIT(i, m) to the sequencer"),
+        line(label::SEND_TO_ALL, "    the sender broadcasts:  received[i] := m; send DATA(i, m) to all others"),
+        line(label::NUMBER, "upon SUBMIT(i, m) at the sequencer, and for its own messages:"),
+        line(label::NUMBER, "    n := n + 1; order[n] := i; received[i] := m; send SEQUENCED(n, i, m) to all others"),
+        line(label::SEQUENCED, "upon SEQUENCED(k, i, m):  order[k] := i; received[i] := m"),
+        line(label::DATA, "upon DATA(i, m):  received[i] := m"),
+        line(label::ORDER, "    at the sequencer:  n := n + 1; order[n] := i; send ORDER(n, i) to all others"),
+        line(label::ORDERED, "upon ORDER(k, i):  order[k] := i"),
+        line(label::DELIVER, "while order[next] and its message are here:  DELIVER it; next := next + 1"),
+        line(label::HOLD, "what has a greater number waits"),
     ],
     simplified: &[
         "Links lose nothing. In Amoeba a process notices a missing number and asks the sequencer, which keeps old \

@@ -10,6 +10,7 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
 mod scenarios;
@@ -123,7 +124,7 @@ impl Algorithm for TotalOrder {
 
 impl TotalOrder {
     fn upon_broadcast(&mut self, payload: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("broadcast");
+        ctx.step(label::BROADCAST);
         self.sent += 1;
         let data = Data { key: (self.id, self.sent), payload };
         ctx.indicate(Indication::Broadcast(data.clone()));
@@ -134,11 +135,11 @@ impl TotalOrder {
         if self.id == sequencer {
             self.assign_number(data, ctx);
         } else if ctx.options().sender_broadcasts {
-            ctx.step("send-to-all");
+            ctx.step(label::SEND_TO_ALL);
             ctx.send_all(ctx.others(), &Message::Data(data.clone()));
             self.received.insert(data.key, data.payload);
         } else {
-            ctx.step("submit");
+            ctx.step(label::SUBMIT);
             ctx.send(sequencer, Message::Submit(data));
         }
     }
@@ -149,7 +150,7 @@ impl TotalOrder {
 
     /// As the sequencer: the message gets the next number, and goes to everybody with it.
     fn assign_number(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
-        ctx.step("number");
+        ctx.step(label::NUMBER);
         self.last_number += 1;
         ctx.send_all(ctx.others(), &Message::Sequenced { place: self.last_number, data: data.clone() });
         self.order.insert(self.last_number, data.key);
@@ -158,7 +159,7 @@ impl TotalOrder {
     }
 
     fn upon_sequenced(&mut self, number: u32, data: Data<u32>, ctx: &mut Ctx<'_>) {
-        ctx.step("sequenced");
+        ctx.step(label::SEQUENCED);
         self.order.insert(number, data.key);
         self.received.insert(data.key, data.payload);
         self.deliver_in_order(ctx);
@@ -166,11 +167,11 @@ impl TotalOrder {
     }
 
     fn upon_data(&mut self, data: Data<u32>, ctx: &mut Ctx<'_>) {
-        ctx.step("data");
+        ctx.step(label::DATA);
         let key = data.key;
         self.received.insert(key, data.payload);
         if self.id == sequencer_of(key.0, ctx) {
-            ctx.step("order");
+            ctx.step(label::ORDER);
             self.last_number += 1;
             self.order.insert(self.last_number, key);
             ctx.send_all(ctx.others(), &Message::Order { place: self.last_number, key });
@@ -182,7 +183,7 @@ impl TotalOrder {
     }
 
     fn upon_order(&mut self, number: u32, key: BroadcastId, ctx: &mut Ctx<'_>) {
-        ctx.step("ordered");
+        ctx.step(label::ORDERED);
         self.order.insert(number, key);
         self.deliver_in_order(ctx);
         self.report_if_buffered(number, ctx);
@@ -190,7 +191,7 @@ impl TotalOrder {
 
     fn deliver_in_order(&mut self, ctx: &mut Ctx<'_>) {
         while let Some((number, data)) = self.next_deliverable(ctx.options()) {
-            ctx.step("deliver");
+            ctx.step(label::DELIVER);
             self.order.remove(&number);
             self.received.remove(&data.key);
             self.next = self.next.max(number + 1);
@@ -212,7 +213,7 @@ impl TotalOrder {
 
     fn report_if_buffered(&self, number: u32, ctx: &mut Ctx<'_>) {
         if self.order.contains_key(&number) {
-            ctx.step("hold");
+            ctx.step(label::HOLD);
             ctx.buffer();
         }
     }

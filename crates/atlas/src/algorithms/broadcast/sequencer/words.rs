@@ -9,7 +9,7 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
     let newly_delivered = after.delivered.get(before.delivered.len()..)?;
     let number = |key: &BroadcastId| before.order.iter().find(|(_, known)| *known == key).map(|(number, _)| *number);
     Some(match &step.cause {
-        StepCause::Request(_) if step.ran_line("number") => tell_numbering(step, before, (me, after.sent)),
+        StepCause::Request(_) if step.ran_line(label::NUMBER) => tell_numbering(step, before, (me, after.sent)),
         StepCause::Request(_) => {
             let m = broadcast_name((me, after.sent));
             match step.sent().next()? {
@@ -26,7 +26,7 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
         StepCause::Message { message: Message::Data(data), .. } => {
             let m = broadcast_name(data.key);
             match (newly_delivered, number(&data.key)) {
-                _ if step.ran_line("order") => {
+                _ if step.ran_line(label::ORDER) => {
                     let k = after.last_number;
                     format!(
                         "{m} is the next to reach {me}: {me} gives {m} number {k}, and sends the number to all others."
@@ -60,7 +60,7 @@ pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
 fn tell_numbering(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: BroadcastId) -> String {
     let (me, m, k) = (step.me, broadcast_name(key), step.after.last_number);
     let is_known = before.delivered.contains(&key) || before.order.values().any(|known| *known == key);
-    match step.ran_line("deliver") {
+    match step.ran_line(label::DELIVER) {
         _ if is_known => format!("{m} reaches {me} a second time, and {me} does not notice: {m} gets number {k} too."),
         false => format!("{me} gives {m} number {k} and sends both to all, but lacks a smaller number: {m} waits."),
         true if key.0 == me => format!("{me} gives its own {m} number {k}, and sends both to all others."),
@@ -73,7 +73,7 @@ fn tell_ordered(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: Broad
     let (me, after, m) = (step.me, step.after, broadcast_name(key));
     let next = before.next;
     match after.delivered.get(before.delivered.len()..).unwrap_or_default() {
-        [] if step.ran_line("deliver") => {
+        [] if step.ran_line(label::DELIVER) => {
             format!("{m} has number {k} now, but {me} has delivered its own {m} long ago.")
         }
         [] if k < next => {

@@ -1,5 +1,6 @@
 //! The card of uniform reliable broadcast.
 
+use super::label;
 use crate::algorithms::failure_detection::heartbeat;
 use crate::sim::prelude::*;
 
@@ -26,14 +27,14 @@ pub const CARD: Card = Card {
         ("from broadcast to delivery, all-ack", "2 message delays"),
     ],
     pseudocode: &[
-        line("broadcast", "upon BROADCAST m:  pending := pending ∪ {(self, n, m)}"),
-        line("broadcast", "    best-effort broadcast DATA(self, n, m)"),
-        line("ack", "upon DATA(o, n, m) from q:  ack[o, n] := ack[o, n] ∪ {q}"),
-        line("pass on", "    (o, n) ∉ pending:  pending := pending ∪ {(o, n, m)}"),
-        line("pass on", "        best-effort broadcast DATA(o, n, m)"),
-        line("crash", "upon SUSPECT p (all-ack):  correct := correct ∖ {p}"),
-        line("deliver", "when (o, n, m) ∈ pending ∖ delivered and enough have it:"),
-        line("deliver", "    delivered := delivered ∪ {(o, n)};  DELIVER (o, n, m)"),
+        line(label::BROADCAST, "upon BROADCAST m:  pending := pending ∪ {(self, n, m)}"),
+        line(label::BROADCAST, "    best-effort broadcast DATA(self, n, m)"),
+        line(label::ACK, "upon DATA(o, n, m) from q:  ack[o, n] := ack[o, n] ∪ {q}"),
+        line(label::PASS_ON, "    (o, n) ∉ pending:  pending := pending ∪ {(o, n, m)}"),
+        line(label::PASS_ON, "        best-effort broadcast DATA(o, n, m)"),
+        line(label::CRASH, "upon SUSPECT p (all-ack):  correct := correct ∖ {p}"),
+        line(label::DELIVER, "when (o, n, m) ∈ pending ∖ delivered and enough have it:"),
+        line(label::DELIVER, "    delivered := delivered ∪ {(o, n)};  DELIVER (o, n, m)"),
         line("", "enough:  majority: |ack[o, n]| > N/2;   all-ack: correct ⊆ ack[o, n]"),
     ],
     simplified: &[

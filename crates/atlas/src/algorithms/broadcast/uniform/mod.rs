@@ -6,8 +6,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -137,7 +139,7 @@ impl Algorithm for Uniform {
     }
 
     fn on_request(&mut self, Request(number): Request, ctx: &mut Ctx<'_>) {
-        ctx.step("broadcast");
+        ctx.step(label::BROADCAST);
         self.n += 1;
         let key = (ctx.me(), self.n);
         ctx.indicate(Indication::Broadcast(Original { key, number }));
@@ -195,7 +197,7 @@ impl Uniform {
 
     fn record_acks(&mut self, deliveries: &[Deliver<Original>], ctx: &mut Ctx<'_>) {
         for Deliver(Data { key: (q, _), payload: original }) in deliveries {
-            ctx.step("ack");
+            ctx.step(label::ACK);
             self.ack.get_or_insert_with(original.key, Set::new).insert(*q);
         }
     }
@@ -206,7 +208,7 @@ impl Uniform {
         for Deliver(Data { payload: original, .. }) in deliveries {
             let key = original.key;
             if !self.pending.contains_key(&key) {
-                ctx.step("pass on");
+                ctx.step(label::PASS_ON);
                 new_keys.push(key);
                 self.pass_on(original, ctx);
             }
@@ -219,12 +221,12 @@ impl Uniform {
 
     /// Lets the detector handle an event, and acts on what it indicates.
     fn run_detector(&mut self, ctx: &mut Ctx<'_>, handler: impl FnOnce(&mut Heartbeat, &mut Context<'_, Heartbeat>)) {
-        let Some(detector) = &mut self.detector else { return ctx.ignore("there is no detector in this mode") };
+        let Some(detector) = &mut self.detector else { return ctx.ignore(reason::NO_DETECTOR) };
         let ((), indications) = ctx.call(|ctx| handler(detector, ctx));
         for indication in indications {
             match indication {
                 heartbeat::Indication::Suspect(p) => {
-                    ctx.step("crash");
+                    ctx.step(label::CRASH);
                     self.crashed.insert(p);
                     let waiting: Vec<BroadcastId> = self.undelivered().collect();
                     waiting.into_iter().for_each(|key| self.try_deliver(key, ctx));
@@ -244,7 +246,7 @@ impl Uniform {
     fn try_deliver(&mut self, key: BroadcastId, ctx: &mut Ctx<'_>) {
         let Some(&number) = self.pending.get(&key) else { return };
         if !self.delivered.contains(&key) && self.enough(key, ctx) {
-            ctx.step("deliver");
+            ctx.step(label::DELIVER);
             self.delivered.insert(key);
             ctx.indicate(Indication::Deliver(Original { key, number }));
         }

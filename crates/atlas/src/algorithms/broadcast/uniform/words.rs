@@ -34,10 +34,14 @@ pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
                 })
             })?
         }
-        StepCause::Timer { .. } => tell_detection(step, before).or_else(|| match step.ran_line("ping") {
-            true => Some(format!("{me} asks all others whether they are up.")),
-            false => step.ran_line("beat").then(|| format!("{me} tells all others that {me} is up.")),
-        })?,
+        StepCause::Timer { .. } => {
+            tell_detection(step, before).or_else(|| match step.ran_line(heartbeat::label::PING) {
+                true => Some(format!("{me} asks all others whether they are up.")),
+                false => {
+                    step.ran_line(heartbeat::label::BEAT).then(|| format!("{me} tells all others that {me} is up."))
+                }
+            })?
+        }
         _ => return None,
     })
 }

@@ -1,5 +1,6 @@
 //! What a remote procedure call assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -27,19 +28,19 @@ pub const CARD: Card = Card {
         ("memory of the server", "one number and one result for each client"),
     ],
     pseudocode: &[
-        line("call", "client, upon CHARGE(x), no call waiting:"),
-        line("call", "    n := n + 1; store n"),
-        line("call", "    send CALL(n, x) to the server; set the timer"),
-        line("again", "client, upon the timer:  send CALL(n, x) again; set the timer"),
-        line("execute", "server, upon CALL(n, x) from c, n > last[c].n:"),
-        line("execute", "    total := total + x; last[c] := (n, total); store both"),
-        line("execute", "    send RESULT(n, total) to c"),
-        line("remembered", "server, upon CALL(n, x) from c, n = last[c].n:"),
-        line("remembered", "    send RESULT(n, last[c].result) to c"),
+        line(label::CALL, "client, upon CHARGE(x), no call waiting:"),
+        line(label::CALL, "    n := n + 1; store n"),
+        line(label::CALL, "    send CALL(n, x) to the server; set the timer"),
+        line(label::AGAIN, "client, upon the timer:  send CALL(n, x) again; set the timer"),
+        line(label::EXECUTE, "server, upon CALL(n, x) from c, n > last[c].n:"),
+        line(label::EXECUTE, "    total := total + x; last[c] := (n, total); store both"),
+        line(label::EXECUTE, "    send RESULT(n, total) to c"),
+        line(label::REMEMBERED, "server, upon CALL(n, x) from c, n = last[c].n:"),
+        line(label::REMEMBERED, "    send RESULT(n, last[c].result) to c"),
         line("", "server, upon CALL(n, x) from c, n < last[c].n:  ignore it, it is an old copy"),
-        line("result", "client, upon RESULT(n, r), call n waiting:"),
-        line("result", "    return r; cancel the timer"),
-        line("recover", "upon recovery:  read n, total and last; no call is waiting"),
+        line(label::RESULT, "client, upon RESULT(n, r), call n waiting:"),
+        line(label::RESULT, "    return r; cancel the timer"),
+        line(label::RECOVER, "upon recovery:  read n, total and last; no call is waiting"),
     ],
     simplified: &[
         "In the paper a server that crashed forgets its clients, and they are told that the call failed. Here it stores what it \

@@ -10,7 +10,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -113,7 +115,7 @@ impl Algorithm for RemoteCall {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         RemoteCall { stable, ..Self::on_start(ctx) }
     }
 
@@ -125,7 +127,7 @@ impl Algorithm for RemoteCall {
     }
 
     fn on_timer(&mut self, Timer::AnswerDue: Timer, ctx: &mut Context<'_, Self>) {
-        ctx.step("again");
+        ctx.step(label::AGAIN);
         for (&number, &amount) in self.waiting.iter() {
             ctx.send(SERVER, Message::Call { number, amount });
         }
@@ -137,7 +139,7 @@ impl Algorithm for RemoteCall {
             return ctx.ignore(reason);
         }
         let Request::Charge(amount) = request;
-        ctx.step("call");
+        ctx.step(label::CALL);
         self.stable.number += 1;
         if !ctx.options().forgotten_number {
             ctx.store(self.stable.clone());
@@ -151,8 +153,8 @@ impl Algorithm for RemoteCall {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self.is_server {
-            true => Some("it is the server"),
-            false if self.one_at_a_time && !self.waiting.is_empty() => Some("its last call has no answer yet"),
+            true => Some(reason::IS_SERVER),
+            false if self.one_at_a_time && !self.waiting.is_empty() => Some(reason::CALL_IN_PROGRESS),
             false => None,
         }
     }
@@ -175,13 +177,13 @@ impl RemoteCall {
     fn upon_call(&mut self, client: ProcessId, number: u32, amount: u32, ctx: &mut Context<'_, Self>) {
         let last = self.stable.answered.get(&client).copied().unwrap_or_default();
         if number == last.number && !ctx.options().no_memory {
-            ctx.step("remembered");
+            ctx.step(label::REMEMBERED);
             return ctx.send(client, Message::Result { number, total: last.result });
         }
         if number < last.number {
-            return ctx.ignore("it is older than the last call of this client");
+            return ctx.ignore(reason::OLD_CALL);
         }
-        ctx.step("execute");
+        ctx.step(label::EXECUTE);
         self.stable.total += amount;
         let total = self.stable.total;
         self.stable.answered.insert(client, Answered { number, result: total });
@@ -195,9 +197,9 @@ impl RemoteCall {
     /// At a client.
     fn upon_result(&mut self, number: u32, total: u32, ctx: &mut Context<'_, Self>) {
         if self.waiting.remove(&number).is_none() {
-            return ctx.ignore("it has this answer already");
+            return ctx.ignore(reason::DUPLICATE_ANSWER);
         }
-        ctx.step("result");
+        ctx.step(label::RESULT);
         ctx.indicate(Indication::Answers { number, total });
         if self.waiting.is_empty() {
             ctx.cancel_timer(Timer::AnswerDue);

@@ -40,7 +40,7 @@ pub fn tell(step: &StepView<'_, RemoteCall>) -> Option<String> {
         (StepCause::Message { from, message: Message::Call { number, amount } }, None) => {
             let last_executed = step.before?.stable.answered.get(from).map(|answered| answered.number);
             match last_executed == Some(*number) {
-                _ if step.ran_line("remembered") => {
+                _ if step.ran_line(label::REMEMBERED) => {
                     format!(
                         "{me} has done call {number} already: {me} charges nothing, and sends the same result again."
                     )

@@ -1,5 +1,6 @@
 //! What Ben-Or's consensus assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -27,16 +28,16 @@ pub const CARD: Card = Card {
         ("otherwise", "expected rounds grow with N, exponentially where the coins must decide alone"),
     ],
     pseudocode: &[
-        line("report", "round k:  send REPORT(k, x) to all"),
-        line("hear", "wait for N − f REPORTs, own one included"),
-        line("propose", "    more than N/2 say v:  send PROPOSAL(k, v) to all; otherwise PROPOSAL(k, none)"),
-        line("hear", "wait for N − f PROPOSALs, own one included"),
-        line("decide", "    more than f propose v:  x := v; DECIDE v"),
-        line("adopt", "    at least one proposes v:  x := v"),
-        line("toss", "    nobody proposes a value:  x := 0 or 1, by chance"),
-        line("keep", "        without a coin:  x stays"),
+        line(label::REPORT, "round k:  send REPORT(k, x) to all"),
+        line(label::HEAR, "wait for N − f REPORTs, own one included"),
+        line(label::PROPOSE, "    more than N/2 say v:  send PROPOSAL(k, v) to all; otherwise PROPOSAL(k, none)"),
+        line(label::HEAR, "wait for N − f PROPOSALs, own one included"),
+        line(label::DECIDE, "    more than f propose v:  x := v; DECIDE v"),
+        line(label::ADOPT, "    at least one proposes v:  x := v"),
+        line(label::TOSS, "    nobody proposes a value:  x := 0 or 1, by chance"),
+        line(label::KEEP, "        without a coin:  x stays"),
         line(
-            "halt",
+            label::HALT,
             "after one more round than that of the decision:  stop (who decides last may wait there for ever)",
         ),
     ],

@@ -10,8 +10,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -104,12 +106,12 @@ impl Algorithm for BenOr {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         let (Message::Report { round, .. } | Message::Proposal { round, .. }) = message;
         if self.halted {
-            return ctx.ignore("it takes no part any more");
+            return ctx.ignore(reason::NO_LONGER_PARTICIPATING);
         }
         if round < self.round || (round == self.round && self.proposed && matches!(message, Message::Report { .. })) {
-            return ctx.ignore("enough others have answered already");
+            return ctx.ignore(reason::ENOUGH_OTHER_ANSWERS);
         }
-        ctx.step("hear");
+        ctx.step(label::HEAR);
         match message {
             Message::Report { value, .. } => {
                 self.reports.get_or_insert_with(round, Map::new).insert(from, value);
@@ -145,7 +147,7 @@ impl Algorithm for BenOr {
 
 impl BenOr {
     fn begin_round(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("report");
+        ctx.step(label::REPORT);
         self.round += 1;
         self.proposed = false;
         let (round, value) = (self.round, self.value);
@@ -168,7 +170,7 @@ impl BenOr {
     }
 
     fn propose(&mut self, received: &Map<ProcessId, u32>, ctx: &mut Ctx<'_>) -> bool {
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         let total = if ctx.options().half_of_heard { received.len() } else { usize::from(ctx.count()) };
         let has_majority = |value: &u32| 2 * received.values().filter(|other| *other == value).count() > total;
         let (round, value) = (self.round, [0, 1].into_iter().find(has_majority));
@@ -186,23 +188,23 @@ impl BenOr {
         let proposed = received.values().flatten().next().copied();
         let vote_count = received.values().flatten().count();
         if self.decided.is_some() && self.round > self.decision_round {
-            ctx.step("halt");
+            ctx.step(label::HALT);
             self.halted = true;
             return false;
         }
         match proposed {
             Some(value) if vote_count > failures || decide_at_one => {
-                ctx.step("decide");
+                ctx.step(label::DECIDE);
                 (self.value, self.decided, self.decision_round) = (value, Some(value), self.round);
                 ctx.indicate(Indication::Decided(value));
             }
             Some(value) if !no_adopt => {
-                ctx.step("adopt");
+                ctx.step(label::ADOPT);
                 self.value = value;
             }
-            _ if no_coin => ctx.step("keep"),
+            _ if no_coin => ctx.step(label::KEEP),
             _ => {
-                ctx.step("toss");
+                ctx.step(label::TOSS);
                 self.value = ctx.random_below(2) as u32;
                 ctx.indicate(Indication::Tossed(self.value));
             }

@@ -14,34 +14,34 @@ pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
     let vote_count = proposals.values().flatten().count();
     let proposal_count = proposals.len();
     Some(match step.ignore_reason() {
-        Some("enough others have answered already") => {
+        Some(reason::ENOUGH_OTHER_ANSWERS) => {
             format!("{from}’s message comes late: {me} has heard enough others already.")
         }
         Some(_) => format!("{from}’s message comes late: {me} has decided and stopped."),
         // The process has advanced several rounds in this step.
         None if after.round > before.round + 1 => return None,
-        None if step.ran_line("halt") => {
+        None if step.ran_line(label::HALT) => {
             format!("{me} decided a round ago and has helped the others since: {me} stops.")
         }
-        None if step.ran_line("decide") && vote_count == 1 => {
+        None if step.ran_line(label::DECIDE) && vote_count == 1 => {
             format!("{me} has heard one proposal for {value}, and decides {value} at once.")
         }
-        None if step.ran_line("decide") => {
+        None if step.ran_line(label::DECIDE) => {
             format!("{vote_count} of {proposal_count} propose {value}, which is enough: {me} decides {value}.")
         }
-        None if step.ran_line("adopt") => {
+        None if step.ran_line(label::ADOPT) => {
             format!("{vote_count} of {proposal_count} propose {value}, too few to decide: {me} takes over {value}.")
         }
-        None if step.ran_line("toss") && vote_count > 0 => {
+        None if step.ran_line(label::TOSS) && vote_count > 0 => {
             format!("{me} has heard a proposal, but tosses a coin anyway and gets {value}.")
         }
-        None if step.ran_line("toss") => {
+        None if step.ran_line(label::TOSS) => {
             format!("{me} has heard no proposal of a value: {me} tosses a coin and gets {value}.")
         }
-        None if step.ran_line("keep") => {
+        None if step.ran_line(label::KEEP) => {
             format!("{me} has heard no proposal of a value, and there are no coins here: {me} keeps {value}.")
         }
-        None if step.ran_line("propose") => {
+        None if step.ran_line(label::PROPOSE) => {
             let reports = after.reports.get(&after.round)?;
             match after.proposals.get(&after.round)?.get(&me)? {
                 Some(value)

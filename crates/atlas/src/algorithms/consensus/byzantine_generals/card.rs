@@ -1,5 +1,6 @@
 //! What the algorithm of the Byzantine generals assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -29,14 +30,14 @@ pub const CARD: Card = Card {
         ("from the order to the decision", "m + 1 rounds, and with traitors no algorithm needs fewer"),
     ],
     pseudocode: &[
-        line("order", "round 1, at the commander:  send ORDER([A], v) to all others"),
-        line("hear", "upon ORDER(π, v) from the last of π, before round |π| is over:"),
-        line("hear", "    val[π] := v"),
-        line("relay", "round r = 2 … m+1, at each lieutenant i, for every π with |π| = r−1, i ∉ π:"),
-        line("relay", "    send ORDER(π·i, val[π]) to every j ∉ π·i         (silence: RETREAT)"),
-        line("decide", "after round m+1:  decide resolve([A]); the commander decides v, where"),
-        line("decide", "    resolve(π) = val[π] if |π| = m+1             (silence: RETREAT), else"),
-        line("decide", "    the majority of val[π] and all resolve(π·j), j ∉ π·i  (tie: RETREAT)"),
+        line(label::ORDER, "round 1, at the commander:  send ORDER([A], v) to all others"),
+        line(label::HEAR, "upon ORDER(π, v) from the last of π, before round |π| is over:"),
+        line(label::HEAR, "    val[π] := v"),
+        line(label::RELAY, "round r = 2 … m+1, at each lieutenant i, for every π with |π| = r−1, i ∉ π:"),
+        line(label::RELAY, "    send ORDER(π·i, val[π]) to every j ∉ π·i         (silence: RETREAT)"),
+        line(label::DECIDE, "after round m+1:  decide resolve([A]); the commander decides v, where"),
+        line(label::DECIDE, "    resolve(π) = val[π] if |π| = m+1             (silence: RETREAT), else"),
+        line(label::DECIDE, "    the majority of val[π] and all resolve(π·j), j ∉ π·i  (tie: RETREAT)"),
     ],
     simplified: &[
         "The paper's OM(m) is a recursion in which every lieutenant commands a smaller OM(m−1). Here the recursion is \

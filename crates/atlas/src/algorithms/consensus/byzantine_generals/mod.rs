@@ -10,7 +10,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -100,15 +102,15 @@ impl Algorithm for General {
 
     fn on_message(&mut self, from: ProcessId, Message { path, order }: Message, ctx: &mut Context<'_, Self>) {
         if path.last() != Some(&from) || !self.is_valid_path(&path, ctx.options()) {
-            return ctx.ignore("no order can take this path");
+            return ctx.ignore(reason::INVALID_PATH);
         }
         if path.len() < usize::from(self.round) {
-            return ctx.ignore("its round is over");
+            return ctx.ignore(reason::ROUND_OVER);
         }
         if self.orders.contains_key(&path) {
-            return ctx.ignore("this path has spoken already");
+            return ctx.ignore(reason::DUPLICATE_PATH);
         }
-        ctx.step("hear");
+        ctx.step(label::HEAR);
         self.orders.insert(path, order);
     }
 
@@ -168,7 +170,7 @@ impl General {
         ctx.set_timer(Timer::RoundOver, ctx.options().round);
         match (self.round, self.me) {
             (1, COMMANDER) => {
-                ctx.step("order");
+                ctx.step(label::ORDER);
                 let order = ctx.options().order;
                 ctx.send_all(ctx.others(), &Message { path: vec![COMMANDER], order });
             }
@@ -179,7 +181,7 @@ impl General {
 
     /// Relays the order of each path of the previous round to every general who is not on that path.
     fn relay(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("relay");
+        ctx.step(label::RELAY);
         for path in self.paths(usize::from(self.round) - 1) {
             let order = self.orders.get(&path).copied().unwrap_or(Order::Retreat);
             let others = ctx.others().filter(|other| !path.contains(other));
@@ -189,7 +191,7 @@ impl General {
     }
 
     fn decide(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("decide");
+        ctx.step(label::DECIDE);
         let Options { rounds, order, no_default, .. } = *ctx.options();
         let decision = match self.me {
             COMMANDER => order,

@@ -10,10 +10,10 @@ pub fn tell(step: &StepView<'_, General>) -> Option<String> {
         StepCause::Message { from, message: Message { path, order } } => {
             let order = order.label();
             match (step.ignore_reason(), &path[..]) {
-                (Some("its round is over"), _) => {
+                (Some(reason::ROUND_OVER), _) => {
                     format!("{from}’s message comes after its round: {me} has counted the silence as “retreat”.")
                 }
-                (Some("this path has spoken already"), _) => {
+                (Some(reason::DUPLICATE_PATH), _) => {
                     format!("{from} says this a second time: only the first time counts.")
                 }
                 (Some(_), _) => format!("{from} says something that {from} cannot have heard: {me} ignores it."),
@@ -23,11 +23,11 @@ pub fn tell(step: &StepView<'_, General>) -> Option<String> {
                 (None, []) => return None,
             }
         }
-        StepCause::Timer { .. } if step.ran_line("order") => {
+        StepCause::Timer { .. } if step.ran_line(label::ORDER) => {
             let order = step.sent().next()?.1.order.label();
             format!("{me} is the commander, and the order is “{order}”: {me} sends word to all others.")
         }
-        StepCause::Timer { .. } if step.ran_line("relay") => {
+        StepCause::Timer { .. } if step.ran_line(label::RELAY) => {
             match after.orders.keys().any(|path| path.len() + 1 == usize::from(after.round)) {
                 true => {
                     format!("Some may lie, so all compare what they have heard: {me} sends its part to the others.")
@@ -35,7 +35,7 @@ pub fn tell(step: &StepView<'_, General>) -> Option<String> {
                 false => format!("{me} has heard nothing, which counts as “retreat”: {me} tells the others so."),
             }
         }
-        StepCause::Timer { .. } if step.ran_line("decide") => tell_decision(step)?,
+        StepCause::Timer { .. } if step.ran_line(label::DECIDE) => tell_decision(step)?,
         StepCause::Timer { .. } if me == COMMANDER => format!("The next round begins: {me} has nothing more to say."),
         StepCause::Timer { .. } => format!("The first round begins: {me} waits for the order of {COMMANDER}."),
         _ => return None,

@@ -1,5 +1,6 @@
 //! What Chandra and Toueg's consensus assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -31,20 +32,20 @@ pub const CARD: Card = Card {
         ("for each coordinator that has crashed", "the patience of that round"),
     ],
     pseudocode: &[
-        line("estimate", "in round r:  send ESTIMATE(r, x, ts) to the coordinator of r"),
-        line("estimate", "upon a message of a later round:  go to that round first"),
-        line("collect", "upon ESTIMATE(r, x, ts), at the coordinator:  keep it"),
+        line(label::ESTIMATE, "in round r:  send ESTIMATE(r, x, ts) to the coordinator of r"),
+        line(label::ESTIMATE, "upon a message of a later round:  go to that round first"),
+        line(label::COLLECT, "upon ESTIMATE(r, x, ts), at the coordinator:  keep it"),
         line(
-            "propose",
+            label::PROPOSE,
             "when a majority has sent one:  x := the x with the greatest ts; ts := r; send PROPOSE(r, x) to all",
         ),
-        line("take", "upon PROPOSE(r, v):  x := v; ts := r; send REPLY(r, yes)"),
-        line("suspect", "when there is no PROPOSE for too long:  send REPLY(r, no); go to round r + 1"),
-        line("count", "upon REPLY(r, …), at the coordinator:  count it"),
-        line("give up", "when a majority has replied, and one said no:  go to round r + 1"),
-        line("decide", "when a majority has replied, and all said yes, or upon the first DECIDE(v):"),
-        line("decide", "    decide v; send DECIDE(v) to all; stop"),
-        line("go on", "when there is no DECIDE for too long:  go to round r + 1"),
+        line(label::TAKE, "upon PROPOSE(r, v):  x := v; ts := r; send REPLY(r, yes)"),
+        line(label::SUSPECT, "when there is no PROPOSE for too long:  send REPLY(r, no); go to round r + 1"),
+        line(label::COUNT, "upon REPLY(r, …), at the coordinator:  count it"),
+        line(label::GIVE_UP, "when a majority has replied, and one said no:  go to round r + 1"),
+        line(label::DECIDE, "when a majority has replied, and all said yes, or upon the first DECIDE(v):"),
+        line(label::DECIDE, "    decide v; send DECIDE(v) to all; stop"),
+        line(label::GO_ON, "when there is no DECIDE for too long:  go to round r + 1"),
     ],
     simplified: &[
         "The failure detector is a timeout for the coordinator, which grows from round to round. The paper takes any detector of \

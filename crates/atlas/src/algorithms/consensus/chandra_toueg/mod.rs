@@ -10,7 +10,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -136,7 +138,7 @@ impl Algorithm for ChandraToueg {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Decide { v } => self.upon_decide(v, ctx),
-            _ if self.phase == Phase::Decided => ctx.ignore("it has decided"),
+            _ if self.phase == Phase::Decided => ctx.ignore(reason::DECIDED),
             Message::Estimate { round, x, ts } => self.upon_estimate(from, round, Estimate { ts, x }, ctx),
             Message::Propose { round, v } => self.upon_propose(from, round, v, ctx),
             Message::Reply { round, taken } => self.upon_reply(from, round, taken, ctx),
@@ -145,10 +147,10 @@ impl Algorithm for ChandraToueg {
 
     fn on_timer(&mut self, Timer::PatienceOver: Timer, ctx: &mut Ctx<'_>) {
         if self.phase == Phase::Waiting {
-            ctx.step("suspect");
+            ctx.step(label::SUSPECT);
             ctx.send(coordinator(self.round, ctx), Message::Reply { round: self.round, taken: false });
         } else {
-            ctx.step("go on");
+            ctx.step(label::GO_ON);
         }
         self.begin_round(self.round + 1, ctx);
     }
@@ -173,7 +175,7 @@ fn quorum_size(ctx: &Ctx<'_>) -> usize {
 
 impl ChandraToueg {
     fn begin_round(&mut self, round: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("estimate");
+        ctx.step(label::ESTIMATE);
         self.round = round;
         self.estimates.clear();
         self.replies.clear();
@@ -194,7 +196,7 @@ impl ChandraToueg {
     /// An estimate for a later round makes its coordinator leave the round that it is in.
     fn upon_estimate(&mut self, from: ProcessId, round: u32, estimate: Estimate, ctx: &mut Ctx<'_>) {
         if round < self.round || round == self.round && self.phase != Phase::Collecting {
-            return ctx.ignore("it needs no more of them");
+            return ctx.ignore(reason::HAS_ENOUGH);
         }
         if round > self.round {
             self.begin_round(round, ctx);
@@ -206,12 +208,12 @@ impl ChandraToueg {
     }
 
     fn collect_estimate(&mut self, from: ProcessId, estimate: Estimate, ctx: &mut Ctx<'_>) {
-        ctx.step("collect");
+        ctx.step(label::COLLECT);
         self.estimates.insert(from, estimate);
         if self.estimates.len() < quorum_size(ctx) {
             return;
         }
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         if !ctx.options().own_estimate {
             // Among equal timestamps, the first process wins.
             let newest = self.estimates.values().rev().max_by_key(|estimate| estimate.ts);
@@ -225,25 +227,25 @@ impl ChandraToueg {
 
     fn upon_propose(&mut self, from: ProcessId, round: u32, v: Proposal, ctx: &mut Ctx<'_>) {
         if round < self.round {
-            return ctx.ignore("it has gone on to a later round");
+            return ctx.ignore(reason::IN_LATER_ROUND);
         }
         if round > self.round {
             self.begin_round(round, ctx);
         }
-        ctx.step("take");
+        ctx.step(label::TAKE);
         (self.x, self.ts, self.phase) = (v, round, Phase::Agreed);
         ctx.send(from, Message::Reply { round, taken: true });
     }
 
     fn upon_reply(&mut self, from: ProcessId, round: u32, taken: bool, ctx: &mut Ctx<'_>) {
         if round < self.round {
-            return ctx.ignore("its round is over");
+            return ctx.ignore(reason::ROUND_OVER);
         }
         // A no can overtake the ESTIMATE of its sender.
         if round > self.round {
             self.begin_round(round, ctx);
         }
-        ctx.step("count");
+        ctx.step(label::COUNT);
         self.replies.insert(from, taken);
         if self.replies.len() < quorum_size(ctx) {
             return;
@@ -251,16 +253,16 @@ impl ChandraToueg {
         if self.replies.values().all(|taken| *taken) {
             return self.upon_decide(self.x, ctx);
         }
-        ctx.step("give up");
+        ctx.step(label::GIVE_UP);
         self.begin_round(round + 1, ctx);
     }
 
     /// Relays the decision to all others, in case its sender has crashed halfway.
     fn upon_decide(&mut self, v: Proposal, ctx: &mut Ctx<'_>) {
         if self.phase == Phase::Decided {
-            return ctx.ignore("it has decided");
+            return ctx.ignore(reason::DECIDED);
         }
-        ctx.step("decide");
+        ctx.step(label::DECIDE);
         (self.x, self.phase, self.decided) = (v, Phase::Decided, Some(v));
         ctx.cancel_timer(Timer::PatienceOver);
         ctx.indicate(Decided(v));

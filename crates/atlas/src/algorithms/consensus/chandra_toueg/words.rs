@@ -15,17 +15,17 @@ pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
     let majority = usize::from(step.process_count / 2 + 1);
     let proposal_text = |value: u32| format!("{me} proposes {value}");
     Some(match &step.cause {
-        StepCause::Timer { .. } if step.ran_line("suspect") && round_coordinator == me => {
+        StepCause::Timer { .. } if step.ran_line(label::SUSPECT) && round_coordinator == me => {
             format!("No word from the coordinator for {}: now it is {me}’s turn.", timer_duration(step))
         }
-        StepCause::Timer { .. } if step.ran_line("suspect") => {
+        StepCause::Timer { .. } if step.ran_line(label::SUSPECT) => {
             format!("No word from the coordinator for {}: {me} goes on to {round_coordinator}.", timer_duration(step))
         }
         StepCause::Timer { .. } => {
             format!("Nothing is decided after {}: {me} goes on to round {}.", timer_duration(step), after.round)
         }
         StepCause::Message { from, message } => match (message, step.ignore_reason()) {
-            (_, Some("it has decided")) => format!("{me} has decided already: {from}’s message changes nothing."),
+            (_, Some(reason::DECIDED)) => format!("{me} has decided already: {from}’s message changes nothing."),
             (Message::Estimate { round, .. }, Some(_)) if *round < before.round => {
                 format!("{from}’s value comes too late: {me} has gone on to round {}.", before.round)
             }
@@ -37,10 +37,10 @@ pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
             (Message::Decide { v }, _) => {
                 format!("{from} has decided {v}: {me} decides the same, and tells all others.")
             }
-            (Message::Estimate { .. }, _) if step.ran_line("give up") => {
+            (Message::Estimate { .. }, _) if step.ran_line(label::GIVE_UP) => {
                 format!("{me} can propose at last, but has a no already: {me} goes on to round {}.", after.round)
             }
-            (Message::Estimate { .. }, _) if step.ran_line("propose") => {
+            (Message::Estimate { .. }, _) if step.ran_line(label::PROPOSE) => {
                 let max_ts = after.estimates.values().map(|estimate| estimate.ts).max().unwrap_or(0);
                 match max_ts {
                     0 => format!(
@@ -57,7 +57,7 @@ pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
             }
             (Message::Estimate { x, .. }, _) => format!("{from} holds {x}: {me} waits for what a majority holds."),
             (Message::Propose { v, .. }, _) => format!("{from} proposes {v}: {me} takes it, and says yes."),
-            (Message::Reply { .. }, _) if step.ran_line("decide") => {
+            (Message::Reply { .. }, _) if step.ran_line(label::DECIDE) => {
                 let reply_count = after.replies.len();
                 match reply_count >= majority {
                     true => {
@@ -72,7 +72,7 @@ pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
                     ),
                 }
             }
-            (Message::Reply { .. }, _) if step.ran_line("give up") => {
+            (Message::Reply { .. }, _) if step.ran_line(label::GIVE_UP) => {
                 format!("Not all of a majority have said yes: {me} goes on to round {}.", after.round)
             }
             (Message::Reply { taken: true, .. }, _) => {

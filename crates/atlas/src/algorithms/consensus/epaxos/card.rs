@@ -1,5 +1,6 @@
 //! What Egalitarian Paxos assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -29,35 +30,38 @@ pub const CARD: Card = Card {
         ("a recovery", "a timeout and 4 message delays; 6 if it starts over"),
     ],
     pseudocode: &[
-        line("propose", "upon a request for command c:  i := the next own instance; b := (0, self)"),
-        line("propose", "    deps := known instances that conflict with c; seq := 1 + their greatest seq"),
-        line("propose", "    store it as pre-accepted; send PRE-ACCEPT(i, b, c, seq, deps) to all"),
+        line(label::PROPOSE, "upon a request for command c:  i := the next own instance; b := (0, self)"),
+        line(label::PROPOSE, "    deps := known instances that conflict with c; seq := 1 + their greatest seq"),
+        line(label::PROPOSE, "    store it as pre-accepted; send PRE-ACCEPT(i, b, c, seq, deps) to all"),
         line(
-            "pre-accept",
+            label::PRE_ACCEPT,
             "upon PRE-ACCEPT with b ≥ promised, once:  add own conflicts to deps; raise seq above theirs",
         ),
-        line("pre-accept", "    promised := b; store it as pre-accepted in b; send PRE-ACCEPT-OK with that vote"),
-        line("count", "upon an OK for the ballot and phase that it leads:  count it, beside its own"),
-        line("fast path", "when N − 1 have pre-accepted in round 0, all unchanged:  send COMMIT to all"),
-        line("slow path", "when a majority has, but with changes, or in a later round, or the others are late:"),
-        line("slow path", "    deps := their union; seq := their greatest; send ACCEPT(i, b, c, seq, deps) to all"),
-        line("accept", "upon ACCEPT with b ≥ promised:  promised := b; store it as accepted in b; send ACCEPT-OK"),
-        line("accepted", "when a majority has accepted:  send COMMIT to all"),
-        line("commit", "upon COMMIT(i, c, seq, deps):  store it as committed"),
-        line("execute", "when all that i reaches by deps is committed:  execute it, dependencies first"),
-        line("cycle", "    within a strongly connected component:  by seq, then by instance"),
-        line("prepare", "when i is not committed for too long:  b := a higher ballot; send PREPARE(i, b) to all"),
+        line(label::PRE_ACCEPT, "    promised := b; store it as pre-accepted in b; send PRE-ACCEPT-OK with that vote"),
+        line(label::COUNT, "upon an OK for the ballot and phase that it leads:  count it, beside its own"),
+        line(label::FAST_PATH, "when N − 1 have pre-accepted in round 0, all unchanged:  send COMMIT to all"),
+        line(label::SLOW_PATH, "when a majority has, but with changes, or in a later round, or the others are late:"),
         line(
-            "promise",
+            label::SLOW_PATH,
+            "    deps := their union; seq := their greatest; send ACCEPT(i, b, c, seq, deps) to all",
+        ),
+        line(label::ACCEPT, "upon ACCEPT with b ≥ promised:  promised := b; store it as accepted in b; send ACCEPT-OK"),
+        line(label::ACCEPTED, "when a majority has accepted:  send COMMIT to all"),
+        line(label::COMMIT, "upon COMMIT(i, c, seq, deps):  store it as committed"),
+        line(label::EXECUTE, "when all that i reaches by deps is committed:  execute it, dependencies first"),
+        line(label::CYCLE, "    within a strongly connected component:  by seq, then by instance"),
+        line(label::PREPARE, "when i is not committed for too long:  b := a higher ballot; send PREPARE(i, b) to all"),
+        line(
+            label::PROMISE,
             "upon PREPARE with b ≥ promised:  promised := b; send PREPARE-OK(its vote, with the vote's ballot)",
         ),
-        line("found committed", "when a majority has promised, and one has committed:  send that COMMIT to all"),
-        line("found accepted", "    else if some have accepted:  send ACCEPT for the vote of the highest ballot"),
+        line(label::FOUND_COMMITTED, "when a majority has promised, and one has committed:  send that COMMIT to all"),
+        line(label::FOUND_ACCEPTED, "    else if some have accepted:  send ACCEPT for the vote of the highest ballot"),
         line(
-            "maybe fast",
+            label::MAYBE_FAST,
             "    else if ⌊N/2⌋ have it unchanged from round 0, and i's leader is silent:  send ACCEPT for that",
         ),
-        line("start over", "    else:  send PRE-ACCEPT in b for the command, or for a no-op if nobody has it"),
+        line(label::START_OVER, "    else:  send PRE-ACCEPT in b for the command, or for a no-op if nobody has it"),
     ],
     simplified: &[
         "This is the paper's basic protocol. Its smaller fast quorum of F + ⌊(F+1)/2⌋ is left out, and so is the recovery by \

@@ -8,7 +8,7 @@ impl EPaxos {
     pub(super) fn execute(&mut self, indications: &mut Vec<Indication>, ctx: &mut Ctx<'_>) {
         let options = ctx.options();
         while let Some(mut component) = self.next_component(options) {
-            ctx.step(if component.len() > 1 { "cycle" } else { "execute" });
+            ctx.step(if component.len() > 1 { label::CYCLE } else { label::EXECUTE });
             while let Some((instance, command)) = self.first_to_execute(&component, options) {
                 component.remove(&instance);
                 self.executed.push(instance);

@@ -11,8 +11,10 @@
 mod appearance;
 mod card;
 mod execution;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod recovery;
 mod scenarios;
 mod state;
@@ -121,7 +123,7 @@ fn fast_quorum(replica_count: u16) -> u16 {
 
 impl EPaxos {
     fn upon_request(&mut self, command: Command, ctx: &mut Ctx<'_>) {
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         let leader = ctx.me();
         let last = self.records.keys().rfind(|instance| instance.leader == leader);
         let instance = Instance { number: last.map_or(1, |last| last.number + 1), leader };
@@ -149,7 +151,7 @@ impl EPaxos {
     }
 
     fn upon_pre_accept(&mut self, instance: Instance, ballot: Ballot, proposed: Proposal, ctx: &mut Ctx<'_>) {
-        ctx.step("pre-accept");
+        ctx.step(label::PRE_ACCEPT);
         let proposal = self.with_conflicts(instance, proposed.clone());
         let status = if proposal == proposed { Status::PreAcceptedUnchanged } else { Status::PreAcceptedChanged };
         let vote = Vote { ballot, status, proposal };
@@ -163,10 +165,10 @@ impl EPaxos {
         let all_unchanged = attempt.votes().all(|vote| vote.status == Status::PreAcceptedUnchanged);
         let may_be_fast = attempt.ballot.round == 0 && (all_unchanged || ctx.options().always_fast);
         if !may_be_fast {
-            ctx.step("slow path");
+            ctx.step(label::SLOW_PATH);
             self.begin_accept(&attempt, attempt.union(), ctx);
         } else if attempt.replies.len() >= usize::from(fast_quorum(ctx.count())) {
-            ctx.step("fast path");
+            ctx.step(label::FAST_PATH);
             self.commit(instance, attempt.union(), ctx);
         } else if !is_timer_running {
             ctx.set_timer(Timer::SlowPathDue, ctx.options().patience / 4);
@@ -174,7 +176,7 @@ impl EPaxos {
     }
 
     fn upon_slow_path_due(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("slow path");
+        ctx.step(label::SLOW_PATH);
         while let Some(attempt) = self.awaiting_fast_quorum(ctx).cloned() {
             self.begin_accept(&attempt, attempt.union(), ctx);
         }
@@ -189,14 +191,14 @@ impl EPaxos {
     }
 
     fn upon_accept(&mut self, instance: Instance, ballot: Ballot, proposal: Proposal, ctx: &mut Ctx<'_>) {
-        ctx.step("accept");
+        ctx.step(label::ACCEPT);
         self.cast_vote(instance, Vote { ballot, status: Status::Accepted, proposal }, ctx);
         ctx.send(ballot.leader, Message::AcceptOk { instance, ballot });
     }
 
     fn upon_accept_ok(&mut self, from: ProcessId, instance: Instance, ctx: &mut Ctx<'_>) {
         if let Some(attempt) = self.count_reply(from, instance, None, ctx) {
-            ctx.step("accepted");
+            ctx.step(label::ACCEPTED);
             // ACCEPT-OK carries no vote, so the union is the replica's own proposal.
             self.commit(instance, attempt.union(), ctx);
         }
@@ -208,7 +210,7 @@ impl EPaxos {
     }
 
     fn upon_commit(&mut self, instance: Instance, proposal: Proposal, ctx: &mut Ctx<'_>) {
-        ctx.step("commit");
+        ctx.step(label::COMMIT);
         self.stop_leading(instance, ctx);
         // Whatever a committed command depends on has to be committed too, by recovery if need be.
         for &dependency in &proposal.deps {
@@ -227,23 +229,23 @@ impl EPaxos {
         let reason_if_stale = |ballot, phase| {
             let is_leading =
                 self.attempt(instance).is_some_and(|attempt| attempt.ballot == ballot && attempt.phase == phase);
-            (!is_leading).then_some("that phase is over")
+            (!is_leading).then_some(reason::PHASE_OVER)
         };
         match *message {
             Message::Prepare { .. } if self.committed_proposal(instance).is_some() => None,
-            _ if self.committed_proposal(instance).is_some() => Some("it is committed already"),
+            _ if self.committed_proposal(instance).is_some() => Some(reason::ALREADY_COMMITTED),
             Message::PreAcceptOk { ref vote, .. } => reason_if_stale(vote.ballot, Phase::PreAccept),
             Message::AcceptOk { ballot, .. } => reason_if_stale(ballot, Phase::Accept),
             Message::PrepareOk { ballot, .. } => reason_if_stale(ballot, Phase::Prepare),
             Message::PreAccept { ballot, .. } | Message::Accept { ballot, .. } | Message::Prepare { ballot, .. }
                 if ballot < self.records.get(&instance)?.promised =>
             {
-                Some("it has promised a higher ballot")
+                Some(reason::PROMISED_HIGHER_BALLOT)
             }
             Message::PreAccept { ballot, .. } | Message::Prepare { ballot, .. }
                 if ballot == self.vote(instance)?.ballot =>
             {
-                Some("it has voted in that ballot")
+                Some(reason::VOTED_IN_BALLOT)
             }
             _ => None,
         }

@@ -27,7 +27,7 @@ impl EPaxos {
 
     pub(super) fn upon_recovery_due(&mut self, ctx: &mut Ctx<'_>) {
         let Some(instance) = self.awaited else { return };
-        ctx.step("prepare");
+        ctx.step(label::PREPARE);
         let ballot = Ballot { round: self.record_mut(instance).promised.round + 1, leader: ctx.me() };
         let vote = self.promise(instance, ballot, ctx);
         self.begin_attempt(instance, ballot, Phase::Prepare, vote, ctx);
@@ -35,7 +35,7 @@ impl EPaxos {
     }
 
     pub(super) fn upon_prepare(&mut self, instance: Instance, ballot: Ballot, ctx: &mut Ctx<'_>) {
-        ctx.step("promise");
+        ctx.step(label::PROMISE);
         let vote = self.promise(instance, ballot, ctx);
         ctx.send(ballot.leader, Message::PrepareOk { instance, ballot, vote });
     }
@@ -66,16 +66,16 @@ impl EPaxos {
         let Some(attempt) = self.count_reply(from, instance, vote, ctx) else { return };
         let with_status = |status| attempt.votes().filter(move |vote| vote.status == status);
         if let Some(vote) = with_status(Status::Committed).next() {
-            ctx.step("found committed");
+            ctx.step(label::FOUND_COMMITTED);
             self.commit(instance, vote.proposal.clone(), ctx);
         } else if let Some(vote) = with_status(Status::Accepted).max_by_key(|vote| vote.ballot) {
-            ctx.step("found accepted");
+            ctx.step(label::FOUND_ACCEPTED);
             self.begin_accept(&attempt, vote.proposal.clone(), ctx);
         } else if let Some(vote) = possible_fast_commit(&attempt, ctx.count()) {
-            ctx.step("maybe fast");
+            ctx.step(label::MAYBE_FAST);
             self.begin_accept(&attempt, vote.proposal.clone(), ctx);
         } else {
-            ctx.step("start over");
+            ctx.step(label::START_OVER);
             let command = attempt.votes().map(|vote| vote.proposal.command).find(|command| *command != Command::NoOp);
             self.begin_pre_accept(instance, attempt.ballot, command.unwrap_or(Command::NoOp), ctx);
         }

@@ -197,7 +197,7 @@ impl EPaxos {
         vote: Option<Vote>,
         ctx: &mut Ctx<'_>,
     ) -> Option<Attempt> {
-        ctx.step("count");
+        ctx.step(label::COUNT);
         let attempt = self.leading.iter_mut().find(|attempt| attempt.instance == instance)?;
         attempt.replies.insert(from, vote);
         (attempt.replies.len() >= usize::from(ctx.majority())).then(|| attempt.clone())

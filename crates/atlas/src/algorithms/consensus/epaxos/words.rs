@@ -44,7 +44,7 @@ fn tell_arrival(step: &EPaxosStep<'_>, from: ProcessId, message: &Message) -> Op
     if let Some(reason) = step.ignore_reason() {
         return Some(format!("{me} ignores {from}’s message about {instance}: {reason}."));
     }
-    if step.ran_line("commit") {
+    if step.ran_line(label::COMMIT) {
         let cause = match message {
             Message::PreAcceptOk { vote, .. } if vote.status == Status::PreAcceptedChanged => {
                 format!("{from} reports a conflict, yet {instance} is committed")
@@ -87,19 +87,19 @@ fn tell_arrival(step: &EPaxosStep<'_>, from: ProcessId, message: &Message) -> Op
             };
             format!("{me} joins {from}’s ballot: it has {status} that {instance} depends on {deps}.")
         }
-        _ if step.ran_line("slow path") && vote?.ballot.round > 0 => {
+        _ if step.ran_line(label::SLOW_PATH) && vote?.ballot.round > 0 => {
             format!("Recovery has no fast path: {me} asks all to accept {instance} after {deps}.")
         }
-        _ if step.ran_line("slow path") => {
+        _ if step.ran_line(label::SLOW_PATH) => {
             format!("The answers differ, so the slow path: {me} asks all to accept {instance} after {deps}.")
         }
-        _ if step.ran_line("found accepted") => {
+        _ if step.ran_line(label::FOUND_ACCEPTED) => {
             format!("The accepted vote with the highest ballot has {instance} after {deps}: {me} proposes that.")
         }
-        _ if step.ran_line("maybe fast") => {
+        _ if step.ran_line(label::MAYBE_FAST) => {
             format!("{} may have committed {instance} on the fast path: {me} proposes it unchanged.", instance.leader)
         }
-        _ if step.ran_line("start over") => {
+        _ if step.ran_line(label::START_OVER) => {
             format!(
                 "No earlier ballot can have committed {instance}: {me} starts over, with {}.",
                 vote?.proposal.command
@@ -129,5 +129,5 @@ fn execution_text(step: &EPaxosStep<'_>, instance: Instance) -> String {
         2 | 3 => newly_executed.join(", then "),
         many => format!("{many} commands"),
     };
-    format!("{me} executes {}{order}", if step.ran_line("cycle") { "a cycle: " } else { "" })
+    format!("{me} executes {}{order}", if step.ran_line(label::CYCLE) { "a cycle: " } else { "" })
 }

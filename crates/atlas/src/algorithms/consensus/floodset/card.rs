@@ -1,5 +1,6 @@
 //! What FloodSet assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -22,10 +23,10 @@ pub const CARD: Card = Card {
     ],
     costs: &[("messages", "(f+1) · N(N−1)"), ("until all have decided", "f+1 rounds")],
     pseudocode: &[
-        line("start", "upon start:  W := {own value}"),
-        line("tell", "in rounds 1 to f + 1:  send W to all others"),
-        line("hear", "upon W' in the same round:  W := W ∪ W'"),
-        line("decide", "after round f + 1:  decide the least value of W"),
+        line(label::START, "upon start:  W := {own value}"),
+        line(label::TELL, "in rounds 1 to f + 1:  send W to all others"),
+        line(label::HEAR, "upon W' in the same round:  W := W ∪ W'"),
+        line(label::DECIDE, "after round f + 1:  decide the least value of W"),
     ],
     simplified: &[
         "Lynch decides the only value in W, or a fixed one if there are more. The least value is a choice that all can make too.",

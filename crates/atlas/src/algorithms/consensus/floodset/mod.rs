@@ -6,7 +6,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -74,7 +76,7 @@ impl Algorithm for FloodSet {
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
-        ctx.step("start");
+        ctx.step(label::START);
         ctx.set_timer(Timer::RoundDue, ctx.options().round);
         FloodSet { values: Set::from([initial_value(ctx.me(), ctx.options())]), ..FloodSet::default() }
     }
@@ -86,9 +88,9 @@ impl Algorithm for FloodSet {
 
     fn on_message(&mut self, _: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         if message.round != self.round {
-            return ctx.ignore("its round is over");
+            return ctx.ignore(reason::ROUND_OVER);
         }
-        ctx.step("hear");
+        ctx.step(label::HEAR);
         for value in message.values.iter() {
             self.values.insert(*value);
         }
@@ -101,7 +103,7 @@ impl Algorithm for FloodSet {
         if self.round >= last_round || stops_early {
             return self.decide(ctx);
         }
-        ctx.step("tell");
+        ctx.step(label::TELL);
         self.round += 1;
         self.previous_count = self.values.len() as u32;
         ctx.send_all(ctx.others(), &Message { round: self.round, values: self.values.clone() });
@@ -131,8 +133,8 @@ impl Algorithm for FloodSet {
 
 impl FloodSet {
     fn decide(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(&min_value) = self.values.first() else { return ctx.ignore("it has no value") };
-        ctx.step("decide");
+        let Some(&min_value) = self.values.first() else { return ctx.ignore(reason::NO_VALUE) };
+        ctx.step(label::DECIDE);
         self.decided = Some(min_value);
         ctx.indicate(Decision(min_value));
     }

@@ -22,11 +22,11 @@ pub fn tell(step: &StepView<'_, FloodSet>) -> Option<String> {
                 _ => format!("{me} hears new values from {from}: {}.", join_values(new_values)),
             }
         }
-        StepCause::Timer { .. } if step.ran_line("decide") => {
+        StepCause::Timer { .. } if step.ran_line(label::DECIDE) => {
             let value = after.decided?;
             format!("{me} needs no further round: {me} knows {values} and decides the least value, {value}.")
         }
-        StepCause::Timer { .. } if step.ran_line("tell") => match after.round {
+        StepCause::Timer { .. } if step.ran_line(label::TELL) => match after.round {
             1 => format!("{me} knows only its own value, {values}: {me} tells it to all others."),
             round => format!("Round {round}: {me} tells all others what {me} knows by now: {values}."),
         },

@@ -1,5 +1,6 @@
 //! What chained HotStuff assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -29,26 +30,32 @@ pub const CARD: Card = Card {
         ("to replace a leader", "a timeout, and at most N−1 NEW-VIEW"),
     ],
     pseudocode: &[
-        line("submit", "upon WRITE(c):  c is pending; send REQUEST(c) to all"),
-        line("keep", "upon REQUEST(c), c not executed:  c is pending"),
+        line(label::SUBMIT, "upon WRITE(c):  c is pending; send REQUEST(c) to all"),
+        line(label::KEEP, "upon REQUEST(c), c not executed:  c is pending"),
         line("", "Leader"),
-        line("count", "upon VOTE(b):  count it"),
-        line("certify", "    N − f votes for b are its certificate:  highest := b; begin view b.view + 1"),
-        line("propose", "when its view has begun, and a command is pending:"),
-        line("propose", "    send PROPOSE(child of highest, with its certificate and a new command or none) to all"),
+        line(label::COUNT, "upon VOTE(b):  count it"),
+        line(label::CERTIFY, "    N − f votes for b are its certificate:  highest := b; begin view b.view + 1"),
+        line(label::PROPOSE, "when its view has begun, and a command is pending:"),
+        line(
+            label::PROPOSE,
+            "    send PROPOSE(child of highest, with its certificate and a new command or none) to all",
+        ),
         line("", "Replica"),
-        line("vote", "upon PROPOSE(b) from the leader of b.view:  update(b.parent)"),
-        line("vote", "    if b.view ≥ view, and (b extends locked, or b.parent.view > locked.view):"),
-        line("vote", "        view := b.view + 1; send VOTE(b) to the leader of view"),
-        line("refuse", "    otherwise:  do not vote"),
-        line("lock", "update(q):  highest := q, if that is later; locked := q.parent, if that is later"),
-        line("commit", "    q, its parent and its grandparent have consecutive views:  commit up to the grandparent"),
+        line(label::VOTE, "upon PROPOSE(b) from the leader of b.view:  update(b.parent)"),
+        line(label::VOTE, "    if b.view ≥ view, and (b extends locked, or b.parent.view > locked.view):"),
+        line(label::VOTE, "        view := b.view + 1; send VOTE(b) to the leader of view"),
+        line(label::REFUSE, "    otherwise:  do not vote"),
+        line(label::LOCK, "update(q):  highest := q, if that is later; locked := q.parent, if that is later"),
+        line(
+            label::COMMIT,
+            "    q, its parent and its grandparent have consecutive views:  commit up to the grandparent",
+        ),
         line("", "Pacemaker"),
-        line("timeout", "when a command is pending, and the view lasts too long:"),
-        line("timeout", "    view := the first of the next leader; send it NEW-VIEW(view, highest)"),
-        line("new-view", "upon NEW-VIEW(v, q):  highest := q, if that is later; with N − f of them begin view v"),
-        line("help", "    its sender has committed less:  send it CATCH-UP(certificate of the last commit)"),
-        line("catch-up", "upon CATCH-UP(q):  update(q)"),
+        line(label::TIMEOUT, "when a command is pending, and the view lasts too long:"),
+        line(label::TIMEOUT, "    view := the first of the next leader; send it NEW-VIEW(view, highest)"),
+        line(label::NEW_VIEW, "upon NEW-VIEW(v, q):  highest := q, if that is later; with N − f of them begin view v"),
+        line(label::HELP, "    its sender has committed less:  send it CATCH-UP(certificate of the last commit)"),
+        line(label::CATCH_UP, "upon CATCH-UP(q):  update(q)"),
     ],
     simplified: &[
         "Hashes and signatures are not shown. A block comes with all its ancestors, so none is ever fetched, and is named by its view.",

@@ -13,9 +13,11 @@
 mod appearance;
 mod block;
 mod card;
+mod label;
 mod messages;
 mod pacemaker;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -84,8 +86,6 @@ pub struct Options {
 
 type Ctx<'a> = Context<'a, HotStuff>;
 
-const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
-
 /// Size of a quorum, N − f: any two have a correct replica in common.
 fn quorum_size(replica_count: u16) -> u16 {
     replica_count - (replica_count - 1) / 3
@@ -97,7 +97,7 @@ impl HotStuff {
         if self.part != ReplicaRole::Leader || self.pending.is_empty() || self.highest.view() >= self.view {
             return;
         }
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         let command = self.pending.iter().copied().find(|&command| !self.highest.includes(command));
         let block = self.highest.child(self.view, command);
         ctx.send_all(ctx.others(), &Message::Propose { block: block.clone() });
@@ -106,15 +106,15 @@ impl HotStuff {
 
     fn upon_proposal(&mut self, from: ProcessId, block: Block, ctx: &mut Ctx<'_>) {
         if from != pacemaker::leader(block.view(), ctx) {
-            return ctx.ignore("its sender does not lead that view");
+            return ctx.ignore(reason::SENDER_NOT_LEADER);
         }
         let may_vote = block.view() >= self.view && self.is_safe(&block, ctx.options());
         self.add_pending(block.command(), ctx);
         self.update(block.parent(), ctx);
         if !may_vote {
-            return ctx.step("refuse");
+            return ctx.step(label::REFUSE);
         }
-        ctx.step("vote");
+        ctx.step(label::VOTE);
         self.voted = block.clone();
         self.enter_view(block.view() + 1, ctx);
         self.send_to_leader(Message::Vote { block }, ctx);
@@ -131,7 +131,7 @@ impl HotStuff {
         let parent = certified.parent();
         self.update_highest(&certified);
         if parent.view() > self.locked.view() {
-            ctx.step("lock");
+            ctx.step(label::LOCK);
             self.locked = parent.clone();
         }
         let (to_commit, view_distance) = if ctx.options().commit_locked { (parent, 1) } else { (parent.parent(), 2) };
@@ -151,7 +151,7 @@ impl HotStuff {
 
     /// Commits a block, after those of its ancestors that are not committed yet.
     fn commit(&mut self, block: Block, ctx: &mut Ctx<'_>) {
-        ctx.step("commit");
+        ctx.step(label::COMMIT);
         let common_length = block.chain.iter().zip(&self.committed.chain).take_while(|(new, old)| new == old).count();
         for last_index in common_length..block.chain.len() {
             ctx.indicate(Indication::Commits(Block { chain: block.chain[..=last_index].to_vec() }));
@@ -165,14 +165,14 @@ impl HotStuff {
         let is_repeated = self.votes.get(&from).is_some_and(|vote| vote.view() >= block.view());
         if is_repeated || block.view() <= self.highest.view() || pacemaker::leader(block.view() + 1, ctx) != ctx.me() {
             if from != ctx.me() {
-                ctx.ignore("it does not need this vote");
+                ctx.ignore(reason::VOTE_NOT_NEEDED);
             }
             return;
         }
-        ctx.step("count");
+        ctx.step(label::COUNT);
         self.votes.insert(from, block.clone());
         if self.voters(&block).len() >= usize::from(quorum_size(ctx.count())) {
-            ctx.step("certify");
+            ctx.step(label::CERTIFY);
             self.update_highest(&block);
             self.lead(block.view() + 1);
         }
@@ -207,7 +207,7 @@ impl Algorithm for HotStuff {
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
-            _ if self.part == ReplicaRole::Gone => ctx.ignore(HAS_CRASHED),
+            _ if self.part == ReplicaRole::Gone => ctx.ignore(reason::HAS_CRASHED),
             Message::Request { x } => self.upon_command(x, ctx),
             Message::Propose { block } => self.upon_proposal(from, block, ctx),
             Message::Vote { block } => self.upon_vote(from, block, ctx),
@@ -216,7 +216,7 @@ impl Algorithm for HotStuff {
                 self.help_catch_up(from, committed, pending, ctx);
             }
             Message::CatchUp { proof } => {
-                ctx.step("catch-up");
+                ctx.step(label::CATCH_UP);
                 self.update(proof, ctx);
             }
         }
@@ -232,14 +232,14 @@ impl Algorithm for HotStuff {
             return ctx.ignore(reason);
         }
         let Request::Write(x) = request;
-        ctx.step("submit");
+        ctx.step(label::SUBMIT);
         ctx.send_all(ctx.others(), &Message::Request { x });
         self.add_pending(Some(x), ctx);
         self.propose_if_due(ctx);
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
-        (self.part == ReplicaRole::Gone).then_some(HAS_CRASHED)
+        (self.part == ReplicaRole::Gone).then_some(reason::HAS_CRASHED)
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {

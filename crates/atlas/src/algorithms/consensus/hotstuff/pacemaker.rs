@@ -20,12 +20,12 @@ pub(super) fn leader(view: u32, ctx: &Ctx<'_>) -> ProcessId {
 
 impl HotStuff {
     pub(super) fn upon_command(&mut self, command: Command, ctx: &mut Ctx<'_>) {
-        ctx.step("keep");
+        ctx.step(label::KEEP);
         self.add_pending(Some(command), ctx);
     }
 
     pub(super) fn upon_timeout(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("timeout");
+        ctx.step(label::TIMEOUT);
         let view = self.view.next_multiple_of(ctx.options().views_per_leader) + 1;
         self.enter_view(view, ctx);
         let (committed, pending) = (self.committed.view(), self.pending.first().copied());
@@ -33,7 +33,7 @@ impl HotStuff {
     }
 
     pub(super) fn upon_new_view(&mut self, from: ProcessId, view: u32, highest: &Certificate, ctx: &mut Ctx<'_>) {
-        ctx.step("new-view");
+        ctx.step(label::NEW_VIEW);
         self.update_highest(highest);
         if leader(view, ctx) == ctx.me() && self.new_views.get(&from) < Some(&view) {
             self.new_views.insert(from, view);
@@ -54,7 +54,7 @@ impl HotStuff {
     ) {
         self.add_pending(pending, ctx);
         if committed_view < self.committed.view() {
-            ctx.step("help");
+            ctx.step(label::HELP);
             ctx.send(replica, Message::CatchUp { proof: self.proof.clone() });
         }
     }

@@ -14,10 +14,10 @@ pub fn tell(step: &HotStuffStep<'_>) -> Option<String> {
     let Some(before) = step.before else {
         return Some("All begin with the same genesis block, and A leads view 1.".to_owned());
     };
-    if step.ran_line("commit") {
+    if step.ran_line(label::COMMIT) {
         return Some(tell_commit(step));
     }
-    if step.ran_line("propose") {
+    if step.ran_line(label::PROPOSE) {
         return Some(tell_own_proposal(step));
     }
     Some(match &step.cause {
@@ -42,7 +42,7 @@ pub fn tell(step: &HotStuffStep<'_>) -> Option<String> {
             Message::Request { x } => format!("{me} hears of x={x}, and keeps it until a block with it is committed."),
             Message::Propose { block } => tell_proposal(step, before, *from, block),
             Message::Vote { block } => tell_vote(step, *from, block),
-            Message::NewView { .. } if step.ran_line("help") => {
+            Message::NewView { .. } if step.ran_line(label::HELP) => {
                 format!("{from} has not committed {} yet: {me} sends it the certificates.", after.committed.name())
             }
             Message::NewView { view, .. } if *view < after.view => {
@@ -63,7 +63,7 @@ pub fn tell(step: &HotStuffStep<'_>) -> Option<String> {
 
 fn tell_commit(step: &HotStuffStep<'_>) -> String {
     let HotStuff { committed, proof, .. } = step.after;
-    if step.ran_line("propose") && !step.ran_line("certify") {
+    if step.ran_line(label::PROPOSE) && !step.ran_line(label::CERTIFY) {
         let (me, block) = (step.me, step.after.voted.description());
         return format!("{me} proposes {block}. With its highest certificate it commits {}.", committed.name());
     }
@@ -82,11 +82,11 @@ fn tell_commit(step: &HotStuffStep<'_>) -> String {
 fn tell_own_proposal(step: &HotStuffStep<'_>) -> String {
     let (me, after, needed_count) = (step.me, step.after, quorum_size(step.process_count));
     let (block, parent) = (after.voted.description(), after.voted.parent().name());
-    if step.ran_line("certify") && step.ran_line("lock") {
+    if step.ran_line(label::CERTIFY) && step.ran_line(label::LOCK) {
         format!("{needed_count} votes certify {parent}: {me} locks {}, and proposes {block}.", after.locked.name())
-    } else if step.ran_line("certify") {
+    } else if step.ran_line(label::CERTIFY) {
         format!("{needed_count} votes certify {parent}: {me} proposes {block} on top of it.")
-    } else if step.ran_line("new-view") {
+    } else if step.ran_line(label::NEW_VIEW) {
         let view = after.voted.view();
         format!("Of {needed_count} certificates, the highest is for {parent}: {me} should build block {view} on it.")
     } else {
@@ -102,13 +102,13 @@ fn tell_proposal(step: &HotStuffStep<'_>, before: &HotStuff, from: ProcessId, bl
         format!("{me} has voted in view {view} already, and never votes twice in a view.")
     } else if view < before.view {
         format!("Block {view} comes too late for a vote: {me} is in view {} already.", before.view)
-    } else if step.ran_line("refuse") {
+    } else if step.ran_line(label::REFUSE) {
         format!("Block {view} leaves out {lock}, on which {me} is locked: {me} does not vote.")
     } else if !block.extends(&before.locked) && parent.view() > before.locked.view() {
         format!("Block {view} has a certificate later than {me}’s lock on {lock}: {me} may vote for it.")
     } else if !block.extends(&before.locked) {
         format!("Block {view} leaves out {lock}, but {me} ignores its lock, and votes.")
-    } else if step.ran_line("lock") {
+    } else if step.ran_line(label::LOCK) {
         let locked = step.after.locked.view();
         format!(
             "Blocks {locked} and {} are certified: {me} locks block {locked}, and votes for block {view}.",
@@ -125,7 +125,7 @@ fn tell_vote(step: &HotStuffStep<'_>, from: ProcessId, block: &Block) -> String 
         format!("{me} has a certificate for {} already, and does not need {from}’s vote.", after.highest.name())
     } else if step.ignore_reason().is_some() {
         format!("{from}’s vote is not new, or meant for another leader: {me} does not count it.")
-    } else if !step.ran_line("certify") {
+    } else if !step.ran_line(label::CERTIFY) {
         format!(
             "{from} votes for {}: {me} has {} of the {needed_count} votes for a certificate.",
             block.description(),

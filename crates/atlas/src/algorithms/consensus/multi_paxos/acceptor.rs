@@ -1,7 +1,7 @@
 //! Acceptor and learner, which every process is: it promises, accepts, and learns what is chosen. A place is an index
 //! of the log.
 
-use super::{Command, Ctx, Leading, Message, MultiPaxos, Slot, Slots, Timer};
+use super::{Command, Ctx, Leading, Message, MultiPaxos, Slot, Slots, Timer, label};
 use crate::algorithms::consensus::paxos::Ballot;
 use crate::sim::prelude::*;
 
@@ -36,7 +36,7 @@ impl MultiPaxos {
     fn nack_if_stale(&self, from: ProcessId, ballot: Ballot, ctx: &mut Ctx<'_>) -> bool {
         let higher = self.stable.promised.filter(|promised| *promised > ballot);
         if let Some(promised) = higher {
-            ctx.step("refuse");
+            ctx.step(label::REFUSE);
             ctx.send(from, Message::Nack { promised });
         }
         higher.is_some()
@@ -46,7 +46,7 @@ impl MultiPaxos {
         if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
-        ctx.step("promise");
+        ctx.step(label::PROMISE);
         self.stable.promised = Some(ballot);
         ctx.store(self.stable.clone());
         self.follow(None, ctx);
@@ -73,7 +73,7 @@ impl MultiPaxos {
     }
 
     pub(super) fn accept(&mut self, ballot: Ballot, place: u32, command: Option<Command>, ctx: &mut Ctx<'_>) {
-        ctx.step("accept");
+        ctx.step(label::ACCEPT);
         self.stable.log.insert(place, Slot { ballot, command });
         ctx.store(self.stable.clone());
     }
@@ -82,7 +82,7 @@ impl MultiPaxos {
         if self.nack_if_stale(from, ballot, ctx) {
             return;
         }
-        ctx.step("learn");
+        ctx.step(label::LEARN);
         if self.stable.promised != Some(ballot) {
             self.stable.promised = Some(ballot);
             ctx.store(self.stable.clone());
@@ -90,7 +90,7 @@ impl MultiPaxos {
         self.follow(Some(from), ctx);
         self.learn(ballot, committed, ctx);
         if self.committed < committed {
-            ctx.step("ask-for");
+            ctx.step(label::ASK_FOR);
             ctx.send(from, Message::Missing { place: self.committed + 1 });
         }
     }

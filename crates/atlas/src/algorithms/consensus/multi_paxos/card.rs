@@ -1,5 +1,6 @@
 //! What Multi-Paxos assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -26,36 +27,36 @@ pub const CARD: Card = Card {
         ("to take over", "2(N−1) messages and 2 delays, then votes on each place that is not known to be chosen"),
     ],
     pseudocode: &[
-        line("ask", "client, upon READ or WRITE:  send REQUEST(c) to the leader, and again until c is executed"),
+        line(label::ASK, "client, upon READ or WRITE:  send REQUEST(c) to the leader, and again until c is executed"),
         line(
-            "prepare",
+            label::PREPARE,
             "upon no word from a leader:  b := a higher ballot; send PREPARE(b, first place that is not chosen)",
         ),
         line(
-            "promise",
+            label::PROMISE,
             "upon PREPARE(b, i), b not below promised:  promised := b; send PROMISE(b, all accepted from i on)",
         ),
-        line("refuse", "upon anything in a ballot below promised:  send NACK(promised)"),
-        line("promised", "upon PROMISE(b, accepted):  note it"),
-        line("lead", "    promises from a majority:  lead in b"),
-        line("complete", "        for each place in them:  propose what was accepted in the highest ballot"),
-        line("fill", "        for each gap between them:  propose an empty place"),
-        line("propose", "leader, upon REQUEST(c), c new:  propose c for the next place"),
-        line("accept", "propose c for i:  accept it, send ACCEPT(b, i, c) to all"),
+        line(label::REFUSE, "upon anything in a ballot below promised:  send NACK(promised)"),
+        line(label::PROMISED, "upon PROMISE(b, accepted):  note it"),
+        line(label::LEAD, "    promises from a majority:  lead in b"),
+        line(label::COMPLETE, "        for each place in them:  propose what was accepted in the highest ballot"),
+        line(label::FILL, "        for each gap between them:  propose an empty place"),
+        line(label::PROPOSE, "leader, upon REQUEST(c), c new:  propose c for the next place"),
+        line(label::ACCEPT, "propose c for i:  accept it, send ACCEPT(b, i, c) to all"),
         line(
-            "accept",
+            label::ACCEPT,
             "upon ACCEPT(b, i, c), b not below promised:  promised := b; log[i] := (b, c); send ACCEPTED(b, i)",
         ),
-        line("vote", "leader, upon ACCEPTED(b, i):  note it"),
-        line("chosen", "    a majority has accepted all up to i:  committed := i"),
-        line("commit", "    and every so often:  send COMMIT(b, committed) to all"),
-        line("ask-again", "    every so often:  send ACCEPT again to all whose vote is missing"),
-        line("learn", "upon COMMIT(b, i):  places up to i that were accepted in b are chosen"),
-        line("ask-for", "    another is missing, or from an earlier ballot:  send MISSING to the leader"),
-        line("repeat", "leader, upon MISSING(i):  send ACCEPT for all that is chosen from i on"),
-        line("execute", "when the next place is chosen:  execute its command, unless that was done before"),
-        line("overtaken", "upon NACK(b), b above promised:  promised := b; lead no more"),
-        line("recover", "upon recovery:  promised and log are as stored"),
+        line(label::VOTE, "leader, upon ACCEPTED(b, i):  note it"),
+        line(label::CHOSEN, "    a majority has accepted all up to i:  committed := i"),
+        line(label::COMMIT, "    and every so often:  send COMMIT(b, committed) to all"),
+        line(label::ASK_AGAIN, "    every so often:  send ACCEPT again to all whose vote is missing"),
+        line(label::LEARN, "upon COMMIT(b, i):  places up to i that were accepted in b are chosen"),
+        line(label::ASK_FOR, "    another is missing, or from an earlier ballot:  send MISSING to the leader"),
+        line(label::REPEAT, "leader, upon MISSING(i):  send ACCEPT for all that is chosen from i on"),
+        line(label::EXECUTE, "when the next place is chosen:  execute its command, unless that was done before"),
+        line(label::OVERTAKEN, "upon NACK(b), b above promised:  promised := b; lead no more"),
+        line(label::RECOVER, "upon recovery:  promised and log are as stored"),
     ],
     simplified: &[
         "The commands read and write one variable, and each process has a client of its own.",

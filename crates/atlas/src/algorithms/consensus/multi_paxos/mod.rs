@@ -10,9 +10,11 @@
 mod acceptor;
 mod appearance;
 mod card;
+mod label;
 mod leader;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -111,7 +113,7 @@ impl Algorithm for MultiPaxos {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         let client = Client { number: stable.client_number, open: None };
         let process = MultiPaxos { stable, client, ..MultiPaxos::default() };
         process.restart_leader_timer(ctx);
@@ -148,7 +150,7 @@ impl Algorithm for MultiPaxos {
         if self.client.open.is_some() {
             return ctx.ignore(BUSY);
         }
-        ctx.step("ask");
+        ctx.step(label::ASK);
         self.client.begin(request);
         self.stable.client_number = self.client.number;
         ctx.store(self.stable.clone());
@@ -203,7 +205,7 @@ impl MultiPaxos {
         if self.executed.find(&command).is_some() && !ctx.options().no_client_table {
             return; // A leader that did not know of it has given it a second place.
         }
-        ctx.step("execute");
+        ctx.step(label::EXECUTE);
         self.executed.0.push(command);
         let Some((client, answer)) = self.executed.answer(self.executed.len()) else { return };
         if client != ctx.me() {

@@ -48,7 +48,7 @@ impl Paxos {
     }
 
     pub(super) fn propose_fast(&mut self, value: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("fast-propose");
+        ctx.step(label::FAST_PROPOSE);
         set_retry_timer(ctx);
         ctx.send_all(ctx.others(), &Message::Proposal(value));
         self.fast.first.get_or_insert(value);
@@ -60,18 +60,18 @@ impl Paxos {
 impl Paxos {
     pub(super) fn upon_any(&mut self, ctx: &mut Context<'_, Self>) {
         if self.stable.promised.is_some() {
-            return ctx.ignore("it has voted already, or promised a higher ballot");
+            return ctx.ignore(reason::VOTED_OR_PROMISED);
         }
-        ctx.step("any");
+        ctx.step(label::ANY);
         self.fast.is_open = true;
         self.accept_first(ctx);
     }
 
     pub(super) fn upon_proposal(&mut self, value: u32, ctx: &mut Context<'_, Self>) {
         if self.stable.promised.is_some() {
-            return ctx.ignore("it has voted already, or promised a higher ballot");
+            return ctx.ignore(reason::VOTED_OR_PROMISED);
         }
-        ctx.step("proposal");
+        ctx.step(label::PROPOSAL);
         self.fast.first.get_or_insert(value);
         self.accept_first(ctx);
     }
@@ -79,7 +79,7 @@ impl Paxos {
     /// Casts its single vote in the fast ballot, if it may. Accepting sets `promised`, which survives a crash.
     fn accept_first(&mut self, ctx: &mut Context<'_, Self>) {
         if let (true, Some(value), None) = (self.fast.is_open, self.fast.first, self.stable.promised) {
-            ctx.step("fast-accept");
+            ctx.step(label::FAST_ACCEPT);
             self.accept(Vote { ballot: FAST_BALLOT, value }, ctx);
         }
     }
@@ -88,11 +88,11 @@ impl Paxos {
 /// Learner.
 impl Paxos {
     pub(super) fn upon_fast_vote(&mut self, from: ProcessId, vote: Vote, ctx: &mut Context<'_, Self>) {
-        ctx.step("fast-vote");
+        ctx.step(label::FAST_VOTE);
         let voters = self.fast.tally.get_or_insert_with(vote.value, Set::new);
         voters.insert(from);
         if Quorums::for_processes(ctx).fast_votes.is_some_and(|fast_quorum| voters.len() >= usize::from(fast_quorum)) {
-            ctx.step("fast-chosen");
+            ctx.step(label::FAST_CHOSEN);
             self.learn(vote, ctx);
         } else if ctx.me() == COORDINATOR && self.knows_no_classic_ballot() && self.fast.tally.len() > 1 {
             self.upon_collision(ctx);
@@ -117,7 +117,7 @@ impl Paxos {
         if promises.len() < usize::from(Quorums::for_processes(ctx).promises) {
             return;
         }
-        ctx.step("collision");
+        ctx.step(label::COLLISION);
         // Stored first, so that not even a crash lets it ask for a second value in this ballot.
         (self.stable.round, self.stable.promised) = (RECOVERY_BALLOT.round, Some(RECOVERY_BALLOT));
         self.store(ctx);
@@ -137,7 +137,7 @@ impl Attempt {
     /// A fast quorum has more than half of any quorum of promises in it. So only the most frequent value can have been
     /// chosen (the paper's O4), and if not even that one can, any proposed value is safe.
     pub(super) fn pick_fast(&self, ctx: &mut Context<'_, Paxos>) -> Option<u32> {
-        ctx.step("fast-pick");
+        ctx.step(label::FAST_PICK);
         let values = self.promises.values().flatten().map(|vote| vote.value);
         if ctx.options().pick_any {
             values.max()

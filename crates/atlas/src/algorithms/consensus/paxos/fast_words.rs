@@ -7,25 +7,25 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
     let (me, after, process_count) = (step.me, step.after, step.process_count);
     let (from, fast_quorum) = (step.sender().unwrap_or(me), after.quorums.fast_votes?);
     Some(match step.cause {
-        _ if step.ran_line("fast-chosen") => {
+        _ if step.ran_line(label::FAST_CHOSEN) => {
             let value = after.chosen?;
             format!(
                 "{fast_quorum} of {process_count} have accepted {value}, a fast quorum, and {me} knows it: {value} is chosen."
             )
         }
-        _ if step.ran_line("chosen") => return None,
-        _ if step.ran_line("fast-pick") => tell_pick(step, fast_quorum)?,
+        _ if step.ran_line(label::CHOSEN) => return None,
+        _ if step.ran_line(label::FAST_PICK) => tell_pick(step, fast_quorum)?,
         StepCause::Start if me == COORDINATOR => format!("{me} opens a fast ballot: each may accept any one value."),
-        StepCause::Request(Propose(own)) if step.ran_line("fast-propose") => {
+        StepCause::Request(Propose(own)) if step.ran_line(label::FAST_PROPOSE) => {
             format!("{me} wants {own}, and the ballot is fast: {me} needs no promises and sends {own} straight to all.")
         }
-        _ if step.ran_line("fast-accept") => {
+        _ if step.ran_line(label::FAST_ACCEPT) => {
             format!("{} is the first value to reach {me}: {me} accepts it and tells all.", after.fast.first?)
         }
-        _ if step.ran_line("any") => {
+        _ if step.ran_line(label::ANY) => {
             format!("{from} has opened a fast ballot: {me} may accept the first value that comes.")
         }
-        _ if step.ran_line("proposal") => {
+        _ if step.ran_line(label::PROPOSAL) => {
             format!("{me} does not know that the fast ballot is open: {me} keeps {} for later.", after.fast.first?)
         }
         StepCause::Message { message: Message::Any(_) | Message::Proposal(_), .. } => match after.stable.accepted {
@@ -34,7 +34,9 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             }
             _ => format!("{me} has promised a higher ballot: {me} takes no more part in the fast one."),
         },
-        StepCause::Message { message: Message::Accepted(Vote { value, .. }), .. } if step.ran_line("fast-vote") => {
+        StepCause::Message { message: Message::Accepted(Vote { value, .. }), .. }
+            if step.ran_line(label::FAST_VOTE) =>
+        {
             let vote_count = after.fast.tally.get(value)?.len();
             format!(
                 "{from} has accepted {value}: {me} knows of {vote_count} of {process_count} who have, and a fast ballot takes {fast_quorum}."
@@ -56,7 +58,8 @@ fn tell_pick(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<String> {
     let silent_count = usize::from(step.process_count) - promise_count;
     let may_be_chosen = |value| attempt.fast_votes_for(value) + silent_count >= usize::from(fast_quorum);
     let mut reported_values = attempt.promises.values().flatten().map(|vote| vote.value);
-    let (cause, noun) = if step.ran_line("collision") { ("The votes collide. ", "votes") } else { ("", "promises") };
+    let (cause, noun) =
+        if step.ran_line(label::COLLISION) { ("The votes collide. ", "votes") } else { ("", "promises") };
     let vote_count = attempt.fast_votes_for(value);
     let has_classic_vote = attempt.promises.values().flatten().any(|vote| vote.ballot != FAST_BALLOT);
     Some(match (may_be_chosen(value), reported_values.find(|&other| other != value && may_be_chosen(other))) {

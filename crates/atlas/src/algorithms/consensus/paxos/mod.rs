@@ -15,9 +15,11 @@ mod fast;
 mod fast_scenarios;
 mod fast_words;
 mod flexible_scenarios;
+mod label;
 mod quorums;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -132,7 +134,7 @@ impl Algorithm for Paxos {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         Paxos::new(stable, ctx)
     }
 
@@ -151,7 +153,7 @@ impl Algorithm for Paxos {
     fn on_timer(&mut self, timer: Timer, ctx: &mut Context<'_, Self>) {
         match timer {
             Timer::RetryDue => {
-                ctx.step("retry");
+                ctx.step(label::RETRY);
                 self.prepare(ctx);
             }
         }
@@ -159,9 +161,9 @@ impl Algorithm for Paxos {
 
     fn on_request(&mut self, Propose(value): Propose, ctx: &mut Context<'_, Self>) {
         if self.own.is_some() || self.chosen.is_some() {
-            return ctx.ignore("it proposes already, or knows what is chosen");
+            return ctx.ignore(reason::PROPOSING_OR_CHOSEN);
         }
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         self.own = Some(value);
         ctx.indicate(Indication::Proposed(value));
         if ctx.options().is_fast() && self.knows_no_classic_ballot() {
@@ -172,8 +174,8 @@ impl Algorithm for Paxos {
 
     fn refusal(&self, _: &Propose) -> Option<&'static str> {
         match (self.own, self.chosen) {
-            (_, Some(_)) => Some("it knows already what is chosen"),
-            (Some(_), None) => Some("it proposes already"),
+            (_, Some(_)) => Some(reason::KNOWS_CHOSEN),
+            (Some(_), None) => Some(reason::ALREADY_PROPOSING),
             (None, None) => None,
         }
     }
@@ -213,7 +215,7 @@ impl Paxos {
 /// Proposer.
 impl Paxos {
     fn prepare(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("prepare");
+        ctx.step(label::PREPARE);
         self.stable.round += 1;
         let ballot = Ballot { round: self.stable.round, proposer: ctx.me() };
         self.attempt = Some(Attempt { ballot, promises: Map::new(), value: None });
@@ -228,9 +230,9 @@ impl Paxos {
     fn upon_promise(&mut self, from: ProcessId, ballot: Ballot, accepted: Option<Vote>, ctx: &mut Context<'_, Self>) {
         let is_current = |attempt: &&mut Attempt| attempt.ballot == ballot && attempt.value.is_none();
         let Some(attempt) = self.attempt.as_mut().filter(is_current) else {
-            return ctx.ignore("no promise is missing, or it is for an earlier ballot");
+            return ctx.ignore(reason::PROMISE_NOT_AWAITED);
         };
-        ctx.step("count");
+        ctx.step(label::COUNT);
         attempt.promises.insert(from, accepted);
         if attempt.promises.len() >= usize::from(Quorums::for_processes(ctx).promises) {
             self.pick_value(ctx);
@@ -239,7 +241,7 @@ impl Paxos {
 
     fn pick_value(&mut self, ctx: &mut Context<'_, Self>) {
         let Some(attempt) = &mut self.attempt else { return };
-        ctx.step("pick");
+        ctx.step(label::PICK);
         let votes = attempt.promises.values().flatten();
         let adopted = if ctx.options().lowest_ballot { votes.min() } else { votes.max() };
         let adopted = match adopted {
@@ -259,7 +261,7 @@ impl Paxos {
         if self.attempt.as_ref().is_none_or(|attempt| attempt.ballot >= ballot) {
             return;
         }
-        ctx.step("overtaken");
+        ctx.step(label::OVERTAKEN);
         self.attempt = None;
         if self.own.is_none() {
             return; // The coordinator of Fast Paxos, which leaves it to the proposers to try again.
@@ -271,7 +273,7 @@ impl Paxos {
 
     fn upon_nack(&mut self, promised: Ballot, ctx: &mut Context<'_, Self>) {
         if self.attempt.as_ref().is_none_or(|attempt| attempt.ballot >= promised) {
-            ctx.ignore("it has given that ballot up already");
+            ctx.ignore(reason::BALLOT_ABANDONED);
         }
         self.note_ballot(promised, ctx);
     }
@@ -281,10 +283,10 @@ impl Paxos {
 impl Paxos {
     fn upon_prepare(&mut self, from: ProcessId, ballot: Ballot, ctx: &mut Context<'_, Self>) {
         if let Some(promised) = self.stable.promised.filter(|promised| *promised > ballot) {
-            ctx.step("refuse");
+            ctx.step(label::REFUSE);
             return ctx.send(from, Message::Nack { ballot, promised });
         }
-        ctx.step("promise");
+        ctx.step(label::PROMISE);
         self.note_ballot(ballot, ctx);
         self.stable.promised = Some(ballot);
         self.store(ctx);
@@ -294,7 +296,7 @@ impl Paxos {
     fn upon_accept(&mut self, from: ProcessId, vote: Vote, ctx: &mut Context<'_, Self>) {
         let higher = self.stable.promised.filter(|promised| *promised > vote.ballot && !ctx.options().no_check);
         if let Some(promised) = higher {
-            ctx.step("refuse");
+            ctx.step(label::REFUSE);
             return ctx.send(from, Message::Nack { ballot: vote.ballot, promised });
         }
         self.note_ballot(vote.ballot, ctx);
@@ -302,7 +304,7 @@ impl Paxos {
     }
 
     fn accept(&mut self, vote: Vote, ctx: &mut Context<'_, Self>) {
-        ctx.step("accept");
+        ctx.step(label::ACCEPT);
         self.stable.promised = self.stable.promised.max(Some(vote.ballot));
         self.stable.accepted = Some(vote);
         self.store(ctx);
@@ -323,18 +325,18 @@ impl Paxos {
 impl Paxos {
     fn upon_accepted(&mut self, from: ProcessId, vote: Vote, ctx: &mut Context<'_, Self>) {
         if self.chosen.is_some() {
-            return ctx.ignore("it knows already what is chosen");
+            return ctx.ignore(reason::KNOWS_CHOSEN);
         }
         if vote.ballot == FAST_BALLOT {
             return self.upon_fast_vote(from, vote, ctx);
         }
-        ctx.step("vote");
+        ctx.step(label::VOTE);
         let votes = self.votes.get_or_insert_with(vote.ballot, Set::new);
         votes.insert(from);
         if votes.len() < usize::from(Quorums::for_processes(ctx).votes) {
             return;
         }
-        ctx.step("chosen");
+        ctx.step(label::CHOSEN);
         self.learn(vote, ctx);
     }
 

@@ -18,7 +18,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             (Some(_), None) => format!("{me} is back and still knows its promise."),
             (None, _) => format!("{me} is back and knows of no promise and of nothing accepted."),
         },
-        _ if step.ran_line("chosen") => {
+        _ if step.ran_line(label::CHOSEN) => {
             let value = after.chosen?;
             let Quorums { promises, votes: reply_count, .. } = *after.quorums;
             match 2 * reply_count > process_count {
@@ -42,18 +42,18 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
                 }
             }
         }
-        StepCause::Request(Propose(own)) if step.ran_line("pick") => {
+        StepCause::Request(Propose(own)) if step.ran_line(label::PICK) => {
             let value = after.attempt.as_ref()?.value?;
             format!("{me} wants {own}, and needs no promise but its own: {me} at once asks all to accept {value}.")
         }
         StepCause::Request(Propose(own)) => {
             format!("{me} wants {own} to be chosen: {me} first asks all to promise to refuse lower ballots.")
         }
-        _ if step.ran_line("retry") => {
+        _ if step.ran_line(label::RETRY) => {
             format!("{me} knows of no chosen value yet: {me} tries again with a higher ballot.")
         }
-        _ if step.ran_line("pick") => tell_pick(step, after.attempt.as_ref()?)?,
-        _ if step.ran_line("count") => {
+        _ if step.ran_line(label::PICK) => tell_pick(step, after.attempt.as_ref()?)?,
+        _ if step.ran_line(label::COUNT) => {
             let promises = &after.attempt.as_ref()?.promises;
             let (reply_count, Quorums { promises: promise_quorum, votes, .. }) = (promises.len(), *after.quorums);
             // This reason holds only if the quorum of promises is the smallest that meets every quorum of votes.
@@ -64,7 +64,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             }
             format!("{me} has {reply_count} of {process_count} promises: {}.", possessives(me, promises.keys()))
         }
-        StepCause::Message { message, .. } if step.ran_line("refuse") => {
+        StepCause::Message { message, .. } if step.ran_line(label::REFUSE) => {
             let promised_to = after.stable.promised?.proposer;
             match message {
                 _ if promised_to == me => format!("{me} has a higher ballot of its own: {me} refuses {from}."),
@@ -76,7 +76,7 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
                 _ => format!("{me} has promised {promised_to} to refuse lower ballots: {me} gives {from} no promise."),
             }
         }
-        _ if step.ran_line("promise") => match (step.ran_line("overtaken"), after.stable.accepted) {
+        _ if step.ran_line(label::PROMISE) => match (step.ran_line(label::OVERTAKEN), after.stable.accepted) {
             (true, Some(Vote { value, .. })) => {
                 format!("{from}’s ballot is higher: {me} gives up its own and tells {from} that {me} accepted {value}.")
             }
@@ -100,10 +100,10 @@ pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
             let reply_count = after.votes.get(ballot)?.len();
             format!("{from} has accepted {value}: {me} knows of {reply_count} of {process_count} who have.")
         }
-        _ if step.ran_line("overtaken") && after.own.is_none() => {
+        _ if step.ran_line(label::OVERTAKEN) && after.own.is_none() => {
             format!("{from} has promised a higher ballot: {me} gives up its own.")
         }
-        _ if step.ran_line("overtaken") => {
+        _ if step.ran_line(label::OVERTAKEN) => {
             format!("{from} has promised a higher ballot: {me} gives up its own and will try again.")
         }
         _ => return None,
@@ -151,13 +151,13 @@ fn tell_ignored(me: ProcessId, from: Option<ProcessId>, reason: &str) -> Option<
         return Some(format!("{me} wants a value already, or knows the chosen one: {me} refuses the request."));
     };
     Some(match reason {
-        "no promise is missing, or it is for an earlier ballot" => {
+        reason::PROMISE_NOT_AWAITED => {
             format!("{from}’s promise comes too late: {me} no longer needs it.")
         }
-        "it knows already what is chosen" => {
+        reason::KNOWS_CHOSEN => {
             format!("{from} has accepted a value too, but {me} knows already what is chosen.")
         }
-        "it has given that ballot up already" => {
+        reason::BALLOT_ABANDONED => {
             format!("{from} refuses, but {me} has given up that ballot already.")
         }
         _ => return None,

@@ -1,5 +1,6 @@
 //! What PBFT assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -33,51 +34,54 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client"),
-        line("ask", "upon READ or WRITE:  send REQUEST(c) to the primary"),
-        line("ask-all", "when there is no answer in time:  send it to all replicas"),
-        line("compare", "upon REPLY(r) from a replica:  note it"),
-        line("believe", "    f + 1 replicas say r:  r is the answer"),
+        line(label::ASK, "upon READ or WRITE:  send REQUEST(c) to the primary"),
+        line(label::ASK_ALL, "when there is no answer in time:  send it to all replicas"),
+        line(label::COMPARE, "upon REPLY(r) from a replica:  note it"),
+        line(label::BELIEVE, "    f + 1 replicas say r:  r is the answer"),
         line("", "Replica"),
-        line("pre-prepare", "primary, upon REQUEST(c), c new:  n := n + 1; send PRE-PREPARE(v, n, c) to all"),
+        line(label::PRE_PREPARE, "primary, upon REQUEST(c), c new:  n := n + 1; send PRE-PREPARE(v, n, c) to all"),
         line(
-            "forward",
+            label::FORWARD,
             "another one, upon REQUEST(c) from a client:  send it to the primary, and watch whether it is executed",
         ),
-        line("reply-again", "upon REQUEST(c), c executed:  send REPLY again"),
+        line(label::REPLY_AGAIN, "upon REQUEST(c), c executed:  send REPLY again"),
         line(
-            "prepare",
+            label::PREPARE,
             "upon PRE-PREPARE(v, n, c) from the primary of v, once v has begun:  send PREPARE(v, n, c) to all",
         ),
-        line("count-prepares", "upon PREPARE(v, n, c):  note it"),
-        line("prepared", "    2f backups say the same as the primary:  c is prepared; send COMMIT(v, n, c) to all"),
-        line("count-commits", "upon COMMIT(v, n, c):  note it"),
-        line("committed", "    2f + 1 replicas say so, and c is prepared:  c is committed"),
-        line("execute", "when all up to n are committed:  execute c; send REPLY to its client"),
+        line(label::COUNT_PREPARES, "upon PREPARE(v, n, c):  note it"),
+        line(
+            label::PREPARED,
+            "    2f backups say the same as the primary:  c is prepared; send COMMIT(v, n, c) to all",
+        ),
+        line(label::COUNT_COMMITS, "upon COMMIT(v, n, c):  note it"),
+        line(label::COMMITTED, "    2f + 1 replicas say so, and c is prepared:  c is committed"),
+        line(label::EXECUTE, "when all up to n are committed:  execute c; send REPLY to its client"),
         line("", "Checkpoints"),
-        line("checkpoint", "after every K requests:  send CHECKPOINT(n, digest of the state) to all"),
-        line("count-checkpoints", "upon CHECKPOINT(n, d):  note it"),
-        line("stable", "    2f + 1 replicas say the same:  forget everything up to n"),
+        line(label::CHECKPOINT, "after every K requests:  send CHECKPOINT(n, digest of the state) to all"),
+        line(label::COUNT_CHECKPOINTS, "upon CHECKPOINT(n, d):  note it"),
+        line(label::STABLE, "    2f + 1 replicas say the same:  forget everything up to n"),
         line("", "Change of view"),
         line(
-            "view-change",
+            label::VIEW_CHANGE,
             "when a request is not executed in time:  v := v + 1; send VIEW-CHANGE(v, all that is prepared)",
         ),
-        line("count-changes", "upon VIEW-CHANGE(w, P), w later than v, or v not begun:  note it"),
-        line("join-change", "    f + 1 replicas want a later view:  do so too"),
-        line("new-view", "primary of v, upon 2f + 1 VIEW-CHANGEs for v:"),
+        line(label::COUNT_CHANGES, "upon VIEW-CHANGE(w, P), w later than v, or v not begun:  note it"),
+        line(label::JOIN_CHANGE, "    f + 1 replicas want a later view:  do so too"),
+        line(label::NEW_VIEW, "primary of v, upon 2f + 1 VIEW-CHANGEs for v:"),
         line(
-            "new-view",
+            label::NEW_VIEW,
             "    O := for each number what was prepared in the latest view, else nothing; send NEW-VIEW(v, V, O)",
         ),
-        line("reject", "upon NEW-VIEW(v, V, O), O not what follows from V:  go on to view v + 1"),
-        line("enter", "    otherwise:  take O for the PRE-PREPAREs of v"),
+        line(label::REJECT, "upon NEW-VIEW(v, V, O), O not what follows from V:  go on to view v + 1"),
+        line(label::ENTER, "    otherwise:  take O for the PRE-PREPAREs of v"),
         line("", "Catching up"),
         line(
-            "ask-for",
+            label::ASK_FOR,
             "upon a change of view, or when it lacks what others have executed:  send MISSING(next number) to all",
         ),
-        line("tell", "upon MISSING(n) from q:  send q everything executed from n on"),
-        line("catch-up", "upon EXECUTED(n, c) from f + 1 replicas:  execute c"),
+        line(label::TELL, "upon MISSING(n) from q:  send q everything executed from n on"),
+        line(label::CATCH_UP, "upon EXECUTED(n, c) from f + 1 replicas:  execute c"),
     ],
     simplified: &[
         "A request stands for its digest, and signatures are not shown: a lying replica can order real requests differently, and hide \

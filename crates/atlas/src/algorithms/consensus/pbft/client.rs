@@ -1,6 +1,6 @@
 //! A client's part: it believes an answer that f + 1 replicas give, because one of them is correct.
 
-use super::{Answer, Client, Ctx, Indication, Message, Request, Timer};
+use super::{Answer, Client, Ctx, Indication, Message, Request, Timer, label, reason};
 use crate::sim::prelude::*;
 
 /// A client's variables.
@@ -18,7 +18,7 @@ impl RequestingClient {
     }
 
     pub(super) fn begin(&mut self, request: Request, ctx: &mut Ctx<'_>) {
-        ctx.step("ask");
+        ctx.step(label::ASK);
         self.client.begin(request);
         self.replies.clear();
         ctx.indicate(Indication::Begins(request));
@@ -30,23 +30,23 @@ impl RequestingClient {
 
     /// Sends the request to all replicas, because the primary may be down or withhold it.
     pub(super) fn ask_all(&self, ctx: &mut Ctx<'_>) {
-        let Some(command) = self.client.command(ctx.me()) else { return ctx.ignore("it has its answer") };
-        ctx.step("ask-all");
+        let Some(command) = self.client.command(ctx.me()) else { return ctx.ignore(reason::ALREADY_ANSWERED) };
+        ctx.step(label::ASK_ALL);
         ctx.send_all(ctx.options().all_replicas(), &Message::Request(command));
         ctx.set_timer(Timer::ReplyDue, 2 * ctx.options().timeout);
     }
 
     pub(super) fn upon_reply(&mut self, from: ProcessId, view: u32, answer: Answer, ctx: &mut Ctx<'_>) {
         if answer.number != self.client.number || !self.is_busy() {
-            return ctx.ignore("it has that answer already");
+            return ctx.ignore(reason::DUPLICATE_ANSWER);
         }
-        ctx.step("compare");
+        ctx.step(label::COMPARE);
         self.replies.insert(from, answer);
         let matching_count = self.replies.values().filter(|other| **other == answer).count();
         if matching_count <= ctx.options().max_faulty() && !ctx.options().first_reply {
             return;
         }
-        ctx.step("believe");
+        ctx.step(label::BELIEVE);
         self.view = view;
         ctx.cancel_timer(Timer::ReplyDue);
         match self.client.end(answer) {

@@ -13,9 +13,11 @@
 mod appearance;
 mod card;
 mod client;
+mod label;
 mod messages;
 mod normal_case;
 mod properties;
+mod reason;
 mod scenarios;
 mod view_change;
 mod words;
@@ -173,8 +175,8 @@ impl Algorithm for Pbft {
         match (self, message) {
             (Self::Client(client), Message::Reply { view, answer }) => client.upon_reply(from, view, answer, ctx),
             (Self::Replica(replica), message) => replica.on_message(from, message, ctx),
-            (Self::Client(_), _) => ctx.ignore("it is meant for a replica"),
-            (Self::Gone, _) => ctx.ignore(HAS_CRASHED),
+            (Self::Client(_), _) => ctx.ignore(reason::FOR_REPLICA),
+            (Self::Gone, _) => ctx.ignore(reason::HAS_CRASHED),
         }
     }
 
@@ -182,22 +184,22 @@ impl Algorithm for Pbft {
         match (self, timer) {
             (Self::Replica(replica), Timer::ProgressDue) => replica.upon_no_progress(ctx),
             (Self::Client(client), Timer::ReplyDue) => client.ask_all(ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => client.begin(request, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(HAS_CRASHED)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(reason::HAS_CRASHED)),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Client(client) => client.is_busy().then_some(BUSY),
-            Self::Replica(_) => Some("only clients read and write"),
-            Self::Gone => Some(HAS_CRASHED),
+            Self::Replica(_) => Some(reason::ONLY_CLIENTS),
+            Self::Gone => Some(reason::HAS_CRASHED),
         }
     }
 
@@ -228,8 +230,6 @@ impl Algorithm for Pbft {
         ghost.observe(process, indication);
     }
 }
-
-const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
 
 /// Number of processes that are not clients.
 fn replica_count(settings: &PlanSettings<'_>) -> u16 {

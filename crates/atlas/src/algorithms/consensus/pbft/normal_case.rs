@@ -1,6 +1,6 @@
 //! A replica while the primary does its work: sections 4.2 and 4.3 of the paper.
 
-use super::{Command, Ctx, Indication, Message, Replica, Slot, SlotRequest, Timer};
+use super::{Command, Ctx, Indication, Message, Replica, Slot, SlotRequest, Timer, label, reason};
 use crate::sim::prelude::*;
 
 /// L: how many sequence numbers after the stable checkpoint may be given out.
@@ -18,7 +18,7 @@ impl Replica {
             Message::NewView { view, changes, requests } => self.upon_new_view(from, view, &changes, requests, ctx),
             Message::Missing { number } => self.upon_missing(from, number, ctx),
             Message::Executed { number, request } => self.upon_executed(from, number, request, ctx),
-            Message::Reply { .. } => ctx.ignore("it is meant for a client"),
+            Message::Reply { .. } => ctx.ignore(reason::FOR_CLIENT),
         }
     }
 
@@ -32,14 +32,14 @@ impl Replica {
 
     fn upon_request(&mut self, from: ProcessId, command: Command, ctx: &mut Ctx<'_>) {
         if let Some(index) = self.log.find(&command) {
-            ctx.step("reply-again");
+            ctx.step(label::REPLY_AGAIN);
             return self.reply(index, ctx);
         }
         self.add_pending(command, ctx);
         if ctx.options().primary(self.view) == ctx.me() {
             self.assign_number(command, ctx);
         } else if from.0 >= ctx.options().replicas || ctx.options().forgets_early {
-            ctx.step("forward");
+            ctx.step(label::FORWARD);
             ctx.send(ctx.options().primary(self.view), Message::Request(command));
         }
     }
@@ -61,9 +61,9 @@ impl Replica {
         let has_number = self.slots.values().any(|slot| slot.view == view && slot.request == Some(command));
         let number = self.last_number.max(self.stable_checkpoint).max(self.last_executed()) + 1;
         if self.is_changing_view || has_number || !self.is_in_window(number) {
-            return ctx.ignore("it has a number already, or there is none to give");
+            return ctx.ignore(reason::NO_NUMBER_TO_ASSIGN);
         }
-        ctx.step("pre-prepare");
+        ctx.step(label::PRE_PREPARE);
         self.last_number = number;
         self.accept(number, Some(command));
         ctx.send_all(ctx.options().all_replicas(), &Message::PrePrepare { view, number, request: Some(command) });
@@ -96,10 +96,10 @@ impl Replica {
             || from != ctx.options().primary(view)
             || !self.is_in_window(number)
         {
-            return ctx.ignore("it does not come from the primary of this view, or is out of range");
+            return ctx.ignore(reason::WRONG_PRIMARY_OR_OUT_OF_RANGE);
         }
         if self.slots.get(&number).is_some_and(|slot| slot.view == view) {
-            return ctx.ignore("that number belongs to another request");
+            return ctx.ignore(reason::NUMBER_TAKEN);
         }
         self.accept(number, request);
         request.iter().for_each(|command| self.add_pending(*command, ctx));
@@ -108,7 +108,7 @@ impl Replica {
 
     /// At a backup: sends PREPARE for the primary's PRE-PREPARE.
     pub(super) fn prepare(&mut self, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
-        ctx.step("prepare");
+        ctx.step(label::PREPARE);
         let view = self.view;
         ctx.send_all(ctx.options().all_replicas(), &Message::Prepare { view, number, request });
         self.prepares.get_or_insert_with((view, number), Map::new).insert(ctx.me(), request);
@@ -117,18 +117,18 @@ impl Replica {
 
     fn upon_prepare(&mut self, from: ProcessId, view: u32, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         if view < self.view || from == ctx.options().primary(view) || !self.is_in_window(number) {
-            return ctx.ignore("it belongs to an earlier view, or is out of range");
+            return ctx.ignore(reason::OLD_VIEW_OR_OUT_OF_RANGE);
         }
-        ctx.step("count-prepares");
+        ctx.step(label::COUNT_PREPARES);
         self.prepares.get_or_insert_with((view, number), Map::new).insert(from, request);
         self.advance_slot(number, ctx);
     }
 
     fn upon_commit(&mut self, from: ProcessId, view: u32, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         if view < self.view || !self.is_in_window(number) {
-            return ctx.ignore("it belongs to an earlier view, or is out of range");
+            return ctx.ignore(reason::OLD_VIEW_OR_OUT_OF_RANGE);
         }
-        ctx.step("count-commits");
+        ctx.step(label::COUNT_COMMITS);
         self.commits.get_or_insert_with((view, number), Map::new).insert(from, request);
         self.advance_slot(number, ctx);
     }
@@ -143,7 +143,7 @@ impl Replica {
         // The primary sends no PREPARE: its PRE-PREPARE counts as one.
         let votes_needed = if options.small_quorum { options.max_faulty() } else { options.quorum() - 1 };
         if !slot.is_prepared && count_matching(&self.prepares) >= votes_needed {
-            ctx.step("prepared");
+            ctx.step(label::PREPARED);
             let request = slot.request;
             slot.is_prepared = true;
             slot.certificate = Some((view, request));
@@ -157,7 +157,7 @@ impl Replica {
             && !slot.is_committed
             && votes.filter(|other| **other == slot.request).count() >= votes_needed
         {
-            ctx.step("committed");
+            ctx.step(label::COMMITTED);
             slot.is_committed = true;
             self.execute_next(ctx);
         }
@@ -170,7 +170,7 @@ impl Replica {
     }
 
     pub(super) fn execute(&mut self, request: SlotRequest, ctx: &mut Ctx<'_>) {
-        ctx.step("execute");
+        ctx.step(label::EXECUTE);
         self.executed.push(request);
         let number = self.last_executed();
         ctx.indicate(Indication::Executes { number, request });
@@ -186,7 +186,7 @@ impl Replica {
             ctx.set_timer(Timer::ProgressDue, 2 * ctx.options().timeout);
         }
         if number.is_multiple_of(ctx.options().checkpoint) {
-            ctx.step("checkpoint");
+            ctx.step(label::CHECKPOINT);
             let state_digest = digest_of(&self.executed);
             ctx.send_all(ctx.options().all_replicas(), &Message::Checkpoint { number, state: state_digest });
             self.note_checkpoint(ctx.me(), number, state_digest, ctx);
@@ -201,9 +201,9 @@ impl Replica {
 
     fn upon_checkpoint(&mut self, from: ProcessId, number: u32, state_digest: u64, ctx: &mut Ctx<'_>) {
         if number <= self.stable_checkpoint {
-            return ctx.ignore("it has a later checkpoint");
+            return ctx.ignore(reason::OLD_CHECKPOINT);
         }
-        ctx.step("count-checkpoints");
+        ctx.step(label::COUNT_CHECKPOINTS);
         self.note_checkpoint(from, number, state_digest, ctx);
     }
 
@@ -213,7 +213,7 @@ impl Replica {
         if digests.values().filter(|other| **other == state_digest).count() < ctx.options().quorum() {
             return;
         }
-        ctx.step("stable");
+        ctx.step(label::STABLE);
         self.make_stable(number);
         self.ask_for_missing(ctx);
     }

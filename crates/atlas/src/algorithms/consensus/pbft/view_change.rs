@@ -1,6 +1,6 @@
 //! A replica on the way to the next view, and how it catches up: section 4.4 of the paper.
 
-use super::{Ctx, Indication, Message, Replica, SlotRequest, Timer, ViewChange};
+use super::{Ctx, Indication, Message, Replica, SlotRequest, Timer, ViewChange, label, reason};
 use crate::sim::prelude::*;
 
 /// What a new view begins with: for each number after the latest stable checkpoint, the request that was prepared in
@@ -29,7 +29,7 @@ impl Replica {
     }
 
     fn start_view_change(&mut self, view: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("view-change");
+        ctx.step(label::VIEW_CHANGE);
         (self.view, self.is_changing_view) = (view, true);
         ctx.cancel_timer(Timer::ProgressDue);
         let mut prepared = Map::new();
@@ -49,9 +49,9 @@ impl Replica {
     pub(super) fn upon_view_change(&mut self, from: ProcessId, change: ViewChange, ctx: &mut Ctx<'_>) {
         let view = change.view;
         if view < self.view || (view == self.view && !self.is_changing_view) {
-            return ctx.ignore("it is in that view, or in a later one");
+            return ctx.ignore(reason::VIEW_ALREADY_REACHED);
         }
-        ctx.step("count-changes");
+        ctx.step(label::COUNT_CHANGES);
         self.view_changes.get_or_insert_with(view, Map::new).insert(from, change);
         // Join a view change that f + 1 replicas ask for, because one of them is correct.
         let later_changes = || self.view_changes.iter().filter(|(other_view, _)| **other_view > self.view);
@@ -59,7 +59,7 @@ impl Replica {
         let next_view = later_changes().map(|(other_view, _)| *other_view).min();
         match next_view.filter(|_| senders.len() > ctx.options().max_faulty()) {
             Some(next_view) => {
-                ctx.step("join-change");
+                ctx.step(label::JOIN_CHANGE);
                 self.start_view_change(next_view, ctx);
             }
             None => self.try_begin_view(ctx),
@@ -82,7 +82,7 @@ impl Replica {
             // The timeout doubles with each view without progress.
             return ctx.set_timer(Timer::ProgressDue, ctx.options().timeout << self.failed_views.min(8));
         }
-        ctx.step("new-view");
+        ctx.step(label::NEW_VIEW);
         let (requests, checkpoint) = (requests_of_new_view(&changes), latest_checkpoint(&changes));
         let message = Message::NewView { view, changes, requests: requests.clone() };
         ctx.send_all(ctx.options().all_replicas(), &message);
@@ -99,11 +99,11 @@ impl Replica {
         ctx: &mut Ctx<'_>,
     ) {
         if view < self.view || (view == self.view && !self.is_changing_view) || from != ctx.options().primary(view) {
-            return ctx.ignore("it is in that view, or in a later one");
+            return ctx.ignore(reason::VIEW_ALREADY_REACHED);
         }
         let has_quorum = changes.values().all(|change| change.view == view) && changes.len() >= ctx.options().quorum();
         if !has_quorum || requests != requests_of_new_view(changes) {
-            ctx.step("reject");
+            ctx.step(label::REJECT);
             return self.start_view_change(view + 1, ctx);
         }
         self.view = view;
@@ -112,7 +112,7 @@ impl Replica {
     }
 
     fn enter_view(&mut self, mut requests: Map<u32, SlotRequest>, ctx: &mut Ctx<'_>) {
-        ctx.step("enter");
+        ctx.step(label::ENTER);
         let view = self.view;
         self.is_changing_view = false;
         self.prepares.retain(|(other_view, _), _| *other_view >= view);
@@ -155,13 +155,13 @@ impl Replica {
     /// Asks the others for what they have executed and this replica has not.
     pub(super) fn ask_for_missing(&self, ctx: &mut Ctx<'_>) {
         if self.last_executed() < self.stable_checkpoint || self.is_changing_view {
-            ctx.step("ask-for");
+            ctx.step(label::ASK_FOR);
             ctx.send_all(ctx.options().all_replicas(), &Message::Missing { number: self.last_executed() + 1 });
         }
     }
 
     pub(super) fn upon_missing(&self, from: ProcessId, first_number: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("tell");
+        ctx.step(label::TELL);
         for (request, number) in self.executed.iter().zip(1..).skip(first_number as usize - 1) {
             ctx.send(from, Message::Executed { number, request: *request });
         }
@@ -170,9 +170,9 @@ impl Replica {
     /// A request counts as executed once f + 1 replicas say so, because one of them is correct.
     pub(super) fn upon_executed(&mut self, from: ProcessId, number: u32, request: SlotRequest, ctx: &mut Ctx<'_>) {
         if number <= self.last_executed() {
-            return ctx.ignore("it has executed that number");
+            return ctx.ignore(reason::ALREADY_EXECUTED);
         }
-        ctx.step("catch-up");
+        ctx.step(label::CATCH_UP);
         self.executed_reports.get_or_insert_with(number, Map::new).insert(from, request);
         loop {
             let next = self.last_executed() + 1;

@@ -30,7 +30,7 @@ fn tell_client(step: &StepView<'_, Pbft>, from: ProcessId, after: &RequestingCli
         StepCause::Message { message: Message::Reply { answer, .. }, .. } => {
             let value = answer.value;
             let matching_count = after.replies.values().filter(|other| *other == answer).count();
-            match step.ran_line("believe") {
+            match step.ran_line(label::BELIEVE) {
                 true if matching_count == 1 => {
                     format!("{me} believes the first answer and compares it with no other: {value}.")
                 }
@@ -58,40 +58,40 @@ fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, af
         StepCause::Timer { .. } => {
             format!("{me} could carry out nothing for {}: {me} wants another primary.", timer_duration(step))
         }
-        _ if step.ran_line("catch-up") && step.ran_line("execute") => {
+        _ if step.ran_line(label::CATCH_UP) && step.ran_line(label::EXECUTE) => {
             format!("Enough replicas say the same of number {last_executed}: {me} carries out {} too.", last_request?)
         }
-        _ if step.ran_line("new-view") => {
+        _ if step.ran_line(label::NEW_VIEW) => {
             format!("Enough replicas want {me} as primary: {me} begins with the requests that enough had heard.")
         }
-        _ if step.ran_line("join-change") => {
+        _ if step.ran_line(label::JOIN_CHANGE) => {
             format!("More want a new primary than can be liars: {me} wants a new one too.")
         }
-        _ if step.ran_line("reject") => {
+        _ if step.ran_line(label::REJECT) => {
             format!("{from} does not begin with what the others have told: {me} wants another primary.")
         }
-        _ if step.ran_line("count-changes") => {
+        _ if step.ran_line(label::COUNT_CHANGES) => {
             let StepCause::Message { message: Message::ViewChange(change), .. } = &step.cause else { return None };
             let sender_count = after.view_changes.get(&change.view).map_or(1, Map::len);
             format!("{from} wants a new primary: {me} knows this of {}.", replicas_text(sender_count))
         }
-        _ if step.ran_line("enter") => {
+        _ if step.ran_line(label::ENTER) => {
             format!("{from} shows that enough replicas want {from} as primary: {me} follows {from}.")
         }
-        StepCause::Message { message: Message::Request(command), .. } if step.ran_line("pre-prepare") => {
+        StepCause::Message { message: Message::Request(command), .. } if step.ran_line(label::PRE_PREPARE) => {
             let (client, number) = (command.client, after.last_number);
             format!("{me} is the primary: {me} gives {client}’s request number {number} and tells the others.")
         }
-        _ if step.ran_line("execute") => {
+        _ if step.ran_line(label::EXECUTE) => {
             format!("Enough say the same of number {last_executed}: {me} carries out {} and answers.", last_request?)
         }
-        _ if step.ran_line("forward") => {
+        _ if step.ran_line(label::FORWARD) => {
             format!("{me} is not the primary: {me} sends {from}’s request on and watches the time.")
         }
-        _ if step.ran_line("reply-again") => {
+        _ if step.ran_line(label::REPLY_AGAIN) => {
             format!("{me} has carried out this request already: {me} answers {from} once more.")
         }
-        _ if step.ran_line("stable") => {
+        _ if step.ran_line(label::STABLE) => {
             format!(
                 "Enough replicas have the same state after number {}: {me} forgets the old messages.",
                 after.stable_checkpoint
@@ -118,7 +118,7 @@ fn tell_message(
     Some(match message {
         _ if step.ignore_reason().is_some() => return tell_ignored(me, from, step.ignore_reason()?),
         Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.ran_line("committed") =>
+            if step.ran_line(label::COMMITTED) =>
         {
             match after.executed.len() < *number as usize {
                 true => {
@@ -128,11 +128,11 @@ fn tell_message(
             }
         }
         Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.ran_line("prepared") =>
+            if step.ran_line(label::PREPARED) =>
         {
             format!("Enough have heard the same request for number {number}: {me} says so to all.")
         }
-        Message::PrePrepare { number, .. } if !step.ran_line("prepare") => {
+        Message::PrePrepare { number, .. } if !step.ran_line(label::PREPARE) => {
             format!("{me} does not follow {from} as the new primary yet: {me} keeps number {number} for later.")
         }
         Message::PrePrepare { number, request: Some(command), .. } => {
@@ -194,17 +194,16 @@ fn replicas_text(count: usize) -> String {
 
 fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
-        "it has a number already, or there is none to give" => {
+        reason::NO_NUMBER_TO_ASSIGN => {
             format!("This request has a number already, or must wait: {me} gives none.")
         }
-        "it has executed that number" => format!("{from} tells what {me} has carried out already."),
-        "it is in that view, or in a later one" => format!("{from} speaks of a change that {me} has made already."),
-        "it has a later checkpoint" => format!("{from} tells a state that enough replicas have confirmed already."),
-        "that number belongs to another request" => {
+        reason::ALREADY_EXECUTED => format!("{from} tells what {me} has carried out already."),
+        reason::VIEW_ALREADY_REACHED => format!("{from} speaks of a change that {me} has made already."),
+        reason::OLD_CHECKPOINT => format!("{from} tells a state that enough replicas have confirmed already."),
+        reason::NUMBER_TAKEN => {
             format!("{me} has another request with this number: {me} refuses that of {from}.")
         }
-        "it does not come from the primary of this view, or is out of range"
-        | "it belongs to an earlier view, or is out of range" => {
+        reason::WRONG_PRIMARY_OR_OUT_OF_RANGE | reason::OLD_VIEW_OR_OUT_OF_RANGE => {
             format!("{from}’s message does not fit the present primary: {me} ignores it.")
         }
         _ => return None,

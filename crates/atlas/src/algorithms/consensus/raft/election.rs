@@ -1,7 +1,7 @@
 //! Who leads (section 5.2), and whether it would be worth asking (pre-vote: Ongaro 2014, section 9.6).
 
 use super::card::{Options, ServerRole};
-use super::{Indication, Message, Raft, Stable, StateChange, Timer};
+use super::{Indication, Message, Raft, Stable, StateChange, Timer, label, reason};
 use crate::sim::prelude::*;
 
 impl Raft {
@@ -20,17 +20,17 @@ impl Raft {
     /// Upon the election deadline.
     pub(super) fn upon_election_due(&mut self, ctx: &mut Context<'_, Self>) {
         if self.withholds_vote() {
-            ctx.step("loyal");
+            ctx.step(label::LOYAL);
             return self.set_election_deadline(ctx);
         }
         // A removed server may still be needed until its removal is committed.
         let is_membership_committed = self.members.index <= self.commit_index;
         if !self.has_fixed_members() && !self.members.contains(ctx.me()) && is_membership_committed {
-            ctx.step("outside");
+            ctx.step(label::OUTSIDE);
             return self.set_election_deadline(ctx);
         }
         if ctx.options().pre_vote {
-            ctx.step("canvass");
+            ctx.step(label::CANVASS);
             self.become_candidate(ServerRole::PreCandidate, ctx);
             self.set_election_deadline(ctx);
             self.request_votes(ctx.others(), ctx);
@@ -41,14 +41,14 @@ impl Raft {
 
     /// Asks for votes in a new term.
     fn campaign(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("campaign");
+        ctx.step(label::CAMPAIGN);
         self.become_candidate(ServerRole::Candidate, ctx);
         self.current_term += 1;
         self.voted_for = Some(ctx.me());
         self.store(ctx);
         ctx.indicate(Indication::Voted { term: self.current_term, candidate: ctx.me() });
         self.set_election_deadline(ctx);
-        ctx.step("request-votes");
+        ctx.step(label::REQUEST_VOTES);
         self.request_votes(ctx.others(), ctx);
     }
 
@@ -76,14 +76,14 @@ impl Raft {
 
     /// Asks the silent servers again: a request or its answer may have been lost (section 5.5).
     pub(super) fn upon_retry_due(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("ask-again");
+        ctx.step(label::ASK_AGAIN);
         let silent = ctx.others().filter(|server| !self.votes.contains(server) && !self.refused.contains(server));
         self.request_votes(silent, ctx);
     }
 
     /// Upon any message of a newer term, before it is handled.
     pub(super) fn upon_newer_term(&mut self, term: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("newer-term");
+        ctx.step(label::NEWER_TERM);
         self.current_term = term;
         self.voted_for = None;
         self.store(ctx);
@@ -109,13 +109,13 @@ impl Raft {
         let may_vote = self.voted_for.is_none_or(|candidate| candidate == from);
         let granted = term == self.current_term && may_vote && self.is_up_to_date(last_term_and_index, ctx);
         if granted {
-            ctx.step("vote");
+            ctx.step(label::VOTE);
             self.voted_for = Some(from);
             self.store(ctx);
             ctx.indicate(Indication::Voted { term, candidate: from });
             self.set_election_deadline(ctx);
         } else {
-            ctx.step("refuse");
+            ctx.step(label::REFUSE);
         }
         ctx.send(from, Message::Vote { term: self.current_term, granted });
     }
@@ -130,17 +130,17 @@ impl Raft {
     ) {
         let granted =
             next_term > self.current_term && self.leader.is_none() && self.is_up_to_date(last_term_and_index, ctx);
-        ctx.step(if granted { "would-vote" } else { "refuse" });
+        ctx.step(if granted { label::WOULD_VOTE } else { label::REFUSE });
         ctx.send(from, Message::PreVoted { term: self.current_term, next_term, granted });
     }
 
     /// Upon the answer to RequestVote.
     pub(super) fn upon_vote(&mut self, from: ProcessId, term: u32, granted: bool, ctx: &mut Context<'_, Self>) {
         if term < self.current_term {
-            return ctx.ignore("answers an earlier term");
+            return ctx.ignore(reason::OLD_TERM);
         }
         if !matches!(self.role, ServerRole::Candidate | ServerRole::Leader) {
-            return ctx.ignore("not a candidate");
+            return ctx.ignore(reason::NOT_CANDIDATE);
         }
         if self.count_vote(from, granted, ctx) && self.role == ServerRole::Candidate {
             self.become_leader(ctx);
@@ -156,7 +156,7 @@ impl Raft {
         ctx: &mut Context<'_, Self>,
     ) {
         if self.role != ServerRole::PreCandidate || next_term != self.current_term + 1 {
-            return ctx.ignore("it does not ask for that any more");
+            return ctx.ignore(reason::NO_LONGER_ASKING);
         }
         if self.count_vote(from, granted, ctx) {
             self.campaign(ctx);
@@ -166,10 +166,10 @@ impl Raft {
     /// Counts an answer. Returns whether it is a yes and a quorum has said yes.
     fn count_vote(&mut self, from: ProcessId, granted: bool, ctx: &mut Context<'_, Self>) -> bool {
         if granted {
-            ctx.step("count");
+            ctx.step(label::COUNT);
             self.votes.insert(from);
         } else {
-            ctx.ignore("a refusal is not counted");
+            ctx.ignore(reason::REFUSAL_NOT_COUNTED);
         }
         if self.role != ServerRole::Leader && ctx.options().retries {
             if !granted {
@@ -183,7 +183,7 @@ impl Raft {
     }
 
     fn become_leader(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("lead");
+        ctx.step(label::LEAD);
         let last_index = self.log.last_index();
         self.role = ServerRole::Leader;
         *self.last_change = StateChange::Progress.max(*self.last_change);
@@ -244,7 +244,7 @@ impl Raft {
 
     /// Upon no word from the leader for the shortest election timeout.
     pub(super) fn upon_silence(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("silent");
+        ctx.step(label::SILENT);
         self.leader = None;
     }
 

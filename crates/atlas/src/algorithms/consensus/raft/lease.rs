@@ -5,7 +5,7 @@
 //! alike.
 
 use super::card::ServerRole;
-use super::{Message, Raft, Timer};
+use super::{Message, Raft, Timer, label};
 use crate::sim::prelude::*;
 
 /// What a server knows of leases, its own as leader and that of its leader.
@@ -32,7 +32,7 @@ impl Raft {
     }
 
     pub(super) fn upon_lease_over(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("lease-over");
+        ctx.step(label::LEASE_OVER);
         self.lease.withholds_vote = false;
     }
 

@@ -1,7 +1,7 @@
 //! Who decides while servers join and leave: joint consensus (section 6).
 
 use super::commands::Command;
-use super::{Raft, Timer};
+use super::{Raft, Timer, label};
 use crate::sim::prelude::*;
 
 /// Servers that decide by majority. Bit 0 is server A.
@@ -113,7 +113,7 @@ impl Raft {
 
     /// Upon the request to make the first `count` servers the members.
     pub(super) fn upon_members(&mut self, count: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("members");
+        ctx.step(label::MEMBERS);
         let new = Group::first(u16::try_from(count).unwrap_or(u16::MAX).min(ctx.count()));
         let old = if ctx.options().switch_at_once { Group::NONE } else { self.members.new };
         self.append_command(Command::Members { old, new }, ctx);
@@ -126,17 +126,17 @@ impl Raft {
             return;
         }
         if old != Group::NONE {
-            ctx.step("new-members");
+            ctx.step(label::NEW_MEMBERS);
             self.append_command(Command::Members { old: Group::NONE, new }, ctx);
         } else if !new.contains(ctx.me()) {
-            ctx.step("leave");
+            ctx.step(label::LEAVE);
             self.step_down(ctx);
         }
     }
 
     /// With check-quorum, upon the shortest election timeout as leader: has a majority answered since the last time?
     pub(super) fn upon_majority_due(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("check-quorum");
+        ctx.step(label::CHECK_QUORUM);
         let heard = std::mem::take(&mut self.heard_from.0);
         if self.is_quorum(|server| server == ctx.me() || heard.contains(&server), ctx) {
             ctx.set_timer(Timer::MajorityDue, ctx.options().election_timeout);

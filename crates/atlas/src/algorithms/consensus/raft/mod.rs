@@ -17,11 +17,13 @@ mod card;
 mod commands;
 mod committed;
 mod election;
+mod label;
 mod lease;
 mod membership;
 mod messages;
 mod properties;
 mod reads;
+mod reason;
 mod replication;
 mod scenarios;
 mod snapshots;
@@ -129,12 +131,12 @@ impl Algorithm for Raft {
     )];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("start");
+        ctx.step(label::START);
         Raft::new_follower(Stable::default(), ctx)
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         let mut raft = Raft::new_follower(stable, ctx);
         raft.grant_lease(ctx);
         raft
@@ -143,7 +145,7 @@ impl Algorithm for Raft {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         *self.last_change = StateChange::None;
         if self.is_barred_by_lease(&message, ctx) {
-            ctx.step("loyal");
+            ctx.step(label::LOYAL);
             return;
         }
         let is_newer_term = message.term() > self.current_term;
@@ -165,7 +167,7 @@ impl Algorithm for Raft {
             | Message::InstallSnapshot { term, snapshot: Snapshot { index, .. }, .. }
                 if term < self.current_term =>
             {
-                ctx.step("stale");
+                ctx.step(label::STALE);
                 // Round 0: the sender may lead this term by the time the answer arrives, and must not count it for a
                 // round of its own.
                 self.send_appended(from, false, index, Added(0), ctx);
@@ -174,8 +176,8 @@ impl Algorithm for Raft {
             Message::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round, .. } => {
                 self.upon_append_entries(from, (prev_log_index, prev_log_term), &entries, leader_commit, round, ctx);
             }
-            Message::Appended { term, .. } if term < self.current_term => ctx.ignore("answers an earlier term"),
-            Message::Appended { .. } if self.role != ServerRole::Leader => ctx.ignore("leads no more"),
+            Message::Appended { term, .. } if term < self.current_term => ctx.ignore(reason::OLD_TERM),
+            Message::Appended { .. } if self.role != ServerRole::Leader => ctx.ignore(reason::NO_LONGER_LEADER),
             Message::Appended { success, index, round, .. } => {
                 if ctx.options().check_quorum {
                     self.heard_from.insert(from);
@@ -223,13 +225,13 @@ impl Algorithm for Raft {
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         let is_leader = self.role == ServerRole::Leader;
         match request {
-            Request::Write(_) | Request::Repeat(_) if !is_leader => Some("only a leader takes writes"),
-            Request::Read if !is_leader => Some("only a leader answers reads"),
-            Request::Repeat(_) if !*self.has_sessions => Some("no client repeats a write while “sessions” is 0"),
-            Request::Members(_) if self.has_fixed_members() => Some("the servers are fixed while “members” is 0"),
-            Request::Members(_) if !is_leader => Some("only a leader lets servers join or leave"),
+            Request::Write(_) | Request::Repeat(_) if !is_leader => Some(reason::ONLY_LEADER_WRITES),
+            Request::Read if !is_leader => Some(reason::ONLY_LEADER_READS),
+            Request::Repeat(_) if !*self.has_sessions => Some(reason::NO_SESSIONS),
+            Request::Members(_) if self.has_fixed_members() => Some(reason::FIXED_MEMBERS),
+            Request::Members(_) if !is_leader => Some(reason::ONLY_LEADER_RECONFIGURES),
             Request::Members(_) if self.members.old != Group::NONE || self.members.index > self.commit_index => {
-                Some("the last change of servers has not ended")
+                Some(reason::RECONFIGURATION_IN_PROGRESS)
             }
             _ => None,
         }

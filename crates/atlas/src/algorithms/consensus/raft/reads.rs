@@ -1,7 +1,7 @@
 //! Reads that go without the log: a leader answers them once a majority has confirmed that it still leads (section 8;
 //! Ongaro 2014, section 6.4).
 
-use super::{Indication, Raft};
+use super::{Indication, Raft, label};
 use crate::sim::prelude::*;
 
 /// What a leader knows of the reads that it was asked for in its term.
@@ -25,7 +25,7 @@ impl Reads {
 impl Raft {
     /// Upon a client's read.
     pub(super) fn upon_read(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("read");
+        ctx.step(label::READ);
         self.reads.round += 1;
         let (term, round) = (self.current_term, self.reads.round);
         ctx.indicate(Indication::Asked { term, round });
@@ -64,7 +64,7 @@ impl Raft {
     }
 
     fn answer_read(&self, round: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("tell");
+        ctx.step(label::TELL);
         let index = self.last_applied;
         let value = self.x_at(index).unwrap_or(0);
         ctx.indicate(Indication::Told { term: self.current_term, round, index, value });

@@ -2,7 +2,7 @@
 
 use super::card::ServerRole;
 use super::membership::quorum_index;
-use super::{Command, Indication, Message, Raft, StateChange, Timer};
+use super::{Command, Indication, Message, Raft, StateChange, Timer, label, reason};
 use crate::sim::prelude::*;
 
 /// Greatest number of entries in one message (a deviation from the paper); the rest follows with the next heartbeat.
@@ -11,7 +11,7 @@ const MAX_ENTRIES: usize = 64;
 impl Raft {
     /// Upon a client's request.
     pub(super) fn upon_write(&mut self, command: Command, ctx: &mut Context<'_, Self>) {
-        ctx.step("write");
+        ctx.step(label::WRITE);
         self.append_command(command, ctx);
     }
 
@@ -30,7 +30,7 @@ impl Raft {
 
     /// Upon a write or the heartbeat: sends every other server the entries that it lacks, possibly none.
     pub(super) fn replicate(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("replicate");
+        ctx.step(label::REPLICATE);
         self.begin_heartbeat_round(ctx);
         for follower in ctx.others() {
             self.send_entries(follower, ctx);
@@ -64,7 +64,7 @@ impl Raft {
         round: Added<u32>,
         ctx: &mut Context<'_, Self>,
     ) {
-        ctx.step("follow");
+        ctx.step(label::FOLLOW);
         self.become_follower(Some(from), ctx);
         self.set_election_deadline(ctx);
         // Index and term are both 0 at the start of the log. Beyond its end `term_at` gives 0, which no entry has. What
@@ -73,7 +73,7 @@ impl Raft {
             || self.log.term_at(prev_log_index) == prev_log_term
             || ctx.options().no_prev_check;
         if !prev_matches {
-            ctx.step("check");
+            ctx.step(label::CHECK);
             return self.send_appended(from, false, prev_log_index, round, ctx);
         }
         if !entries.is_empty() || ctx.options().blind_truncate {
@@ -81,12 +81,12 @@ impl Raft {
         }
         let match_index = prev_log_index + entries.len() as u32;
         if leader_commit.min(match_index) > self.commit_index {
-            ctx.step("learn");
+            ctx.step(label::LEARN);
             self.commit_index = leader_commit.min(match_index);
             self.apply(ctx);
             self.compact(ctx);
         }
-        ctx.step("acknowledge");
+        ctx.step(label::ACKNOWLEDGE);
         self.send_appended(from, true, match_index, round, ctx);
     }
 
@@ -104,7 +104,7 @@ impl Raft {
 
     /// Takes over the leader's entries. What is there already stays: an old message must not erase newer entries.
     fn append(&mut self, prev_log_index: u32, entries: &[LogEntry], ctx: &mut Context<'_, Self>) {
-        ctx.step("append");
+        ctx.step(label::APPEND);
         let old_digest = self.log.prefix_digest(self.log.last_index());
         if ctx.options().blind_truncate {
             self.log.truncate(prev_log_index);
@@ -123,7 +123,7 @@ impl Raft {
 
     /// Upon a positive answer to AppendEntries: the follower's log is mine up to `index`.
     pub(super) fn upon_success(&mut self, from: ProcessId, index: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("matched");
+        ctx.step(label::MATCHED);
         let match_index = self.match_index[from.index()].max(index);
         self.match_index[from.index()] = match_index;
         self.next_index[from.index()] = match_index + 1;
@@ -136,9 +136,9 @@ impl Raft {
         let confirmed = self.match_index[from.index()];
         let is_stale = index + 1 != self.next_index[from.index()] || index == 0;
         if is_stale || index <= confirmed && !ctx.options().retries {
-            return ctx.ignore("answers an older question");
+            return ctx.ignore(reason::OLD_QUESTION);
         }
-        ctx.step("back-off");
+        ctx.step(label::BACK_OFF);
         // The follower may have less than it had confirmed, if a crash has lost its unsynced writes.
         self.match_index[from.index()] = confirmed.min(index - 1);
         self.next_index[from.index()] = index;
@@ -150,7 +150,7 @@ impl Raft {
         let majority_index = self.majority_match_index(ctx);
         let is_current_term = self.log.term_at(majority_index) == self.current_term || ctx.options().fig8;
         if majority_index > self.commit_index && is_current_term {
-            ctx.step("commit");
+            ctx.step(label::COMMIT);
             self.commit_index = majority_index;
             self.apply(ctx);
             self.compact(ctx);
@@ -167,7 +167,7 @@ impl Raft {
 
     /// Hands everything committed to the state machine, in order.
     pub(super) fn apply(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("apply");
+        ctx.step(label::APPLY);
         while self.last_applied < self.commit_index {
             let index = self.last_applied + 1;
             let Some(entry) = self.log.get(index) else { return };

@@ -1,6 +1,6 @@
 //! Forgetting the beginning of the log (section 7).
 
-use super::{Message, Raft};
+use super::{Message, Raft, label};
 use crate::sim::prelude::*;
 
 /// The state after an entry, which takes the place of all entries up to it.
@@ -31,7 +31,7 @@ impl Raft {
         if options.snapshot_after == 0 || last_included < *self.snapshot_index + options.snapshot_after {
             return;
         }
-        ctx.step("snapshot");
+        ctx.step(label::SNAPSHOT);
         if options.trim_uncommitted {
             self.commit_index = last_included;
             self.apply(ctx);
@@ -42,7 +42,7 @@ impl Raft {
 
     /// Sends the snapshot to a follower that lacks entries which this leader has compacted.
     pub(super) fn send_snapshot(&self, follower: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("send-snapshot");
+        ctx.step(label::SEND_SNAPSHOT);
         let round = Added(self.reads.round);
         ctx.send(follower, Message::InstallSnapshot { term: self.current_term, snapshot: self.snapshot(), round });
     }
@@ -55,7 +55,7 @@ impl Raft {
         round: Added<u32>,
         ctx: &mut Context<'_, Self>,
     ) {
-        ctx.step("install");
+        ctx.step(label::INSTALL);
         self.become_follower(Some(from), ctx);
         self.set_election_deadline(ctx);
         let index = snapshot.index;

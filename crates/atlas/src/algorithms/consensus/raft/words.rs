@@ -24,53 +24,53 @@ fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
     let leader = before.leader.map_or("its leader".to_owned(), |leader| leader.to_string());
     let (vote_count, member_count) = count_members(after, process_count, |server| after.votes.contains(&server));
     Some(match &step.cause {
-        _ if step.ran_line("newer-term") && step.ran_line("vote") && was_leader => {
+        _ if step.ran_line(label::NEWER_TERM) && step.ran_line(label::VOTE) && was_leader => {
             format!("{from} asks for votes in the newer term {term}: {me} stops leading, and votes for {from}.")
         }
-        _ if step.ran_line("newer-term") && step.ran_line("vote") => {
+        _ if step.ran_line(label::NEWER_TERM) && step.ran_line(label::VOTE) => {
             format!("{me} has not voted in term {term} yet: {me} votes for {from}.")
         }
-        _ if step.ran_line("campaign") && step.ran_line("count") => {
+        _ if step.ran_line(label::CAMPAIGN) && step.ran_line(label::COUNT) => {
             format!(
                 "{} of {process_count} would vote for {me}, a majority: {me} now asks for real votes.",
                 before.votes.len() + 1
             )
         }
-        _ if step.ran_line("canvass") => {
+        _ if step.ran_line(label::CANVASS) => {
             format!("{me}’s time ran out: {me} first asks the others who would vote for {me}.")
         }
-        StepCause::Timer { is_early: true, .. } if step.ran_line("campaign") => {
+        StepCause::Timer { is_early: true, .. } if step.ran_line(label::CAMPAIGN) => {
             format!("{me} waits no longer: {me} asks all for their votes in the new term {term}.")
         }
-        StepCause::Timer { waited_micros: waited, .. } if step.ran_line("campaign") => {
+        StepCause::Timer { waited_micros: waited, .. } if step.ran_line(label::CAMPAIGN) => {
             let waited = waited / MILLISECOND;
             match term {
                 1 => format!("{me}’s time ran out first, after {waited} ms: {me} asks all for their votes."),
                 _ => format!("{me}’s time ran out after {waited} ms: {me} asks all for votes in the new term {term}."),
             }
         }
-        _ if step.ran_line("newer-term") && was_leader => {
+        _ if step.ran_line(label::NEWER_TERM) && was_leader => {
             format!("{from} knows of the newer term {term}: {me} stops leading term {}.", before.current_term)
         }
-        _ if step.ran_line("vote") && before.voted_for == Some(from) => {
+        _ if step.ran_line(label::VOTE) && before.voted_for == Some(from) => {
             format!("{from} asks again: {me} repeats its vote for {from}.")
         }
-        _ if step.ran_line("vote") => {
+        _ if step.ran_line(label::VOTE) => {
             format!("{me} remembers no vote of its own in term {term}: {me} votes for {from}.")
         }
-        _ if step.ran_line("refuse") => tell_refusal(step, from),
-        _ if step.ran_line("would-vote") => format!("{me} has no leader: {me} would vote for {from}."),
-        _ if step.ran_line("lead") => {
+        _ if step.ran_line(label::REFUSE) => tell_refusal(step, from),
+        _ if step.ran_line(label::WOULD_VOTE) => format!("{me} has no leader: {me} would vote for {from}."),
+        _ if step.ran_line(label::LEAD) => {
             format!("{me} has {vote_count} of {member_count} votes, a majority: {me} leads term {term}.")
         }
-        _ if step.ran_line("count") && before.votes.contains(&from) => {
+        _ if step.ran_line(label::COUNT) && before.votes.contains(&from) => {
             format!("{from}’s vote comes a second time: it counts only once.")
         }
-        _ if step.ran_line("count") && was_leader => format!("{from}’s vote comes late: {me} leads already."),
-        _ if step.ran_line("count") => {
+        _ if step.ran_line(label::COUNT) && was_leader => format!("{from}’s vote comes late: {me} leads already."),
+        _ if step.ran_line(label::COUNT) => {
             format!("{me} has {vote_count} of {member_count} votes: {}.", possessives(me, after.votes.iter()))
         }
-        _ if step.ran_line("ask-again") => {
+        _ if step.ran_line(label::ASK_AGAIN) => {
             let silent: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
             match &silent[..] {
                 [] => format!("All have answered {me}, and not enough said yes: {me} goes on waiting."),
@@ -78,19 +78,23 @@ fn tell_election(step: &StepView<'_, Raft>) -> Option<String> {
                 _ => format!("{} have not answered yet: {me} asks once more.", names(silent)),
             }
         }
-        _ if step.ran_line("silent") => {
+        _ if step.ran_line(label::SILENT) => {
             format!("No word from {leader} for a while: {me} would vote for somebody else now.")
         }
-        _ if step.ran_line("outside") => format!("{me} is not among those who decide now: {me} asks for no votes."),
-        StepCause::Message { .. } if step.ran_line("loyal") => {
+        _ if step.ran_line(label::OUTSIDE) => {
+            format!("{me} is not among those who decide now: {me} asks for no votes.")
+        }
+        StepCause::Message { .. } if step.ran_line(label::LOYAL) => {
             format!("{me} has promised {leader} to vote for nobody else for a while: {me} ignores {from}.")
         }
-        _ if step.ran_line("loyal") => format!("{me} still keeps its promise to {leader}: {me} asks for no votes yet."),
-        _ if step.ran_line("lease-over") => format!("No word from {leader} for long enough: {me} may vote again."),
-        _ if step.ran_line("check-quorum") && after.role != ServerRole::Leader => {
+        _ if step.ran_line(label::LOYAL) => {
+            format!("{me} still keeps its promise to {leader}: {me} asks for no votes yet.")
+        }
+        _ if step.ran_line(label::LEASE_OVER) => format!("No word from {leader} for long enough: {me} may vote again."),
+        _ if step.ran_line(label::CHECK_QUORUM) && after.role != ServerRole::Leader => {
             format!("No majority has answered {me} for too long: {me} stops leading.")
         }
-        _ if step.ran_line("check-quorum") => format!("Enough servers have answered {me}: {me} goes on leading."),
+        _ if step.ran_line(label::CHECK_QUORUM) => format!("Enough servers have answered {me}: {me} goes on leading."),
         _ => return None,
     })
 }
@@ -100,11 +104,11 @@ fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
     let (me, after, before) = (step.me, step.after, step.before.unwrap_or(step.after));
     let (term, process_count, from) = (after.current_term, step.process_count, step.sender().unwrap_or(me));
     Some(match &step.cause {
-        _ if step.ran_line("commit") => {
+        _ if step.ran_line(label::COMMIT) => {
             let value = entry_text(after, after.commit_index);
             let (copy_count, member_count) = count_copies(after, after.commit_index, process_count);
             match after.commit_index - before.commit_index {
-                _ if step.ran_line("leave") => {
+                _ if step.ran_line(label::LEAVE) => {
                     format!("The change is committed, and {me} is not among those who decide: {me} stops leading.")
                 }
                 _ if before.members.groups().count() == 2 => {
@@ -118,23 +122,25 @@ fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
                 ),
             }
         }
-        _ if step.ran_line("matched") => tell_matched(step, from),
-        _ if step.ran_line("read") && step.ran_line("tell") => {
+        _ if step.ran_line(label::MATCHED) => tell_matched(step, from),
+        _ if step.ran_line(label::READ) && step.ran_line(label::TELL) => {
             format!("The client reads x: {me} asks nobody and answers.")
         }
-        _ if step.ran_line("read") => "The client reads x: first the leader asks whether it still leads.".to_owned(),
-        _ if step.ran_line("write") => {
+        _ if step.ran_line(label::READ) => {
+            "The client reads x: first the leader asks whether it still leads.".to_owned()
+        }
+        _ if step.ran_line(label::WRITE) => {
             let value = entry_text(after, after.log.last_index());
             format!("The client writes {value}: {me} puts it into its log and sends it to all.")
         }
-        _ if step.ran_line("members") => {
+        _ if step.ran_line(label::MEMBERS) => {
             let size = after.members.new.size();
             match after.members.groups().count() {
                 2 => format!("From now on {size} servers shall decide: {me} asks the old and the new group to agree."),
                 _ => format!("From now on {size} servers decide: {me} sends this change to all."),
             }
         }
-        _ if step.ran_line("replicate") => {
+        _ if step.ran_line(label::REPLICATE) => {
             let is_heartbeat = step
                 .sent()
                 .all(|(_, message)| matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty()));
@@ -143,24 +149,26 @@ fn tell_replication(step: &StepView<'_, Raft>) -> Option<String> {
                 false => format!("Some have not confirmed all entries: {me} sends these entries again."),
             }
         }
-        _ if step.ran_line("stale") => format!("{from} still leads the old term: {me} is in term {term} and says no."),
-        _ if step.ran_line("check") => format!("{me} lacks the entry before these in {from}’s log: {me} says no."),
-        _ if step.ran_line("install") => {
+        _ if step.ran_line(label::STALE) => {
+            format!("{from} still leads the old term: {me} is in term {term} and says no.")
+        }
+        _ if step.ran_line(label::CHECK) => format!("{me} lacks the entry before these in {from}’s log: {me} says no."),
+        _ if step.ran_line(label::INSTALL) => {
             format!("{me} lacks entries that {from} has deleted: {me} takes {from}’s snapshot instead.")
         }
-        _ if step.ran_line("apply") => {
+        _ if step.ran_line(label::APPLY) => {
             let (index, value) = (after.commit_index, entry_text(after, after.commit_index));
             format!("{from} says that entry {index} is committed: {me} applies {value}.")
         }
-        _ if step.ran_line("append") => tell_appended(step, from),
-        _ if step.ran_line("follow") && before.leader != Some(from) => {
+        _ if step.ran_line(label::APPEND) => tell_appended(step, from),
+        _ if step.ran_line(label::FOLLOW) && before.leader != Some(from) => {
             format!("{from} leads term {term}: {me} follows {from} and waits again.")
         }
-        _ if step.ran_line("follow") => format!("{from}’s heartbeat comes in time: {me} starts to wait again."),
-        _ if step.ran_line("back-off") => {
+        _ if step.ran_line(label::FOLLOW) => format!("{from}’s heartbeat comes in time: {me} starts to wait again."),
+        _ if step.ran_line(label::BACK_OFF) => {
             format!("{from}’s log does not fit yet: {me} goes one entry back and sends again.")
         }
-        _ if step.ran_line("newer-term") => {
+        _ if step.ran_line(label::NEWER_TERM) => {
             format!("{from} knows of the newer term {term}: {me} goes on in term {term}.")
         }
         _ => return None,
@@ -232,19 +240,19 @@ fn tell_ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
     }
     let from = step.sender()?;
     Some(match reason {
-        "a refusal is not counted" if after.role == ServerRole::Leader => {
+        reason::REFUSAL_NOT_COUNTED if after.role == ServerRole::Leader => {
             format!("{from} votes no, but {me} leads already.")
         }
-        "a refusal is not counted" => {
+        reason::REFUSAL_NOT_COUNTED => {
             format!("{from} votes no: {me} still has {} of {} votes.", after.votes.len(), step.process_count)
         }
-        "answers an older question" => format!("{from}’s answer is to an older question: it changes nothing now."),
-        "it does not ask for that any more" => {
+        reason::OLD_QUESTION => format!("{from}’s answer is to an older question: it changes nothing now."),
+        reason::NO_LONGER_ASKING => {
             format!("{from}’s answer comes too late: {me} no longer asks who would vote for it.")
         }
-        "answers an earlier term" => format!("{from}’s answer is for an earlier term: it changes nothing now."),
-        "not a candidate" => format!("{from}’s vote comes too late: {me} no longer asks for votes."),
-        "leads no more" => format!("{from}’s answer comes too late: {me} no longer leads."),
+        reason::OLD_TERM => format!("{from}’s answer is for an earlier term: it changes nothing now."),
+        reason::NOT_CANDIDATE => format!("{from}’s vote comes too late: {me} no longer asks for votes."),
+        reason::NO_LONGER_LEADER => format!("{from}’s answer comes too late: {me} no longer leads."),
         _ => return None,
     })
 }

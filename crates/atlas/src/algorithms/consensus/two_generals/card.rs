@@ -1,5 +1,6 @@
 //! What the two generals assume, what their messengers cost, and what they do, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -37,14 +38,14 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  got := ∅; decision := ⊥; deadline in D"),
-        line("propose", "upon PROPOSE(T) at A, D < T:  send MSG(1, T) to B"),
-        line("message", "upon MSG(i, T), i ∉ got, decision = ⊥:  got := got ∪ {i}"),
-        line("answer", "    i < k:  send MSG(i + 1, T) back"),
-        line("resend", "every r, until the answer to my last message arrives:"),
-        line("resend", "    send my last message again"),
-        line("deadline", "upon deadline:"),
-        line("attack", "    k > 0, and got has every i ≤ k that was for me:  ATTACK(T)"),
-        line("hold", "    else:  HOLD"),
+        line(label::PROPOSE, "upon PROPOSE(T) at A, D < T:  send MSG(1, T) to B"),
+        line(label::MESSAGE, "upon MSG(i, T), i ∉ got, decision = ⊥:  got := got ∪ {i}"),
+        line(label::ANSWER, "    i < k:  send MSG(i + 1, T) back"),
+        line(label::RESEND, "every r, until the answer to my last message arrives:"),
+        line(label::RESEND, "    send my last message again"),
+        line(label::DEADLINE, "upon deadline:"),
+        line(label::ATTACK, "    k > 0, and got has every i ≤ k that was for me:  ATTACK(T)"),
+        line(label::HOLD, "    else:  HOLD"),
     ],
     simplified: &[
         "Both decide at a deadline on their own clocks, which lies before the attack itself.",

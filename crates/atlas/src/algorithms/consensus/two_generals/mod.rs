@@ -9,7 +9,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -122,9 +124,9 @@ impl Algorithm for TwoGenerals {
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            TwoGenerals { is_proposer: false, .. } => Some("only A proposes"),
-            TwoGenerals { decision: Some(_), .. } => Some("it has decided already"),
-            TwoGenerals { plan: Some(_), .. } => Some("there is a plan already"),
+            TwoGenerals { is_proposer: false, .. } => Some(reason::ONLY_A_PROPOSES),
+            TwoGenerals { decision: Some(_), .. } => Some(reason::HAS_DECIDED),
+            TwoGenerals { plan: Some(_), .. } => Some(reason::HAS_PLAN),
             _ => None,
         }
     }
@@ -149,9 +151,9 @@ impl TwoGenerals {
             return ctx.ignore(reason);
         }
         if u64::from(plan) * MILLISECOND <= ctx.options().deadline {
-            return ctx.ignore("the attack must be after the deadline");
+            return ctx.ignore(reason::ATTACK_TOO_EARLY);
         }
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         self.plan = Some(plan);
         ctx.indicate(Indication::Proposed(plan));
         self.send_handshake(1, ctx);
@@ -159,17 +161,17 @@ impl TwoGenerals {
 
     fn upon_message(&mut self, number: u32, plan: u32, ctx: &mut Context<'_, Self>) {
         if self.decision.is_some() {
-            return ctx.ignore("it has decided already");
+            return ctx.ignore(reason::HAS_DECIDED);
         }
         if !self.got.insert(number) {
-            return ctx.ignore("it has this message already");
+            return ctx.ignore(reason::DUPLICATE_MESSAGE);
         }
-        ctx.step("message");
+        ctx.step(label::MESSAGE);
         self.plan = Some(plan);
         self.unanswered = None;
         ctx.cancel_timer(Timer::ResendDue);
         if number < ctx.options().length {
-            ctx.step("answer");
+            ctx.step(label::ANSWER);
             self.send_handshake(number + 1, ctx);
         }
     }
@@ -189,21 +191,21 @@ impl TwoGenerals {
 
     fn upon_resend_due(&mut self, ctx: &mut Context<'_, Self>) {
         let (Some(number), None) = (self.unanswered, self.decision) else {
-            return ctx.ignore("nothing is unanswered");
+            return ctx.ignore(reason::NOTHING_UNANSWERED);
         };
-        ctx.step("resend");
+        ctx.step(label::RESEND);
         self.send_handshake(number, ctx);
     }
 
     fn upon_deadline(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("deadline");
+        ctx.step(label::DEADLINE);
         let Options { always_attack, one_is_enough, .. } = *ctx.options();
         let decision = if self.has_all_messages(ctx.options()) || always_attack || one_is_enough && self.plan.is_some()
         {
-            ctx.step("attack");
+            ctx.step(label::ATTACK);
             Decision::Attack
         } else {
-            ctx.step("hold");
+            ctx.step(label::HOLD);
             Decision::Hold
         };
         self.decision = Some(decision);

@@ -6,10 +6,10 @@ use super::*;
 pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     match step.ignore_reason() {
-        Some("it has this message already") => {
+        Some(reason::DUPLICATE_MESSAGE) => {
             return Some(format!("The same message comes again: {me} has it already."));
         }
-        Some("it has decided already") if step.sender().is_some() => {
+        Some(reason::HAS_DECIDED) if step.sender().is_some() => {
             return Some(format!("The message comes too late: {me} has decided already."));
         }
         Some(_) => return None,
@@ -29,14 +29,14 @@ pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
         (StepCause::Message { .. }, None) => {
             format!("The last message has arrived: {me} has all that {me} will ever get.")
         }
-        _ if step.ran_line("resend") => {
+        _ if step.ran_line(label::RESEND) => {
             format!("No answer yet, so the messenger may be caught: {me} sends another one.")
         }
-        _ if step.ran_line("attack") => match after.plan {
+        _ if step.ran_line(label::ATTACK) => match after.plan {
             Some(_) => format!("Now {me} must decide. {me} has all the messages that it needs here: {me} attacks."),
             None => format!("Now {me} must decide. {me} has no plan, but attacks anyway."),
         },
-        _ if step.ran_line("hold") => match after.plan {
+        _ if step.ran_line(label::HOLD) => match after.plan {
             None if after.is_proposer => format!("Now {me} must decide. {me} has no plan: {me} does not attack."),
             None => format!("Now {me} must decide. No message has come: {me} does not attack."),
             // It has a plan, and has sent nothing.

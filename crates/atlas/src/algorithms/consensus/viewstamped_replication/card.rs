@@ -1,5 +1,6 @@
 //! What Viewstamped Replication assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -36,45 +37,54 @@ pub const CARD: Card = Card {
         ("writes to a replica's disk", "none"),
     ],
     pseudocode: &[
-        line("ask", "client:  number := number + 1; send REQUEST(operation, number) to the primary"),
-        line("ask again", "    without a REPLY for too long:  send it to all replicas"),
-        line("end", "    upon REPLY(v, number, result):  note v; return the result"),
-        line("prepare", "upon a new REQUEST m, at the primary:  append m; send PREPARE(view, m, |log|, commit) to all"),
-        line("reply again", "upon a REQUEST that is in the client table:  send its REPLY again"),
-        line("append", "upon PREPARE(view, m, n, k), in order:  append m; send PREPAREOK(view, n); execute up to k"),
-        line("count", "upon PREPAREOK(view, n):  note that the sender has the log up to n"),
-        line("commit", "when a majority has n:  execute up to n; update the client table; send REPLY"),
-        line("heartbeat", "when the primary is idle:  send COMMIT(view, commit), or an uncommitted PREPARE again"),
-        line("learn", "upon COMMIT(view, k):  execute up to k"),
-        line("leave view", "upon a timeout (v = view + 1), or STARTVIEWCHANGE or DOVIEWCHANGE with v > view:"),
-        line("leave view", "    view := v; status := view change; send STARTVIEWCHANGE(v, crashes) to all"),
-        line("hear", "upon STARTVIEWCHANGE or RECOVERYRESPONSE:  merge its crashes; count the sender,"),
-        line("hear", "    but nobody whose message lacks a known crash of its own"),
-        line("send log", "when a majority wants v:  send DOVIEWCHANGE(v, log, last normal, commit) to its primary"),
-        line("collect", "upon DOVIEWCHANGE:  keep it"),
-        line("start view", "with those of a majority:  log := the one with the greatest (last normal, length);"),
+        line(label::ASK, "client:  number := number + 1; send REQUEST(operation, number) to the primary"),
+        line(label::ASK_AGAIN, "    without a REPLY for too long:  send it to all replicas"),
+        line(label::END, "    upon REPLY(v, number, result):  note v; return the result"),
         line(
-            "start view",
+            label::PREPARE,
+            "upon a new REQUEST m, at the primary:  append m; send PREPARE(view, m, |log|, commit) to all",
+        ),
+        line(label::REPLY_AGAIN, "upon a REQUEST that is in the client table:  send its REPLY again"),
+        line(
+            label::APPEND,
+            "upon PREPARE(view, m, n, k), in order:  append m; send PREPAREOK(view, n); execute up to k",
+        ),
+        line(label::COUNT, "upon PREPAREOK(view, n):  note that the sender has the log up to n"),
+        line(label::COMMIT, "when a majority has n:  execute up to n; update the client table; send REPLY"),
+        line(label::HEARTBEAT, "when the primary is idle:  send COMMIT(view, commit), or an uncommitted PREPARE again"),
+        line(label::LEARN, "upon COMMIT(view, k):  execute up to k"),
+        line(label::LEAVE_VIEW, "upon a timeout (v = view + 1), or STARTVIEWCHANGE or DOVIEWCHANGE with v > view:"),
+        line(label::LEAVE_VIEW, "    view := v; status := view change; send STARTVIEWCHANGE(v, crashes) to all"),
+        line(label::HEAR, "upon STARTVIEWCHANGE or RECOVERYRESPONSE:  merge its crashes; count the sender,"),
+        line(label::HEAR, "    but nobody whose message lacks a known crash of its own"),
+        line(
+            label::SEND_LOG,
+            "when a majority wants v:  send DOVIEWCHANGE(v, log, last normal, commit) to its primary",
+        ),
+        line(label::COLLECT, "upon DOVIEWCHANGE:  keep it"),
+        line(label::START_VIEW, "with those of a majority:  log := the one with the greatest (last normal, length);"),
+        line(
+            label::START_VIEW,
             "    k := the greatest commit; status := normal; send STARTVIEW(v, log, k); execute up to k",
         ),
         line(
-            "join view",
+            label::JOIN_VIEW,
             "upon STARTVIEW:  take view and log; status := normal; execute up to k; PREPAREOK for the rest",
         ),
         line(
-            "get state",
+            label::GET_STATE,
             "upon PREPARE or COMMIT after a gap:  send GETSTATE(v, |log|); of a new view: GETSTATE(v, commit)",
         ),
-        line("send state", "upon GETSTATE(view, n):  send NEWSTATE(view, the log after n, commit)"),
-        line("catch up", "upon NEWSTATE:  only now replace the log after n; go on as upon STARTVIEW"),
+        line(label::SEND_STATE, "upon GETSTATE(view, n):  send NEWSTATE(view, the log after n, commit)"),
+        line(label::CATCH_UP, "upon NEWSTATE:  only now replace the log after n; go on as upon STARTVIEW"),
         line(
-            "restart",
+            label::RESTART,
             "after a crash:  status := recovering; add a new nonce x to crashes; send RECOVERY(x, crashes)",
         ),
-        line("respond", "upon RECOVERY, if normal:  merge its crashes; send RECOVERYRESPONSE(view, x, crashes),"),
-        line("respond", "    as the primary with log and commit"),
+        line(label::RESPOND, "upon RECOVERY, if normal:  merge its crashes; send RECOVERYRESPONSE(view, x, crashes),"),
+        line(label::RESPOND, "    as the primary with log and commit"),
         line(
-            "recover",
+            label::RECOVER,
             "when a majority has responded, with the primary of their latest view:  go on as upon STARTVIEW",
         ),
     ],

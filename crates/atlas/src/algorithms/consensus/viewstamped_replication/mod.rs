@@ -10,8 +10,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod recovery;
 mod replica;
 mod scenarios;
@@ -82,14 +84,6 @@ pub struct Options {
 
 type Ctx<'a> = Context<'a, ViewstampedReplication>;
 
-const NOT_A_CLIENT: &str = "only clients read and write";
-const WRONG_ROLE: &str = "it is meant for another part";
-const RECOVERING: &str = "it is recovering";
-const OLD_VIEW: &str = "it is in a later view";
-const VIEW_STARTED: &str = "that view has started";
-const NOT_NORMAL: &str = "it is in a view change";
-const NOT_PRIMARY: &str = "it is not the primary";
-
 impl Algorithm for ViewstampedReplication {
     type Message = Message;
     type Timer = Timer;
@@ -135,8 +129,8 @@ impl Algorithm for ViewstampedReplication {
             Message::RecoveryResponse { nonce, state, crashes } => {
                 replica.upon_recovery_response(from, nonce, state, &crashes, ctx)
             }
-            _ if replica.status == Status::Recovering => ctx.ignore(RECOVERING),
-            _ if message.view().is_some_and(|view| view < replica.view) => ctx.ignore(OLD_VIEW),
+            _ if replica.status == Status::Recovering => ctx.ignore(reason::RECOVERING),
+            _ if message.view().is_some_and(|view| view < replica.view) => ctx.ignore(reason::OLD_VIEW),
             Message::Request(command) => replica.upon_request(command, ctx),
             Message::Prepare { view, command, op, commit } => replica.upon_prepare(view, command, op, commit, ctx),
             Message::PrepareOk { view, op } => replica.upon_prepare_ok(from, view, op, ctx),
@@ -147,7 +141,7 @@ impl Algorithm for ViewstampedReplication {
             Message::GetState { view, after } => replica.upon_get_state(from, view, after, ctx),
             Message::NewState { after, state } => replica.upon_new_state(after, state, ctx),
             Message::Recovery { nonce, crashes } => replica.upon_recovery(from, nonce, &crashes, ctx),
-            Message::Reply { .. } => ctx.ignore(WRONG_ROLE),
+            Message::Reply { .. } => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
@@ -158,7 +152,7 @@ impl Algorithm for ViewstampedReplication {
             (Self::Replica(replica), Timer::RetryDue) => replica.ask_for_recovery(ctx),
             (Self::Client { client, .. }, _) => {
                 let Some(command) = client.command(ctx.me()) else { return };
-                ctx.step("ask again");
+                ctx.step(label::ASK_AGAIN);
                 send_to_replicas(&Message::Request(command), ctx);
                 ctx.set_timer(Timer::RetryDue, ctx.options().retry);
             }
@@ -166,11 +160,11 @@ impl Algorithm for ViewstampedReplication {
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
-        let Self::Client { client, view } = self else { return ctx.ignore(NOT_A_CLIENT) };
+        let Self::Client { client, view } = self else { return ctx.ignore(reason::NOT_A_CLIENT) };
         if client.open.is_some() {
             return ctx.ignore(BUSY);
         }
-        ctx.step("ask");
+        ctx.step(label::ASK);
         client.begin(request);
         ctx.store_and_indicate(Stable(client.number), [Indication::Begins(request)]);
         let command = Command { client: ctx.me(), number: client.number, what: request };
@@ -181,7 +175,7 @@ impl Algorithm for ViewstampedReplication {
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Client { client, .. } => client.open.is_some().then_some(BUSY),
-            Self::Replica(_) => Some(NOT_A_CLIENT),
+            Self::Replica(_) => Some(reason::NOT_A_CLIENT),
         }
     }
 
@@ -200,9 +194,9 @@ impl Algorithm for ViewstampedReplication {
 }
 
 fn upon_reply(client: &mut Client, latest_view: &mut u32, message: &Message, ctx: &mut Ctx<'_>) {
-    let &Message::Reply { view, answer } = message else { return ctx.ignore(WRONG_ROLE) };
-    let Some(request) = client.end(answer) else { return ctx.ignore("it does not wait for that answer") };
-    ctx.step("end");
+    let &Message::Reply { view, answer } = message else { return ctx.ignore(reason::WRONG_ROLE) };
+    let Some(request) = client.end(answer) else { return ctx.ignore(reason::ANSWER_NOT_AWAITED) };
+    ctx.step(label::END);
     *latest_view = view.max(*latest_view);
     ctx.cancel_timer(Timer::RetryDue);
     ctx.indicate(if request == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });

@@ -30,16 +30,16 @@ impl Replica {
     }
 
     pub(super) fn ask_for_recovery(&self, ctx: &mut Ctx<'_>) {
-        ctx.step("restart");
+        ctx.step(label::RESTART);
         send_to_replicas(&Message::Recovery { nonce: self.nonce, crashes: self.crashes.clone() }, ctx);
         ctx.set_timer(Timer::RetryDue, ctx.options().retry);
     }
 
     pub(super) fn upon_recovery(&mut self, from: ProcessId, nonce: u32, crashes: &CrashVector, ctx: &mut Ctx<'_>) {
         if self.status != Status::Normal {
-            return ctx.ignore(NOT_NORMAL);
+            return ctx.ignore(reason::NOT_NORMAL);
         }
-        ctx.step("respond");
+        ctx.step(label::RESPOND);
         self.merge_crashes(crashes);
         let only_view = ReplicaState { last_normal: self.view, ..ReplicaState::default() };
         let state = if self.is_primary() { self.state() } else { only_view };
@@ -55,7 +55,7 @@ impl Replica {
         ctx: &mut Ctx<'_>,
     ) {
         if self.status != Status::Recovering || nonce != self.nonce {
-            return ctx.ignore("that recovery is over");
+            return ctx.ignore(reason::RECOVERY_OVER);
         }
         self.count_sender(from, crashes, ctx);
         if self.states.get(&from).is_none_or(|known| known.last_normal <= state.last_normal) {
@@ -67,7 +67,7 @@ impl Replica {
             && self.heard.contains(&primary)
             && let Some(state) = self.states.get(&primary).filter(|state| state.last_normal == view)
         {
-            ctx.step("recover");
+            ctx.step(label::RECOVER);
             ctx.cancel_timer(Timer::RetryDue);
             ctx.indicate(Indication::Recovered(view));
             self.adopt_state(state.clone(), ctx);
@@ -80,7 +80,7 @@ impl Replica {
 
     /// Counts the sender towards a majority, unless it has had a crash that its message does not name.
     pub(super) fn count_sender(&mut self, from: ProcessId, crashes: &CrashVector, ctx: &mut Ctx<'_>) {
-        ctx.step("hear");
+        ctx.step(label::HEAR);
         self.merge_crashes(crashes);
         if self.crashes.0.iter().all(|crash| crash.0 != from || crashes.0.contains(crash)) {
             self.heard.insert(from);

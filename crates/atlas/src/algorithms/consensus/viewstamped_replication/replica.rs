@@ -61,14 +61,14 @@ impl Replica {
 
     pub(super) fn upon_request(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         if !self.is_primary() {
-            return ctx.ignore(NOT_PRIMARY);
+            return ctx.ignore(reason::NOT_PRIMARY);
         }
         if let Some((client, answer)) = self.client_table.get(&command.client).and_then(|&op| self.log.answer(op)) {
             if command.number < answer.number {
-                return ctx.ignore("it has executed a later request of that client");
+                return ctx.ignore(reason::OLD_CLIENT_REQUEST);
             }
             if command.number == answer.number {
-                ctx.step("reply again");
+                ctx.step(label::REPLY_AGAIN);
                 return ctx.send(client, Message::Reply { view: self.view, answer });
             }
         }
@@ -76,9 +76,9 @@ impl Replica {
         // again.
         let mut uncommitted = self.log.0.iter().skip(self.commit as usize);
         if uncommitted.any(|entry| entry.client == command.client && entry.number >= command.number) {
-            return ctx.ignore("that request or a later one is in its log");
+            return ctx.ignore(reason::REQUEST_IN_LOG);
         }
-        ctx.step("prepare");
+        ctx.step(label::PREPARE);
         self.log.0.push(command);
         self.inform_backups(ctx);
     }
@@ -87,7 +87,7 @@ impl Replica {
         if !self.is_normal_in(view) || op > self.log.len() + 1 {
             return self.request_state(view, ctx);
         }
-        ctx.step("append");
+        ctx.step(label::APPEND);
         if op > self.log.len() {
             self.log.0.push(command);
         }
@@ -98,22 +98,22 @@ impl Replica {
 
     pub(super) fn upon_prepare_ok(&mut self, from: ProcessId, view: u32, op: u32, ctx: &mut Ctx<'_>) {
         if view != self.view || !self.is_primary() {
-            return ctx.ignore(NOT_PRIMARY);
+            return ctx.ignore(reason::NOT_PRIMARY);
         }
         if op <= self.commit {
-            return ctx.ignore("that operation is committed");
+            return ctx.ignore(reason::OPERATION_COMMITTED);
         }
-        ctx.step("count");
+        ctx.step(label::COUNT);
         let greatest = self.acknowledged.get(&from).map_or(op, |&before| before.max(op));
         self.acknowledged.insert(from, greatest);
         if let Some(op) = (self.commit + 1..=op).rfind(|&op| self.holders(op).len() >= self.group.majority()) {
-            ctx.step("commit");
+            ctx.step(label::COMMIT);
             self.execute_up_to(op, ctx);
         }
     }
 
     pub(super) fn upon_heartbeat_due(&self, ctx: &mut Ctx<'_>) {
-        ctx.step("heartbeat");
+        ctx.step(label::HEARTBEAT);
         self.inform_backups(ctx);
     }
 
@@ -121,7 +121,7 @@ impl Replica {
         if !self.is_normal_in(view) || commit > self.log.len() {
             return self.request_state(view, ctx);
         }
-        ctx.step("learn");
+        ctx.step(label::LEARN);
         self.execute_up_to(commit, ctx);
         ctx.set_timer(Timer::PrimarySilent, ctx.options().timeout);
     }

@@ -8,7 +8,7 @@ use super::*;
 
 impl Replica {
     pub(super) fn request_state(&mut self, view: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("get state");
+        ctx.step(label::GET_STATE);
         if ctx.options().truncate_first && !self.is_normal_in(view) {
             self.log.0.truncate(self.commit as usize);
             self.become_normal(view, ctx);
@@ -21,9 +21,9 @@ impl Replica {
 
     pub(super) fn upon_get_state(&self, from: ProcessId, view: u32, after: u32, ctx: &mut Ctx<'_>) {
         if !self.is_normal_in(view) {
-            return ctx.ignore(NOT_PRIMARY);
+            return ctx.ignore(reason::NOT_PRIMARY);
         }
-        ctx.step("send state");
+        ctx.step(label::SEND_STATE);
         let log = CommandLog(self.log.0.get(after as usize..).unwrap_or_default().to_vec());
         let state = ReplicaState { last_normal: view, log, commit: self.commit };
         ctx.send(from, Message::NewState { after, state });
@@ -33,9 +33,9 @@ impl Replica {
         let view = state.last_normal;
         let is_known = self.is_normal_in(view) && after + state.log.len() <= self.log.len();
         if is_known || after > self.entries_valid_in(view) {
-            return ctx.ignore("it does not continue its log");
+            return ctx.ignore(reason::GAP_IN_LOG);
         }
-        ctx.step("catch up");
+        ctx.step(label::CATCH_UP);
         self.log.0.truncate(after as usize);
         self.log.0.extend_from_slice(&state.log.0);
         let log = std::mem::take(&mut self.log);

@@ -7,7 +7,7 @@ use super::*;
 
 impl Replica {
     pub(super) fn start_view_change(&mut self, view: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("leave view");
+        ctx.step(label::LEAVE_VIEW);
         self.enter_view(view, Status::ViewChange, ctx);
         self.heard.insert(self.me);
         send_to_replicas(&Message::StartViewChange { view, crashes: self.crashes.clone() }, ctx);
@@ -24,19 +24,19 @@ impl Replica {
         ctx: &mut Ctx<'_>,
     ) {
         if self.is_normal_in(view) {
-            return ctx.ignore(VIEW_STARTED);
+            return ctx.ignore(reason::VIEW_STARTED);
         }
         if view > self.view {
             self.start_view_change(view, ctx);
         }
         if self.states.contains_key(&self.me) {
-            return ctx.ignore("it has heard a majority");
+            return ctx.ignore(reason::HAS_MAJORITY);
         }
         self.count_sender(from, crashes, ctx);
         if self.heard.len() < self.group.majority() {
             return;
         }
-        ctx.step("send log");
+        ctx.step(label::SEND_LOG);
         self.states.insert(self.me, self.state());
         if self.primary() != self.me {
             ctx.send(self.primary(), Message::DoViewChange { view, state: self.state() });
@@ -45,12 +45,12 @@ impl Replica {
 
     pub(super) fn upon_do_view_change(&mut self, from: ProcessId, view: u32, state: ReplicaState, ctx: &mut Ctx<'_>) {
         if self.is_normal_in(view) {
-            return ctx.ignore(VIEW_STARTED);
+            return ctx.ignore(reason::VIEW_STARTED);
         }
         if view > self.view {
             self.start_view_change(view, ctx);
         }
-        ctx.step("collect");
+        ctx.step(label::COLLECT);
         self.states.insert(from, state);
         // The sender has heard a majority, so the primary need not hear one itself before its own log counts.
         self.states.insert(self.me, self.state());
@@ -60,7 +60,7 @@ impl Replica {
     }
 
     fn start_view(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("start view");
+        ctx.step(label::START_VIEW);
         let by_length = ctx.options().pick_longest_log;
         let rank = |state: &&ReplicaState| (if by_length { 0 } else { state.last_normal }, state.log.len());
         self.log = self.states.values().max_by_key(rank).map(|state| state.log.clone()).unwrap_or_default();
@@ -74,9 +74,9 @@ impl Replica {
     pub(super) fn upon_start_view(&mut self, state: ReplicaState, ctx: &mut Ctx<'_>) {
         // A late STARTVIEW would take away entries that the replica has acknowledged since.
         if self.is_normal_in(state.last_normal) {
-            return ctx.ignore(VIEW_STARTED);
+            return ctx.ignore(reason::VIEW_STARTED);
         }
-        ctx.step("join view");
+        ctx.step(label::JOIN_VIEW);
         self.adopt_state(state, ctx);
     }
 }

@@ -73,11 +73,11 @@ fn tell_client(step: &VrStep<'_>) -> Option<String> {
 fn tell_ignored(after: &Replica, from: ProcessId, message: &Message, reason: &str) -> String {
     let (me, view) = (after.me, after.view);
     let explanation = match (reason, message) {
-        (RECOVERING, _) => format!("{me} does not know yet what it has forgotten"),
-        (OLD_VIEW, _) => format!("{me} has gone on to view {view}"),
-        (VIEW_STARTED, _) => format!("{me} works in view {view} already"),
-        (NOT_NORMAL, _) => format!("{me} is between two views"),
-        (NOT_PRIMARY, _) => format!("{me} is not the primary"),
+        (reason::RECOVERING, _) => format!("{me} does not know yet what it has forgotten"),
+        (reason::OLD_VIEW, _) => format!("{me} has gone on to view {view}"),
+        (reason::VIEW_STARTED, _) => format!("{me} works in view {view} already"),
+        (reason::NOT_NORMAL, _) => format!("{me} is between two views"),
+        (reason::NOT_PRIMARY, _) => format!("{me} is not the primary"),
         (_, Message::Request(_)) => format!("{me} has this request already, or a later one"),
         (_, Message::PrepareOk { op, .. }) => format!("Operation {op} has its majority at {me} already"),
         (_, Message::StartViewChange { .. }) => format!("{me} knows already that a majority wants view {view}"),
@@ -97,15 +97,15 @@ fn tell_message(
     let (me, replica_count, majority, primary) = (after.me, after.group.0, after.group.majority(), after.primary());
     let (view, sender_count) = (message.view().unwrap_or(after.view), after.heard.len());
     Some(match message {
-        _ if step.ran_line("hear") && !step.ran_line("recover") && !after.heard.contains(&from) => {
-            match step.ran_line("leave view") {
+        _ if step.ran_line(label::HEAR) && !step.ran_line(label::RECOVER) && !after.heard.contains(&from) => {
+            match step.ran_line(label::LEAVE_VIEW) {
                 true => format!(
                     "{me} calls for view {view} too, but does not count {from}, which may have crashed and forgotten its call."
                 ),
                 false => format!("{from} may have said this before a crash, and forgotten it: {me} does not count it."),
             }
         }
-        _ if step.ran_line("get state") => match (before.is_normal_in(view), after.is_normal_in(view)) {
+        _ if step.ran_line(label::GET_STATE) => match (before.is_normal_in(view), after.is_normal_in(view)) {
             (true, _) => {
                 format!("{from}’s message shows that {me} has missed an operation: {me} asks for what it lacks.")
             }
@@ -116,7 +116,7 @@ fn tell_message(
                 "{me} has missed the start of view {view}: it asks for {from}’s log, and keeps its own until then."
             ),
         },
-        Message::Request(command) if step.ran_line("prepare") => format!(
+        Message::Request(command) if step.ran_line(label::PREPARE) => format!(
             "{me} is the primary: it makes {} operation {}, and sends it to the backups.",
             command_text(command),
             after.log.len()
@@ -130,7 +130,7 @@ fn tell_message(
         Message::Prepare { command, .. } => {
             format!("{} is next in order: {me} adds it to its log, and tells {from}.", command_text(command))
         }
-        Message::PrepareOk { .. } if step.ran_line("commit") => {
+        Message::PrepareOk { .. } if step.ran_line(label::COMMIT) => {
             format!(
                 "{majority} of {replica_count} have operation {}, a majority: {me} commits it, and answers the client.",
                 after.commit
@@ -143,7 +143,7 @@ fn tell_message(
             format!("{from} says that operation {commit} is committed: {me} executes it too.")
         }
         Message::Commit { .. } => format!("{me} hears that {from} is up, and so stays in view {view}."),
-        Message::StartViewChange { .. } => match (step.ran_line("send log"), primary == me) {
+        Message::StartViewChange { .. } => match (step.ran_line(label::SEND_LOG), primary == me) {
             (true, true) => {
                 format!(
                     "{sender_count} of {replica_count} want view {view}, in which it is {me}’s turn: {me} waits for their logs."
@@ -156,7 +156,7 @@ fn tell_message(
                 format!("{from} wants view {view}, and so does {me}: it waits until {majority} of {replica_count} do.")
             }
         },
-        Message::DoViewChange { state, .. } if step.ran_line("start view") => {
+        Message::DoViewChange { state, .. } if step.ran_line(label::START_VIEW) => {
             let own_state = before.state();
             let states = before.states.iter().chain([(&from, state), (&me, &own_state)]);
             let (owner, latest) = states.max_by_key(|(_, state)| (state.last_normal, state.log.len()))?;
@@ -181,7 +181,7 @@ fn tell_message(
             format!("{me} is the primary: it tells {from} its view, and sends its log.")
         }
         Message::Recovery { .. } => format!("{me} is a backup: it tells {from} only that it is in view {view}."),
-        Message::RecoveryResponse { .. } if step.ran_line("recover") => format!(
+        Message::RecoveryResponse { .. } if step.ran_line(label::RECOVER) => format!(
             "The majority’s latest view is {}: {me} takes the log of its primary {primary}, and is a backup.",
             after.view
         ),

@@ -1,5 +1,6 @@
 //! What Zab assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -26,45 +27,51 @@ pub const CARD: Card = Card {
         ("until it is delivered", "2 message delays at the leader, 3 at the others"),
     ],
     pseudocode: &[
-        line("ask", "client, upon READ or WRITE:  send REQUEST(c) to the leader, and again until c is delivered"),
-        line("invite", "upon no word from a leader:  want to lead; send INVITE to all"),
-        line("join", "upon INVITE from l, without a leader:  follow l; send CEPOCH(accepted epoch) to l"),
+        line(label::ASK, "client, upon READ or WRITE:  send REQUEST(c) to the leader, and again until c is delivered"),
+        line(label::INVITE, "upon no word from a leader:  want to lead; send INVITE to all"),
+        line(label::JOIN, "upon INVITE from l, without a leader:  follow l; send CEPOCH(accepted epoch) to l"),
         line("", "Discovery"),
-        line("count-epochs", "l, upon CEPOCH(e) from a majority:  e' := greatest e + 1; send NEWEPOCH(e') to them"),
         line(
-            "agree",
+            label::COUNT_EPOCHS,
+            "l, upon CEPOCH(e) from a majority:  e' := greatest e + 1; send NEWEPOCH(e') to them",
+        ),
+        line(
+            label::AGREE,
             "upon NEWEPOCH(e') from l, e' above the accepted epoch:  accept it; send ACK-E(current epoch, history)",
         ),
         line(
-            "count-histories",
+            label::COUNT_HISTORIES,
             "l, upon ACK-E from a majority:  take the history with the greatest epoch, of these the longest",
         ),
         line("", "Synchronisation"),
-        line("synchronise", "    current epoch := e'; send NEWLEADER(e', history) to them"),
-        line("take-over", "upon NEWLEADER(e', h):  current epoch := e' and history := h, in one write; send ACK-LD"),
-        line("establish", "l, upon ACK-LD from a majority:  lead epoch e'; all of the history is committed"),
-        line("", "Broadcast"),
-        line("propose", "l, upon REQUEST(c), c new:  append (e', next number, c) to the history; send PROPOSE"),
-        line("store", "upon PROPOSE that follows the history:  append it; send ACK"),
-        line("ack", "l, upon ACK-LD or ACK:  note how much that follower has"),
-        line("commit", "    a majority has more than before:  send COMMIT(length)"),
-        line("deliver", "l, and upon COMMIT(n):  deliver the history up to n"),
-        line("", "When a link was broken"),
-        line("ping", "l, every so often:  send PING(e', length, committed)"),
-        line("heard", "upon PING from the leader, nothing missing:  send ACK; wait for the next one"),
+        line(label::SYNCHRONISE, "    current epoch := e'; send NEWLEADER(e', history) to them"),
         line(
-            "has-majority",
+            label::TAKE_OVER,
+            "upon NEWLEADER(e', h):  current epoch := e' and history := h, in one write; send ACK-LD",
+        ),
+        line(label::ESTABLISH, "l, upon ACK-LD from a majority:  lead epoch e'; all of the history is committed"),
+        line("", "Broadcast"),
+        line(label::PROPOSE, "l, upon REQUEST(c), c new:  append (e', next number, c) to the history; send PROPOSE"),
+        line(label::STORE, "upon PROPOSE that follows the history:  append it; send ACK"),
+        line(label::ACK, "l, upon ACK-LD or ACK:  note how much that follower has"),
+        line(label::COMMIT, "    a majority has more than before:  send COMMIT(length)"),
+        line(label::DELIVER, "l, and upon COMMIT(n):  deliver the history up to n"),
+        line("", "When a link was broken"),
+        line(label::PING, "l, every so often:  send PING(e', length, committed)"),
+        line(label::HEARD, "upon PING from the leader, nothing missing:  send ACK; wait for the next one"),
+        line(
+            label::HAS_MAJORITY,
             "l, after the longest time that a follower waits:  go on if a majority has sent ACK since",
         ),
-        line("give-up", "    otherwise:  lead no more"),
-        line("rejoin", "upon PING or PROPOSE, something missing, or no leader:  follow l; send CEPOCH to l"),
+        line(label::GIVE_UP, "    otherwise:  lead no more"),
+        line(label::REJOIN, "upon PING or PROPOSE, something missing, or no leader:  follow l; send CEPOCH to l"),
         line(
-            "late-follower",
+            label::LATE_FOLLOWER,
             "l, upon CEPOCH later:  send NEWEPOCH(e'), then NEWLEADER, and from then on every PROPOSE",
         ),
-        line("newer-epoch", "upon PING of an epoch below the accepted one:  send CEPOCH(accepted epoch)"),
-        line("step-down", "l, upon CEPOCH(e) above its own epoch:  lead no more"),
-        line("recover", "upon recovery:  epochs and history are as stored"),
+        line(label::NEWER_EPOCH, "upon PING of an epoch below the accepted one:  send CEPOCH(accepted epoch)"),
+        line(label::STEP_DOWN, "l, upon CEPOCH(e) above its own epoch:  lead no more"),
+        line(label::RECOVER, "upon recovery:  epochs and history are as stored"),
     ],
     simplified: &[
         "Whoever first loses patience wants to lead, and of several the first by name. ZooKeeper elects the one with the newest history, so \

@@ -1,6 +1,6 @@
 //! A follower's part: it agrees to an epoch, takes over the leader's history, and stores what follows.
 
-use super::{Ctx, Message, Phase, Stable, Timer, Transaction, Zab};
+use super::{Ctx, Message, Phase, Stable, Timer, Transaction, Zab, label, reason};
 use crate::sim::prelude::*;
 
 impl Zab {
@@ -31,21 +31,21 @@ impl Zab {
             _ => false,
         };
         if self.phase != Phase::Looking && !gives_way {
-            return ctx.ignore("it has a leader, or wants to lead itself");
+            return ctx.ignore(reason::HAS_LEADER_OR_IS_CANDIDATE);
         }
-        ctx.step("join");
+        ctx.step(label::JOIN);
         self.follow(from, ctx);
     }
 
     pub(super) fn upon_new_epoch(&mut self, from: ProcessId, epoch: u32, ctx: &mut Ctx<'_>) {
         if !self.is_led_by(from) {
-            return ctx.ignore("it does not follow that process");
+            return ctx.ignore(reason::NOT_FOLLOWING);
         }
         // Only the leader of the accepted epoch may offer that epoch again, as it does after a broken link.
         if epoch <= self.stable.accepted_epoch.0 && self.stable.accepted_epoch != (epoch, Some(from)) {
-            return ctx.ignore("it has agreed to that epoch, or to a later one");
+            return ctx.ignore(reason::EPOCH_ALREADY_AGREED);
         }
-        ctx.step("agree");
+        ctx.step(label::AGREE);
         self.stable.accepted_epoch = (epoch, Some(from));
         self.store(ctx);
         let Stable { current_epoch, history, .. } = self.stable.clone();
@@ -64,9 +64,9 @@ impl Zab {
         ctx: &mut Ctx<'_>,
     ) {
         if !self.is_led_by(from) || self.stable.accepted_epoch != (epoch, Some(from)) {
-            return ctx.ignore("it has not agreed to that epoch");
+            return ctx.ignore(reason::EPOCH_NOT_AGREED);
         }
-        ctx.step("take-over");
+        ctx.step(label::TAKE_OVER);
         self.phase = Phase::Following { leader: from, synced: true };
         self.stable.current_epoch = epoch;
         if ctx.options().epoch_first {
@@ -85,13 +85,13 @@ impl Zab {
 
     pub(super) fn upon_proposal(&mut self, from: ProcessId, index: u32, transaction: Transaction, ctx: &mut Ctx<'_>) {
         if !self.is_synced_with(from) || transaction.epoch != self.stable.current_epoch {
-            return ctx.ignore("it must take over the leader's history first");
+            return ctx.ignore(reason::NOT_SYNCHRONIZED);
         }
         if index != self.history_len() + 1 && !ctx.options().skip_gap {
-            ctx.step("rejoin");
+            ctx.step(label::REJOIN);
             return self.follow(from, ctx);
         }
-        ctx.step("store");
+        ctx.step(label::STORE);
         self.stable.history.push(transaction);
         self.store(ctx);
         self.restart_leader_timer(ctx);
@@ -100,7 +100,7 @@ impl Zab {
 
     pub(super) fn upon_commit(&mut self, from: ProcessId, epoch: u32, committed: u32, ctx: &mut Ctx<'_>) {
         if !self.is_synced_with(from) || epoch != self.stable.current_epoch {
-            return ctx.ignore("it must take over the leader's history first");
+            return ctx.ignore(reason::NOT_SYNCHRONIZED);
         }
         self.restart_leader_timer(ctx);
         self.deliver(committed, ctx);
@@ -117,12 +117,12 @@ impl Zab {
 
     pub(super) fn upon_ping(&mut self, from: ProcessId, epoch: u32, length: u32, committed: u32, ctx: &mut Ctx<'_>) {
         if epoch < self.stable.accepted_epoch.0 {
-            ctx.step("newer-epoch");
+            ctx.step(label::NEWER_EPOCH);
             return ctx.send(from, Message::FollowerEpoch { epoch: self.stable.accepted_epoch.0 });
         }
         let is_current_epoch = epoch == self.stable.current_epoch;
         if !self.is_synced_with(from) || !is_current_epoch || (length > self.history_len() && !ctx.options().skip_gap) {
-            ctx.step("rejoin");
+            ctx.step(label::REJOIN);
             if epoch == self.stable.accepted_epoch.0 && self.stable.accepted_epoch.1 != Some(from) {
                 // Two processes proposed this epoch, and the sender has won a majority for it, so the other one cannot.
                 self.stable.accepted_epoch.1 = Some(from);
@@ -130,7 +130,7 @@ impl Zab {
             }
             return self.follow(from, ctx);
         }
-        ctx.step("heard");
+        ctx.step(label::HEARD);
         self.restart_leader_timer(ctx);
         self.deliver(committed, ctx);
         if ctx.options().gives_up {

@@ -1,13 +1,13 @@
 //! The leader's part: discovery, synchronisation, broadcast.
 
-use super::{Command, Ctx, Indication, Message, Phase, Timer, Transaction, Zab};
+use super::{Command, Ctx, Indication, Message, Phase, Timer, Transaction, Zab, label, reason};
 use crate::sim::prelude::*;
 
 impl Zab {
     /// When the leader has timed out: invites the others to follow this process. Replaces the election, which the paper
     /// leaves open.
     pub(super) fn invite(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("invite");
+        ctx.step(label::INVITE);
         let mut epochs = Map::new();
         epochs.insert(ctx.me(), self.stable.accepted_epoch.0);
         self.phase = Phase::Discovering { epochs, epoch: None, histories: Map::new() };
@@ -20,7 +20,7 @@ impl Zab {
         let current_epoch = self.stable.current_epoch;
         match &mut self.phase {
             Phase::Discovering { epochs, epoch: None, histories } => {
-                ctx.step("count-epochs");
+                ctx.step(label::COUNT_EPOCHS);
                 epochs.insert(from, their_epoch);
                 if epochs.len() < usize::from(ctx.majority()) {
                     return;
@@ -38,18 +38,18 @@ impl Zab {
                 ctx.send_all(followers, &Message::NewEpoch { epoch: new_epoch });
             }
             Phase::Discovering { epoch: Some(epoch), .. } => {
-                ctx.step("late-follower");
+                ctx.step(label::LATE_FOLLOWER);
                 ctx.send(from, Message::NewEpoch { epoch: *epoch });
             }
             Phase::Leading { .. } if their_epoch > current_epoch => {
-                ctx.step("step-down");
+                ctx.step(label::STEP_DOWN);
                 self.start_looking(ctx);
             }
             Phase::Leading { .. } => {
-                ctx.step("late-follower");
+                ctx.step(label::LATE_FOLLOWER);
                 ctx.send(from, Message::NewEpoch { epoch: current_epoch });
             }
-            Phase::Looking | Phase::Following { .. } => ctx.ignore("it does not want to lead"),
+            Phase::Looking | Phase::Following { .. } => ctx.ignore(reason::NOT_CANDIDATE),
         }
     }
 
@@ -64,7 +64,7 @@ impl Zab {
     ) {
         match &mut self.phase {
             Phase::Discovering { epoch: Some(epoch), histories, .. } if *epoch == their_epoch => {
-                ctx.step("count-histories");
+                ctx.step(label::COUNT_HISTORIES);
                 histories.insert(from, (current_epoch, history));
                 if histories.len() < usize::from(ctx.majority()) {
                     return;
@@ -78,16 +78,16 @@ impl Zab {
                 self.lead(their_epoch, newest.1, followers, ctx);
             }
             Phase::Leading { acked, .. } if self.stable.current_epoch == their_epoch => {
-                ctx.step("synchronise");
+                ctx.step(label::SYNCHRONISE);
                 acked.insert(from, None);
                 ctx.send(from, Message::NewLeader { epoch: their_epoch, history: self.stable.history.clone() });
             }
-            _ => ctx.ignore("it does not lead in that epoch"),
+            _ => ctx.ignore(reason::NOT_LEADING_EPOCH),
         }
     }
 
     fn lead(&mut self, epoch: u32, history: Vec<Transaction>, followers: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
-        ctx.step("synchronise");
+        ctx.step(label::SYNCHRONISE);
         (self.stable.current_epoch, self.stable.history) = (epoch, history);
         self.store(ctx);
         let acked = followers.iter().map(|follower| (*follower, None)).collect();
@@ -102,12 +102,12 @@ impl Zab {
     pub(super) fn upon_ack(&mut self, from: ProcessId, epoch: u32, length: u32, is_joining: bool, ctx: &mut Ctx<'_>) {
         let own_length = self.history_len();
         let Phase::Leading { acked, established, heard_from: heard } = &mut self.phase else {
-            return ctx.ignore("it does not lead");
+            return ctx.ignore(reason::NOT_LEADER);
         };
         if epoch != self.stable.current_epoch {
-            return ctx.ignore("it belongs to an earlier epoch");
+            return ctx.ignore(reason::OLD_EPOCH);
         }
-        ctx.step("ack");
+        ctx.step(label::ACK);
         if ctx.options().gives_up {
             heard.insert(from);
         }
@@ -123,13 +123,13 @@ impl Zab {
         let is_newly_established = !std::mem::replace(established, true);
         let committed = majority_length.unwrap_or(0).max(self.delivered);
         if is_newly_established {
-            ctx.step("establish");
+            ctx.step(label::ESTABLISH);
             ctx.indicate(Indication::Leads(epoch));
         }
         let has_advanced = committed > self.delivered;
         self.deliver(committed, ctx);
         if has_advanced || is_newly_established {
-            ctx.step("commit");
+            ctx.step(label::COMMIT);
             let Phase::Leading { acked, .. } = &self.phase else { return };
             ctx.send_all(acked.keys().copied(), &Message::Commit { epoch, committed });
         } else if is_joining {
@@ -149,13 +149,13 @@ impl Zab {
 
     /// Steps down if no majority has answered, so that its remaining followers can join another leader.
     pub(super) fn upon_majority_due(&mut self, ctx: &mut Ctx<'_>) {
-        let Phase::Leading { heard_from: heard, .. } = &mut self.phase else { return ctx.ignore("it does not lead") };
+        let Phase::Leading { heard_from: heard, .. } = &mut self.phase else { return ctx.ignore(reason::NOT_LEADER) };
         let follower_count = std::mem::take(&mut heard.0).len();
         if follower_count + 1 < usize::from(ctx.majority()) {
-            ctx.step("give-up");
+            ctx.step(label::GIVE_UP);
             return self.start_looking(ctx);
         }
-        ctx.step("has-majority");
+        ctx.step(label::HAS_MAJORITY);
         self.set_majority_timer(ctx);
     }
 
@@ -163,12 +163,12 @@ impl Zab {
     pub(super) fn upon_command(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         let index = self.history_len() + 1;
         let Phase::Leading { acked, established: true, .. } = &self.phase else {
-            return ctx.ignore("it does not lead yet");
+            return ctx.ignore(reason::NOT_LEADER_YET);
         };
         if self.stable.history.iter().any(|transaction| transaction.command == command) {
-            return ctx.ignore("that command is in the history already");
+            return ctx.ignore(reason::COMMAND_IN_HISTORY);
         }
-        ctx.step("propose");
+        ctx.step(label::PROPOSE);
         let epoch = self.stable.current_epoch;
         let last = self.stable.history.last().filter(|last| last.epoch == epoch);
         let transaction = Transaction { epoch, counter: last.map_or(0, |last| last.counter) + 1, command };
@@ -179,9 +179,9 @@ impl Zab {
 
     pub(super) fn ping(&mut self, ctx: &mut Ctx<'_>) {
         if !matches!(self.phase, Phase::Leading { .. }) {
-            return ctx.ignore("it does not lead");
+            return ctx.ignore(reason::NOT_LEADER);
         }
-        ctx.step("ping");
+        ctx.step(label::PING);
         let (epoch, length, committed) = (self.stable.current_epoch, self.history_len(), self.delivered);
         ctx.send_all(ctx.others(), &Message::Ping { epoch, length, committed });
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);

@@ -10,9 +10,11 @@
 mod appearance;
 mod card;
 mod follower;
+mod label;
 mod leader;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -135,7 +137,7 @@ impl Algorithm for Zab {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         let process = Zab::new(stable);
         process.restart_leader_timer(ctx);
         process
@@ -170,7 +172,7 @@ impl Algorithm for Zab {
         if self.client.open.is_some() {
             return ctx.ignore(BUSY);
         }
-        ctx.step("ask");
+        ctx.step(label::ASK);
         self.client.begin(request);
         self.stable.client_number = self.client.number;
         self.store(ctx);
@@ -224,7 +226,7 @@ impl Zab {
     /// Delivers the history up to this index, and executes it.
     fn deliver(&mut self, last_index: u32, ctx: &mut Ctx<'_>) {
         while self.delivered < last_index.min(self.history_len()) {
-            ctx.step("deliver");
+            ctx.step(label::DELIVER);
             let transaction = self.stable.history[self.delivered as usize];
             self.delivered += 1;
             let is_leader = Unhashed(matches!(self.phase, Phase::Leading { .. }));

@@ -1,5 +1,6 @@
 //! What the echo algorithm assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -24,12 +25,12 @@ pub const CARD: Card = Card {
     ],
     costs: &[("messages", "2 for each link"), ("until it is known that all have heard", "at most 2N message delays")],
     pseudocode: &[
-        line("start", "upon START:  missing := neighbours; total := 1; send WAVE to all neighbours"),
-        line("join", "upon the first WAVE, from q:  parent := q; missing := neighbours; total := 1"),
-        line("join", "    send WAVE to all neighbours but q"),
-        line("hear", "upon WAVE or ECHO(t) from q:  missing := missing ∖ {q}; total := total + t"),
-        line("echo", "when missing = ∅, with a parent:  send ECHO(total) to it"),
-        line("decide", "when missing = ∅, at the initiator:  DECIDE(total)"),
+        line(label::START, "upon START:  missing := neighbours; total := 1; send WAVE to all neighbours"),
+        line(label::JOIN, "upon the first WAVE, from q:  parent := q; missing := neighbours; total := 1"),
+        line(label::JOIN, "    send WAVE to all neighbours but q"),
+        line(label::HEAR, "upon WAVE or ECHO(t) from q:  missing := missing ∖ {q}; total := total + t"),
+        line(label::ECHO, "when missing = ∅, with a parent:  send ECHO(total) to it"),
+        line(label::DECIDE, "when missing = ∅, at the initiator:  DECIDE(total)"),
     ],
     simplified: &[
         "What goes up the tree is how many processes there are. It could be any sum, minimum or list.",

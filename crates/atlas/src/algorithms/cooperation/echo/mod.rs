@@ -9,7 +9,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -110,14 +112,14 @@ impl Algorithm for Echo {
         if let Some(reason) = self.refusal(&request) {
             return ctx.ignore(reason);
         }
-        ctx.step("start");
+        ctx.step(label::START);
         ctx.indicate(Indication::Started);
         self.spread_wave(ctx.me(), None, ctx);
         self.answer_if_complete(ctx.me(), ctx);
     }
 
     fn refusal(&self, Request::Start: &Request) -> Option<&'static str> {
-        self.waves.values().any(|wave| wave.parent.is_none() && !wave.is_over).then_some("its wave is still on its way")
+        self.waves.values().any(|wave| wave.parent.is_none() && !wave.is_over).then_some(reason::WAVE_IN_PROGRESS)
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
@@ -145,15 +147,15 @@ impl Echo {
     fn upon_wave(&mut self, from: ProcessId, initiator: ProcessId, total: u32, ctx: &mut Ctx<'_>) {
         let is_new = self.waves.get(&initiator).is_none_or(|wave| wave.is_over);
         if is_new && initiator == ctx.me() {
-            return ctx.ignore("it has decided already");
+            return ctx.ignore(reason::HAS_DECIDED);
         }
         if is_new {
-            ctx.step("join");
+            ctx.step(label::JOIN);
             ctx.indicate(Indication::Joined { initiator, from });
             self.spread_wave(initiator, Some(from), ctx);
         }
         let Some(wave) = self.waves.get_mut(&initiator) else { return };
-        ctx.step("hear");
+        ctx.step(label::HEAR);
         wave.total += total;
         if !(is_new && ctx.options().parent_too) {
             wave.missing.remove(&from);
@@ -172,11 +174,11 @@ impl Echo {
         let total = wave.total;
         match wave.parent {
             Some(parent) => {
-                ctx.step("echo");
+                ctx.step(label::ECHO);
                 ctx.send(parent, Message::Echo { initiator, total });
             }
             None => {
-                ctx.step("decide");
+                ctx.step(label::DECIDE);
                 ctx.indicate(Indication::Decided { total });
             }
         }

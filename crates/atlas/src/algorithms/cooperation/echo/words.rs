@@ -26,23 +26,23 @@ pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
     let wave = after.waves.get(&i)?;
     let (missing, total, has_several_waves) = (neighbour_names(&wave.missing), wave.total, after.waves.len() > 1);
     Some(match wave.parent {
-        None if step.ran_line("decide") && !wave.missing.is_empty() => {
+        None if step.ran_line(label::DECIDE) && !wave.missing.is_empty() => {
             format!("{from} has answered, and that is enough here: {me} decides without {missing}.")
         }
-        None if step.ran_line("decide") => {
+        None if step.ran_line(label::DECIDE) => {
             format!("{me} has heard from all its neighbours: all {total} processes know, and {me}’s wave is over.")
         }
-        Some(parent) if step.ran_line("echo") && step.ran_line("join") => {
+        Some(parent) if step.ran_line(label::ECHO) && step.ran_line(label::JOIN) => {
             format!("{me} hears of {i}’s wave, and has no other neighbour: {me} answers {parent} at once.")
         }
-        Some(parent) if step.ran_line("echo") => match total {
+        Some(parent) if step.ran_line(label::ECHO) => match total {
             _ if has_several_waves => {
                 format!("In {i}’s wave {me} has heard from all its neighbours: {me} answers {parent}.")
             }
             1 => format!("{me} has heard from all its neighbours: {me} answers {parent}, which told {me} first."),
             _ => format!("{me} has heard from all its neighbours: {me} answers {parent}, for {total} processes."),
         },
-        _ if step.ran_line("join") => match wave.missing.contains(&from) {
+        _ if step.ran_line(label::JOIN) => match wave.missing.contains(&from) {
             true if receivers.is_empty() => {
                 format!("{me} hears of {i}’s wave from {from}, and waits to hear from {from} once more.")
             }

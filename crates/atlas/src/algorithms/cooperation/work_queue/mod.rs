@@ -12,7 +12,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod storage;
 mod supervisor;
@@ -182,7 +184,7 @@ impl Algorithm for WorkQueue {
             (Self::Worker(worker), Message::Task(lease)) => worker.upon_task(lease, ctx),
             (Self::Worker(worker), Message::Reply { lease, stored }) => worker.upon_reply(lease, stored, ctx),
             (Self::Worker(worker), Message::Ack(lease)) => worker.upon_ack(lease, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
@@ -192,19 +194,19 @@ impl Algorithm for WorkQueue {
             (Self::Worker(worker), Timer::WorkDue) => worker.upon_work_due(ctx),
             (Self::Worker(worker), Timer::ExtendDue) => worker.upon_extend_due(ctx),
             (Self::Worker(worker), Timer::ResendDue) => worker.upon_resend_due(ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
     fn on_request(&mut self, Request::Submit: Request, ctx: &mut Context<'_, Self>) {
         match self {
             Self::Supervisor(supervisor) => supervisor.upon_submit(ctx),
-            Self::Storage(_) | Self::Worker(_) => ctx.ignore(ONLY_SUPERVISOR),
+            Self::Storage(_) | Self::Worker(_) => ctx.ignore(reason::ONLY_SUPERVISOR),
         }
     }
 
     fn refusal(&self, Request::Submit: &Request) -> Option<&'static str> {
-        (!matches!(self, Self::Supervisor(_))).then_some(ONLY_SUPERVISOR)
+        (!matches!(self, Self::Supervisor(_))).then_some(reason::ONLY_SUPERVISOR)
     }
 
     /// The first EXTEND comes after a third of the lease and two messages.
@@ -240,8 +242,6 @@ impl Algorithm for WorkQueue {
         process > STORAGE
     }
 }
-
-const ONLY_SUPERVISOR: &str = "only the supervisor takes tasks";
 
 impl Lease {
     fn fields(&self) -> [(&'static str, Value); 2] {

@@ -1,6 +1,6 @@
 //! The storage's part: it takes each output once, and none that is older than what it has.
 
-use super::{Indication, Lease, Message, Stable, TaskId, WorkQueue};
+use super::{Indication, Lease, Message, Stable, TaskId, WorkQueue, label};
 use crate::sim::prelude::*;
 
 /// The storage's variables.
@@ -22,12 +22,12 @@ impl Storage {
         let Lease { task, token } = lease;
         let stored_output = self.outputs.get(&task).copied();
         if stored_output.is_some_and(|output| output.token > token) && !ctx.options().no_fencing {
-            ctx.step("refuse");
+            ctx.step(label::REFUSE);
             return ctx.send(from, Message::Reply { lease, stored: false });
         }
         let mut payment = None;
         if stored_output.is_none() || ctx.options().no_idempotency_key {
-            ctx.step("pay");
+            ctx.step(label::PAY);
             payment = Some(Indication::Paid(task));
         }
         if ctx.options().pays_before_storing
@@ -35,7 +35,7 @@ impl Storage {
         {
             ctx.indicate(payment); // A crash may come now, and then it pays again.
         }
-        ctx.step("store");
+        ctx.step(label::STORE);
         self.outputs.insert(task, Output { token, by: from });
         let stable = Stable { outputs: self.outputs.clone(), ..Stable::default() };
         ctx.store_and_indicate(stable, payment.into_iter().chain([Indication::Stored(lease)]));

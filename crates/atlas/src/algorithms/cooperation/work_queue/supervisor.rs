@@ -1,6 +1,6 @@
 //! The supervisor's part: the queue and its leases.
 
-use super::{Indication, Lease, Message, Stable, TaskId, Timer, WorkQueue};
+use super::{Indication, Lease, Message, Stable, TaskId, Timer, WorkQueue, label, reason};
 use crate::sim::prelude::*;
 
 /// The supervisor's variables.
@@ -31,7 +31,7 @@ type Ctx<'a> = Context<'a, WorkQueue>;
 
 impl Supervisor {
     pub(super) fn upon_submit(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("submit");
+        ctx.step(label::SUBMIT);
         let task = self.tasks.len() as TaskId + 1;
         self.tasks.insert(task, Task { token: 0, state: TaskState::Ready });
         self.store(Some(Indication::Submitted(task)), ctx);
@@ -41,13 +41,13 @@ impl Supervisor {
     pub(super) fn upon_pull(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         // A worker that asks while it holds a lease has not received its task, or has crashed since.
         if let Some(lease) = self.lease_of(from) {
-            ctx.step("again");
+            ctx.step(label::AGAIN);
             return self.send_task(lease, from, ctx);
         }
         if self.idle.contains(&from) {
-            return ctx.ignore("it waits for a task already");
+            return ctx.ignore(reason::AWAITING_TASK);
         }
-        ctx.step("pull");
+        ctx.step(label::PULL);
         self.idle.push(from);
         self.assign_tasks(ctx);
     }
@@ -57,7 +57,7 @@ impl Supervisor {
         while !self.idle.is_empty() {
             let mut tasks = self.tasks.iter_mut();
             let Some((&id, task)) = tasks.find(|(_, task)| task.state == TaskState::Ready) else { return };
-            ctx.step("lend");
+            ctx.step(label::LEND);
             let worker = self.idle.remove(0);
             task.token += 1;
             task.state = TaskState::Leased(worker);
@@ -74,25 +74,25 @@ impl Supervisor {
     }
 
     pub(super) fn upon_extend(&mut self, from: ProcessId, lease: Lease, ctx: &mut Ctx<'_>) {
-        let Some(task) = self.tasks.get(&lease.task) else { return ctx.ignore("there is no such task") };
+        let Some(task) = self.tasks.get(&lease.task) else { return ctx.ignore(reason::UNKNOWN_TASK) };
         let is_current_lease = match task.state {
             TaskState::Leased(worker) => (worker, task.token) == (from, lease.token),
             TaskState::Done(worker, token) => ctx.options().local_output && (worker, token) == (from, lease.token),
             TaskState::Ready => false,
         };
         if !is_current_lease {
-            return ctx.ignore("that lease is over");
+            return ctx.ignore(reason::LEASE_EXPIRED);
         }
-        ctx.step("renew");
+        ctx.step(label::RENEW);
         restart_lease_timer(lease.task, ctx);
     }
 
     pub(super) fn upon_lease_due(&mut self, id: TaskId, ctx: &mut Ctx<'_>) {
-        let Some(task) = self.tasks.get_mut(&id) else { return ctx.ignore("there is no such task") };
+        let Some(task) = self.tasks.get_mut(&id) else { return ctx.ignore(reason::UNKNOWN_TASK) };
         if task.state == TaskState::Ready {
-            return ctx.ignore("the task is in the queue already");
+            return ctx.ignore(reason::ALREADY_QUEUED);
         }
-        ctx.step("expire");
+        ctx.step(label::EXPIRE);
         task.state = TaskState::Ready;
         self.store(Some(Indication::Expired(id)), ctx);
         self.assign_tasks(ctx);
@@ -100,9 +100,9 @@ impl Supervisor {
 
     /// The first result counts, whichever lease it comes from.
     pub(super) fn upon_done(&mut self, from: ProcessId, lease: Lease, ctx: &mut Ctx<'_>) {
-        let Some(task) = self.tasks.get_mut(&lease.task) else { return ctx.ignore("there is no such task") };
+        let Some(task) = self.tasks.get_mut(&lease.task) else { return ctx.ignore(reason::UNKNOWN_TASK) };
         if !matches!(task.state, TaskState::Done(..)) || ctx.options().overwrite_done {
-            ctx.step("done");
+            ctx.step(label::DONE);
             task.state = TaskState::Done(from, lease.token);
             self.store(Some(Indication::Done { lease, by: from }), ctx);
             if ctx.options().local_output {
@@ -111,12 +111,12 @@ impl Supervisor {
                 ctx.cancel_timer(Timer::LeaseDue(lease.task));
             }
         }
-        ctx.step("ack");
+        ctx.step(label::ACK);
         ctx.send(from, Message::Ack(lease));
     }
 
     pub(super) fn upon_recovery(tasks: Map<TaskId, Task>, ctx: &mut Ctx<'_>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         for (&id, task) in tasks.iter() {
             let is_leased = match task.state {
                 TaskState::Ready => false,

@@ -42,11 +42,11 @@ fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<St
                 _ => format!("{silence}: {me} puts task {task} back into the queue."),
             }
         }
-        (_, Some((task, _))) if step.ran_line("again") => {
+        (_, Some((task, _))) if step.ran_line(label::AGAIN) => {
             format!("{from} asks again and seems not to have task {task}: {me} sends it once more.")
         }
         (_, Some((task, to))) => format!("{from} is free: {me} lends task {task} to {to}."),
-        _ if step.ran_line("pull") => format!("{from} is free, but the queue is empty: {from} must wait."),
+        _ if step.ran_line(label::PULL) => format!("{from} is free, but the queue is empty: {from} must wait."),
         (StepCause::Message { message: Message::Extend(Lease { task, .. }), .. }, _) => {
             format!("{from} still has task {task}: {me} gives {from} more time.")
         }
@@ -54,7 +54,7 @@ fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<St
             Some(TaskState::Done(by, known_token)) if (by, known_token) == (from, *token) => {
                 format!("{from} says once more that task {task} is done: {me} answers again.")
             }
-            Some(TaskState::Done(..)) if step.ran_line("done") => {
+            Some(TaskState::Done(..)) if step.ran_line(label::DONE) => {
                 format!("Task {task} was done already, but {me} now notes {from}’s result in its place.")
             }
             Some(TaskState::Done(..)) => {
@@ -74,11 +74,11 @@ fn tell_storage(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<Strin
     };
     let StepCause::Message { message: Message::Put(Lease { task, token }), .. } = &step.cause else { return None };
     Some(match before.outputs.get(task).map(|output| output.token) {
-        _ if step.ran_line("refuse") => {
+        _ if step.ran_line(label::REFUSE) => {
             format!("Task {task} has a newer result already: {me} refuses the old one of {from}.")
         }
         None => format!("The first result of task {task} has come: {me} pays for it and stores it."),
-        Some(_) if step.ran_line("pay") => {
+        Some(_) if step.ran_line(label::PAY) => {
             format!("{me} does not look whether task {task} is paid: {me} pays a second time.")
         }
         Some(known_token) if known_token > *token => {
@@ -97,8 +97,8 @@ fn tell_worker(step: &StepView<'_, WorkQueue>, after: &Worker) -> Option<String>
     Some(match &step.cause {
         StepCause::Start => format!("The workers are free: each asks {SUPERVISOR} for a task."),
         StepCause::Recovery => format!("{me} is back and free: {me} asks {SUPERVISOR} for a task."),
-        _ if step.ran_line("work") => format!("{me} has got task {} and begins to work.", task?),
-        _ if step.ran_line("extend") => {
+        _ if step.ran_line(label::WORK) => format!("{me} has got task {} and begins to work.", task?),
+        _ if step.ran_line(label::EXTEND) => {
             let tasks = step.sent().filter_map(|(_, message)| match message {
                 Message::Extend(lease) => Some(lease.task.to_string()),
                 _ => None,
@@ -110,21 +110,23 @@ fn tell_worker(step: &StepView<'_, WorkQueue>, after: &Worker) -> Option<String>
                 }
             }
         }
-        _ if step.ran_line("put") => format!("{me} has finished task {}: {me} sends the result to {STORAGE}.", task?),
-        StepCause::Message { .. } if step.ran_line("report") => {
+        _ if step.ran_line(label::PUT) => {
+            format!("{me} has finished task {}: {me} sends the result to {STORAGE}.", task?)
+        }
+        StepCause::Message { .. } if step.ran_line(label::REPORT) => {
             format!("The result is stored: {me} tells {SUPERVISOR} that task {} is done.", task?)
         }
-        _ if step.ran_line("report") => {
+        _ if step.ran_line(label::REPORT) => {
             format!("{me} has finished task {}, keeps the result and tells {SUPERVISOR}.", task?)
         }
-        StepCause::Message { message: Message::Reply { lease, .. }, .. } if step.ran_line("give-up") => {
+        StepCause::Message { message: Message::Reply { lease, .. }, .. } if step.ran_line(label::GIVE_UP) => {
             format!("{STORAGE} refuses the old result: {me} drops task {} and asks for another one.", lease.task)
         }
-        _ if step.ran_line("idle") => format!("{me} is free again: {me} asks {SUPERVISOR} for the next task."),
-        _ if step.ran_line("resend") && after.state == WorkerState::Idle => {
+        _ if step.ran_line(label::IDLE) => format!("{me} is free again: {me} asks {SUPERVISOR} for the next task."),
+        _ if step.ran_line(label::RESEND) && after.state == WorkerState::Idle => {
             format!("No task yet: {me} asks {SUPERVISOR} again.")
         }
-        _ if step.ran_line("resend") => format!("No answer yet: {me} sends its message again."),
+        _ if step.ran_line(label::RESEND) => format!("No answer yet: {me} sends its message again."),
         _ => return None,
     })
 }
@@ -132,12 +134,12 @@ fn tell_worker(step: &StepView<'_, WorkQueue>, after: &Worker) -> Option<String>
 fn tell_ignored(step: &StepView<'_, WorkQueue>) -> Option<String> {
     let (me, from) = (step.me, step.sender()?);
     Some(match step.ignore_reason()? {
-        "it waits for a task already" => format!("{from} asks again: {me} knows already that {from} is free."),
-        "that lease is over" => {
+        reason::AWAITING_TASK => format!("{from} asks again: {me} knows already that {from} is free."),
+        reason::LEASE_EXPIRED => {
             format!("{from} asks for more time too late: the task is no longer lent to {from}.")
         }
-        "it has a task already" => format!("{me} has a task already: the second message changes nothing."),
-        "it has that answer already" => {
+        reason::HAS_TASK => format!("{me} has a task already: the second message changes nothing."),
+        reason::DUPLICATE_ANSWER => {
             format!("{from}’s answer comes a second time: {me} has gone on already.")
         }
         _ => return None,

@@ -1,6 +1,6 @@
 //! A worker's part: it has one task at a time.
 
-use super::{Lease, Message, STORAGE, SUPERVISOR, Timer, WorkQueue};
+use super::{Lease, Message, STORAGE, SUPERVISOR, Timer, WorkQueue, label, reason};
 use crate::sim::prelude::*;
 
 /// A worker's variables. None of them survives a crash.
@@ -31,7 +31,7 @@ impl Worker {
     }
 
     fn pull(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("idle");
+        ctx.step(label::IDLE);
         self.enter_state(WorkerState::Idle, ctx);
         if self.local_outputs.is_empty() {
             ctx.cancel_timer(Timer::ExtendDue);
@@ -40,9 +40,9 @@ impl Worker {
 
     pub(super) fn upon_task(&mut self, lease: Lease, ctx: &mut Ctx<'_>) {
         if self.state != WorkerState::Idle {
-            return ctx.ignore("it has a task already");
+            return ctx.ignore(reason::HAS_TASK);
         }
-        ctx.step("work");
+        ctx.step(label::WORK);
         self.state = WorkerState::Working(lease);
         ctx.cancel_timer(Timer::ResendDue);
         ctx.set_timer(Timer::WorkDue, ctx.options().work);
@@ -55,41 +55,41 @@ impl Worker {
     pub(super) fn upon_extend_due(&mut self, ctx: &mut Ctx<'_>) {
         let leases: Vec<Lease> = self.local_outputs.iter().copied().chain(self.lease()).collect();
         if leases.is_empty() {
-            return ctx.ignore("it has no task");
+            return ctx.ignore(reason::NO_TASK);
         }
-        ctx.step("extend");
+        ctx.step(label::EXTEND);
         leases.into_iter().for_each(|lease| ctx.send(SUPERVISOR, Message::Extend(lease)));
         ctx.set_timer(Timer::ExtendDue, ctx.options().lease / 3);
     }
 
     pub(super) fn upon_work_due(&mut self, ctx: &mut Ctx<'_>) {
-        let WorkerState::Working(lease) = self.state else { return ctx.ignore("it is not at work") };
+        let WorkerState::Working(lease) = self.state else { return ctx.ignore(reason::NOT_WORKING) };
         if ctx.options().local_output {
             return self.report(lease, ctx);
         }
-        ctx.step("put");
+        ctx.step(label::PUT);
         self.enter_state(WorkerState::Storing(lease), ctx);
     }
 
     pub(super) fn upon_reply(&mut self, lease: Lease, stored: bool, ctx: &mut Ctx<'_>) {
         if self.state != WorkerState::Storing(lease) {
-            return ctx.ignore("it has that answer already");
+            return ctx.ignore(reason::DUPLICATE_ANSWER);
         }
         if stored {
             return self.report(lease, ctx);
         }
-        ctx.step("give-up");
+        ctx.step(label::GIVE_UP);
         self.pull(ctx);
     }
 
     fn report(&mut self, lease: Lease, ctx: &mut Ctx<'_>) {
-        ctx.step("report");
+        ctx.step(label::REPORT);
         self.enter_state(WorkerState::Reporting(lease), ctx);
     }
 
     pub(super) fn upon_ack(&mut self, lease: Lease, ctx: &mut Ctx<'_>) {
         if self.state != WorkerState::Reporting(lease) {
-            return ctx.ignore("it has that answer already");
+            return ctx.ignore(reason::DUPLICATE_ANSWER);
         }
         if ctx.options().local_output {
             self.local_outputs.insert(lease);
@@ -98,7 +98,7 @@ impl Worker {
     }
 
     pub(super) fn upon_resend_due(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("resend");
+        ctx.step(label::RESEND);
         self.enter_state(self.state, ctx);
     }
 

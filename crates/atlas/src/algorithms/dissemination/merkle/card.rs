@@ -1,5 +1,6 @@
 //! What anti-entropy with Merkle trees assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -21,15 +22,18 @@ pub const CARD: Card = Card {
         ("if many ranges differ", "more than to send everything: all hashes, and then the entries too"),
     ],
     pseudocode: &[
-        line("write", "upon WRITE k:  store k with a greater version; hash its range and all nodes above it anew"),
-        line("compare", "every so often:  send NODES(hash of the root) to another replica, in turn"),
-        line("equal", "upon NODES(hashes) from q, none differs from its own:  send SAME to q"),
-        line("descend", "    a node differs that has others below it:  send NODES(hashes of the two below) to q"),
-        line("differ", "    a range differs:  send LEAF(range, its entries) to q"),
-        line("leaf", "upon LEAF(range, entries) from q:  send NEWER(what q lacks, or has in an older version) to q"),
-        line("merge", "    take over every entry that is missing or older here"),
-        line("newer", "upon NEWER(entries):  take them over"),
-        line("same", "upon SAME:  nothing to do"),
+        line(label::WRITE, "upon WRITE k:  store k with a greater version; hash its range and all nodes above it anew"),
+        line(label::COMPARE, "every so often:  send NODES(hash of the root) to another replica, in turn"),
+        line(label::EQUAL, "upon NODES(hashes) from q, none differs from its own:  send SAME to q"),
+        line(label::DESCEND, "    a node differs that has others below it:  send NODES(hashes of the two below) to q"),
+        line(label::DIFFER, "    a range differs:  send LEAF(range, its entries) to q"),
+        line(
+            label::LEAF,
+            "upon LEAF(range, entries) from q:  send NEWER(what q lacks, or has in an older version) to q",
+        ),
+        line(label::MERGE, "    take over every entry that is missing or older here"),
+        line(label::NEWER, "upon NEWER(entries):  take them over"),
+        line(label::SAME, "upon SAME:  nothing to do"),
     ],
     simplified: &[
         "Only versions are shown, not values.",

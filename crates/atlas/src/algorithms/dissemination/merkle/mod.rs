@@ -8,6 +8,7 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
 mod scenarios;
 mod tree;
@@ -121,16 +122,16 @@ impl Algorithm for Merkle {
         match message {
             Message::Nodes(nodes) => self.upon_nodes(from, &nodes, ctx),
             Message::Leaf { range, entries } => {
-                ctx.step("leaf");
+                ctx.step(label::LEAF);
                 let newer = self.newer_entries(range, &entries, ctx.options());
                 self.merge(&entries, ctx);
                 ctx.send(from, Message::Newer(newer));
             }
             Message::Newer(entries) => {
-                ctx.step("newer");
+                ctx.step(label::NEWER);
                 self.merge(&entries, ctx);
             }
-            Message::Same => ctx.step("same"),
+            Message::Same => ctx.step(label::SAME),
         }
     }
 
@@ -157,7 +158,7 @@ impl Algorithm for Merkle {
 
 impl Merkle {
     fn write(&mut self, key: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("write");
+        ctx.step(label::WRITE);
         let number = self.store.get(&key).map_or(0, |(number, _)| *number) + 1;
         self.store.insert(key, (number, ctx.me()));
         if !ctx.options().stale_tree {
@@ -168,7 +169,7 @@ impl Merkle {
 
     /// Starts a comparison with the next replica, round robin.
     fn compare(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("compare");
+        ctx.step(label::COMPARE);
         let peer_count = u32::from(ctx.count()) - 1;
         let peer = ctx.others().nth((self.comparison_count % peer_count) as usize);
         self.comparison_count += 1;
@@ -181,18 +182,18 @@ impl Merkle {
         let differing_nodes: Vec<u32> =
             nodes.iter().filter(|(node, hash)| self.hashes.at(*node) != *hash).map(|(node, _)| *node).collect();
         if differing_nodes.is_empty() {
-            ctx.step("equal");
+            ctx.step(label::EQUAL);
             return ctx.send(from, Message::Same);
         }
         let (leaves, inner): (Vec<u32>, Vec<u32>) =
             differing_nodes.into_iter().partition(|node| self.hashes.is_leaf(*node));
         if !inner.is_empty() {
-            ctx.step("descend");
+            ctx.step(label::DESCEND);
             let children = inner.iter().flat_map(|node| [2 * node, 2 * node + 1]);
             ctx.send(from, Message::Nodes(children.map(|node| (node, self.hashes.at(node))).collect()));
         }
         for leaf in leaves {
-            ctx.step("differ");
+            ctx.step(label::DIFFER);
             let range = self.hashes.range(leaf);
             ctx.send(from, Message::Leaf { range, entries: entries_in_range(&self.store, range, ctx.options()) });
         }
@@ -215,7 +216,7 @@ impl Merkle {
             }
         }
         if repaired_count > 0 {
-            ctx.step("merge");
+            ctx.step(label::MERGE);
             self.hashes = Hashes::of(&self.store, ctx.options().depth);
             ctx.store_and_indicate(self.store.clone(), [Indication::Repaired(repaired_count)]);
         }

@@ -22,7 +22,7 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
             let keys = keys_text(first_leaf(&after.hashes) + range);
             let sends_newer =
                 step.sent().any(|(_, message)| matches!(message, Message::Newer(newer) if !newer.is_empty()));
-            match (step.ran_line("merge"), sends_newer) {
+            match (step.ran_line(label::MERGE), sends_newer) {
                 (true, _) if took_older => {
                     format!("{me} takes over what {from} has for {keys}, and does not ask which is newer.")
                 }
@@ -55,7 +55,7 @@ pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
 fn tell_comparison(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
     let (me, hashes) = (step.me, &step.after.hashes);
     let differing_nodes = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
-    match (&differing_nodes.collect::<Vec<u32>>()[..], step.ran_line("differ")) {
+    match (&differing_nodes.collect::<Vec<u32>>()[..], step.ran_line(label::DIFFER)) {
         ([], _) if nodes.iter().any(|(node, _)| *node == tree::ROOT) => {
             format!("{me} has the same hash as {from}: {me} believes that all entries are the same.")
         }

@@ -1,5 +1,6 @@
 //! What Plumtree assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -18,18 +19,21 @@ pub const CARD: Card = Card {
         ("IHAVE for each later message", "2(E − (N−1))"),
     ],
     pseudocode: &[
-        line("start", "upon start:  eager := neighbours; lazy := ∅"),
-        line("broadcast", "upon BROADCAST m:  deliver m; send GOSSIP(m, 1) to eager, IHAVE(m, 1) to lazy"),
-        line("receive", "upon the first GOSSIP(m, r) from q:  q is eager; deliver m"),
-        line("receive", "    send GOSSIP(m, r + 1) to eager ∖ {q}, IHAVE(m, r + 1) to lazy ∖ {q}"),
-        line("prune", "upon another GOSSIP(m, r) from q:  q is lazy; send PRUNE to q"),
-        line("pruned", "upon PRUNE from q:  q is lazy"),
-        line("hear-of", "upon IHAVE(m, r) from q, m unknown:  note q; wait for m"),
-        line("graft", "when m has not come in time:  q := the first who told of it; q is eager; send GRAFT(m) to q"),
-        line("graft", "    and the next one after half as long, until m has come"),
-        line("grafted", "upon GRAFT(m) from q:  q is eager; send GOSSIP(m) to q"),
-        line("shorten", "upon the first GOSSIP(m, r) from q, after IHAVE(m, s) from p, s much less than r:"),
-        line("shorten", "    p is eager, q is lazy; send GRAFT to p, PRUNE to q"),
+        line(label::START, "upon start:  eager := neighbours; lazy := ∅"),
+        line(label::BROADCAST, "upon BROADCAST m:  deliver m; send GOSSIP(m, 1) to eager, IHAVE(m, 1) to lazy"),
+        line(label::RECEIVE, "upon the first GOSSIP(m, r) from q:  q is eager; deliver m"),
+        line(label::RECEIVE, "    send GOSSIP(m, r + 1) to eager ∖ {q}, IHAVE(m, r + 1) to lazy ∖ {q}"),
+        line(label::PRUNE, "upon another GOSSIP(m, r) from q:  q is lazy; send PRUNE to q"),
+        line(label::PRUNED, "upon PRUNE from q:  q is lazy"),
+        line(label::HEAR_OF, "upon IHAVE(m, r) from q, m unknown:  note q; wait for m"),
+        line(
+            label::GRAFT,
+            "when m has not come in time:  q := the first who told of it; q is eager; send GRAFT(m) to q",
+        ),
+        line(label::GRAFT, "    and the next one after half as long, until m has come"),
+        line(label::GRAFTED, "upon GRAFT(m) from q:  q is eager; send GOSSIP(m) to q"),
+        line(label::SHORTEN, "upon the first GOSSIP(m, r) from q, after IHAVE(m, s) from p, s much less than r:"),
+        line(label::SHORTEN, "    p is eager, q is lazy; send GRAFT to p, PRUNE to q"),
     ],
     simplified: &[
         "In the paper the neighbours come from another protocol, HyParView, which also says who has crashed. Here they are the \

@@ -7,8 +7,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -69,7 +71,7 @@ impl Algorithm for Plumtree {
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
-        ctx.step("start");
+        ctx.step(label::START);
         let eager = ctx.options().graph[ctx.me().index()].iter().copied().collect();
         Plumtree { eager, ..Plumtree::default() }
     }
@@ -85,11 +87,11 @@ impl Algorithm for Plumtree {
             Message::Gossip { data, round } => self.upon_gossip(from, data, round, ctx),
             Message::IHave { key, round } => self.upon_announcement(from, key, round, ctx),
             Message::Prune => {
-                ctx.step("pruned");
+                ctx.step(label::PRUNED);
                 self.make_lazy(from);
             }
             Message::Graft { key } => {
-                ctx.step("grafted");
+                ctx.step(label::GRAFTED);
                 self.make_eager(from);
                 let Some(key) = key else { return };
                 if let Some(&(payload, round)) = self.received.get(&key) {
@@ -104,7 +106,7 @@ impl Algorithm for Plumtree {
     }
 
     fn on_request(&mut self, Request(payload): Request, ctx: &mut Ctx<'_>) {
-        ctx.step("broadcast");
+        ctx.step(label::BROADCAST);
         self.sent += 1;
         let data = Data { key: (ctx.me(), self.sent), payload };
         ctx.indicate(Indication::Broadcast(data.clone()));
@@ -142,11 +144,11 @@ impl Plumtree {
 
     fn upon_gossip(&mut self, from: ProcessId, data: Data<u32>, round: u32, ctx: &mut Ctx<'_>) {
         if self.received.contains_key(&data.key) {
-            ctx.step("prune");
+            ctx.step(label::PRUNE);
             self.make_lazy(from);
             return ctx.send(from, Message::Prune);
         }
-        ctx.step("receive");
+        ctx.step(label::RECEIVE);
         self.make_eager(from);
         let announced = self.missing.remove(&data.key).unwrap_or_default();
         ctx.cancel_timer(Timer(data.key));
@@ -173,7 +175,7 @@ impl Plumtree {
         let shorter =
             announced.iter().find(|(_, announced_round)| threshold > 0 && round >= announced_round + threshold);
         if let Some(&(neighbour, _)) = shorter {
-            ctx.step("shorten");
+            ctx.step(label::SHORTEN);
             self.make_eager(neighbour);
             ctx.send(neighbour, Message::Graft { key: None });
             self.make_lazy(from);
@@ -183,9 +185,9 @@ impl Plumtree {
 
     fn upon_announcement(&mut self, from: ProcessId, key: BroadcastId, round: u32, ctx: &mut Ctx<'_>) {
         if self.received.contains_key(&key) {
-            return ctx.ignore("it has that message");
+            return ctx.ignore(reason::DUPLICATE_MESSAGE);
         }
-        ctx.step("hear-of");
+        ctx.step(label::HEAR_OF);
         let is_first = !self.missing.contains_key(&key);
         self.missing.get_or_insert_with(key, Vec::new).push((from, round));
         if is_first {
@@ -198,9 +200,9 @@ impl Plumtree {
         let announcers = self.missing.get_mut(&key).filter(|announcers| !announcers.is_empty());
         let Some(announcers) = announcers else {
             self.missing.remove(&key);
-            return ctx.ignore("there is nobody left to ask");
+            return ctx.ignore(reason::NONE_LEFT_TO_ASK);
         };
-        ctx.step("graft");
+        ctx.step(label::GRAFT);
         let (neighbour, _) = announcers.remove(0);
         self.make_eager(neighbour);
         ctx.send(neighbour, Message::Graft { key: Some(key) });

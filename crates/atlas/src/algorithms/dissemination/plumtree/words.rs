@@ -29,7 +29,7 @@ pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
         StepCause::Message { from, message: Message::Gossip { data, .. } } => {
             let m = broadcast_name(data.key);
             match (graft_receiver, sent.is_empty(), ihave_receivers.is_empty()) {
-                _ if step.ran_line("prune") => {
+                _ if step.ran_line(label::PRUNE) => {
                     format!("{me} has {m} already: {me} asks {from} to send no whole messages from now on.")
                 }
                 (Some(q), ..) => {

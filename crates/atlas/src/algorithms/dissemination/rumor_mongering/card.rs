@@ -1,5 +1,6 @@
 //! The card of rumour mongering: what it promises, what it costs, its text line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -36,26 +37,29 @@ pub const CARD: Card = Card {
         ("estimate of the residue s, push, feedback, coin 1/k", "s = e^−(k+1)(1−s): 20 % for k = 1, 6 % for k = 2"),
     ],
     pseudocode: &[
-        line("learn", "upon LOCAL-UPDATE r:  known := known ∪ {r};  st[r] := I"),
-        line("delete", "upon DELETE r:  known := known ∖ {r} ∪ {†r};  st[†r] := I"),
+        line(label::LEARN, "upon LOCAL-UPDATE r:  known := known ∪ {r};  st[r] := I"),
+        line(label::DELETE, "upon DELETE r:  known := known ∖ {r} ∪ {†r};  st[†r] := I"),
         line("", "every τ, while a rumour is infective (push) or news came lately (pull):"),
-        line("judge", "    pull:   ∀ r asked for since the last round:  nobody needed r: loseInterest(r)"),
-        line("judge", "                                                somebody did:    cnt[r] := 0"),
-        line("push", "    push:   choose F random peers;  send PUSH(r) to them, ∀ r with st[r] = I"),
-        line("blind", "            blind: loseInterest(r)"),
-        line("pull", "    pull:   send PULL-REQ(known) to F random peers (push–pull: to the same)"),
+        line(label::JUDGE, "    pull:   ∀ r asked for since the last round:  nobody needed r: loseInterest(r)"),
+        line(label::JUDGE, "                                                somebody did:    cnt[r] := 0"),
+        line(label::PUSH, "    push:   choose F random peers;  send PUSH(r) to them, ∀ r with st[r] = I"),
+        line(label::BLIND, "            blind: loseInterest(r)"),
+        line(label::PULL, "    pull:   send PULL-REQ(known) to F random peers (push–pull: to the same)"),
         line("", "upon PUSH(r):"),
-        line("fresh", "    r new:  known := known ∪ {r};  st[r] := I;  DELIVER r;  feedback: send FRESH(r)"),
-        line("bury", "    †r new: known := known ∖ {r} ∪ {†r};  st[†r] := I;  feedback: send FRESH(†r)"),
-        line("again", "    heard since the own last round:  feedback: send FRESH(r)"),
-        line("stale", "    old:    feedback: send STALE(r)"),
-        line("go on", "upon FRESH(r):  cnt[r] := 0: it was worth telling"),
-        line("tire", "upon STALE(r), st[r] = I:  loseInterest(r)"),
-        line("answer", "upon PULL-REQ(d):  send PULL-RESP({r ∈ known ∖ d: st[r] = I})"),
-        line("wake", "    d ∖ known ≠ ∅:  there is news about: ask again in the rounds to come"),
+        line(label::FRESH, "    r new:  known := known ∪ {r};  st[r] := I;  DELIVER r;  feedback: send FRESH(r)"),
+        line(label::BURY, "    †r new: known := known ∖ {r} ∪ {†r};  st[†r] := I;  feedback: send FRESH(†r)"),
+        line(label::AGAIN, "    heard since the own last round:  feedback: send FRESH(r)"),
+        line(label::STALE, "    old:    feedback: send STALE(r)"),
+        line(label::GO_ON, "upon FRESH(r):  cnt[r] := 0: it was worth telling"),
+        line(label::TIRE, "upon STALE(r), st[r] = I:  loseInterest(r)"),
+        line(label::ANSWER, "upon PULL-REQ(d):  send PULL-RESP({r ∈ known ∖ d: st[r] = I})"),
+        line(label::WAKE, "    d ∖ known ≠ ∅:  there is news about: ask again in the rounds to come"),
         line("", "upon PULL-RESP(r), ∀ r new:  as upon PUSH(r), without an answer"),
         line("", "loseInterest(r):"),
-        line("remove", "    counter: cnt[r]++;  cnt[r] ≥ k → st[r] := R      coin: with probability 1/k: st[r] := R"),
+        line(
+            label::REMOVE,
+            "    counter: cnt[r]++;  cnt[r] ≥ k → st[r] := R      coin: with probability 1/k: st[r] := R",
+        ),
     ],
     simplified: &[
         "The paper's cycles are common to all. Here each process has rounds of its own; with “phase” 0 they are the paper's. \

@@ -13,8 +13,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -181,10 +183,10 @@ impl Algorithm for RumorMongering {
             Request::Learn(rumor) => self
                 .known
                 .get(rumor)
-                .map(|state| if state.is_deleted { "it was deleted here" } else { "knows it already" }),
+                .map(|state| if state.is_deleted { reason::DELETED_HERE } else { reason::ALREADY_KNOWN }),
             Request::Delete(rumor) => match self.known.get(rumor) {
-                None => Some("does not know it"),
-                Some(state) => state.is_deleted.then_some("it was deleted here"),
+                None => Some(reason::UNKNOWN),
+                Some(state) => state.is_deleted.then_some(reason::DELETED_HERE),
             },
         }
     }
@@ -210,13 +212,13 @@ impl Algorithm for RumorMongering {
 
 impl RumorMongering {
     fn upon_local_update(&mut self, rumor: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("learn");
+        ctx.step(label::LEARN);
         self.become_infective(Item { rumor, dead: false }, ctx);
         ctx.indicate(Indication::Learn(rumor));
     }
 
     fn upon_delete(&mut self, rumor: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("delete");
+        ctx.step(label::DELETE);
         if ctx.options().resurrect {
             // Variant: the rumour is forgotten, and nothing is left that could outrank an old copy of it.
             self.known.remove(&rumor);
@@ -235,19 +237,19 @@ impl RumorMongering {
         let partners = self.choose_partners(ctx);
         let hot_items: Vec<Item> = self.infective_items().collect();
         if options.pushes && !hot_items.is_empty() {
-            ctx.step("push");
+            ctx.step(label::PUSH);
             ctx.send_all(partners.iter().copied(), &Message::Push(hot_items.clone()));
             for item in &hot_items {
                 if options.too_early {
                     self.stop_spreading(item.rumor, ctx); // Variant: told once, whatever came of it.
                 } else if !options.feedback {
-                    ctx.step("blind");
+                    ctx.step(label::BLIND);
                     self.lose_interest(item.rumor, ctx);
                 }
             }
         }
         if options.pulls && self.quiet_rounds < options.max_quiet_rounds {
-            ctx.step("pull");
+            ctx.step(label::PULL);
             self.quiet_rounds += 1;
             ctx.send_all(partners, &Message::PullRequest(self.known_items()));
         }
@@ -266,7 +268,7 @@ impl RumorMongering {
             }
         }
         for rumor in in_vain {
-            ctx.step("judge");
+            ctx.step(label::JUDGE);
             self.lose_interest(rumor, ctx);
         }
     }
@@ -275,25 +277,25 @@ impl RumorMongering {
         let (news, known): (Vec<_>, Vec<_>) = items.into_iter().partition(|item| self.is_news(*item));
         let feedback = ctx.options().feedback;
         if news.is_empty() && !feedback {
-            return ctx.ignore("heard it before");
+            return ctx.ignore(reason::HEARD_BEFORE);
         }
         self.deliver_news(&news, ctx);
         let (just_heard, stale): (Vec<_>, Vec<_>) = known.into_iter().partition(|item| self.has_just_heard(*item));
         if !just_heard.is_empty() && feedback {
-            ctx.step("again");
+            ctx.step(label::AGAIN);
         }
         let fresh = [news, just_heard].concat();
         if !fresh.is_empty() && feedback {
             ctx.send(from, Message::Fresh(fresh));
         }
         if !stale.is_empty() && feedback {
-            ctx.step("stale");
+            ctx.step(label::STALE);
             ctx.send(from, Message::Stale(stale));
         }
     }
 
     fn upon_fresh(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
-        ctx.step("go on");
+        ctx.step(label::GO_ON);
         if !ctx.options().version_1 {
             let pushed = self.known.iter_mut().filter(|(rumor, state)| items.contains(&state.item(**rumor)));
             pushed.for_each(|(_, state)| state.count = 0);
@@ -303,16 +305,16 @@ impl RumorMongering {
     fn upon_stale(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
         let still_infective: Vec<Item> = self.infective_items().filter(|item| items.contains(item)).collect();
         if still_infective.is_empty() {
-            return ctx.ignore("lost interest before");
+            return ctx.ignore(reason::LOST_INTEREST);
         }
-        ctx.step("tire");
+        ctx.step(label::TIRE);
         for item in still_infective {
             self.lose_interest(item.rumor, ctx);
         }
     }
 
     fn upon_pull_request(&mut self, from: ProcessId, digest: &[Item], ctx: &mut Ctx<'_>) {
-        ctx.step("answer");
+        ctx.step(label::ANSWER);
         let peer_has = |item: &Item| digest.iter().any(|held| held.rumor == item.rumor && held >= item);
         let version_1 = ctx.options().version_1;
         let mut unknown = Vec::new();
@@ -329,7 +331,7 @@ impl RumorMongering {
         }
         ctx.send(from, Message::PullResponse(unknown));
         if digest.iter().any(|item| self.is_news(*item)) {
-            ctx.step("wake");
+            ctx.step(label::WAKE);
             self.quiet_rounds = 0;
         }
         self.arm_round_timer(ctx);
@@ -338,7 +340,7 @@ impl RumorMongering {
     fn upon_pull_response(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
         let fresh: Vec<Item> = items.iter().copied().filter(|item| self.is_news(*item)).collect();
         if fresh.is_empty() {
-            return ctx.ignore("nothing new");
+            return ctx.ignore(reason::NOTHING_NEW);
         }
         self.deliver_news(&fresh, ctx);
     }
@@ -347,7 +349,7 @@ impl RumorMongering {
     fn deliver_news(&mut self, fresh: &[Item], ctx: &mut Ctx<'_>) {
         for &item in fresh {
             assert!(self.is_news(item), "{item} is delivered once");
-            ctx.step(if item.dead { "bury" } else { "fresh" });
+            ctx.step(if item.dead { label::BURY } else { label::FRESH });
             self.become_infective(item, ctx);
             ctx.indicate(if item.dead { Indication::Bury(item.rumor) } else { Indication::Deliver(item.rumor) });
         }
@@ -371,7 +373,7 @@ impl RumorMongering {
         let loses_interest =
             if options.coin { ctx.random_below(u64::from(options.k)) == 0 } else { count >= options.k };
         if loses_interest {
-            ctx.step("remove");
+            ctx.step(label::REMOVE);
             self.stop_spreading(rumor, ctx);
         }
     }

@@ -41,7 +41,7 @@ fn dropped_items(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
 /// Sentence for the start of a round: the process evaluates the last one, pushes and pulls.
 fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
-    let (has_pushed, has_pulled) = (step.ran_line("push"), step.ran_line("pull"));
+    let (has_pushed, has_pulled) = (step.ran_line(label::PUSH), step.ran_line(label::PULL));
     let receivers: Set<ProcessId> = step.sent().map(|(to, _)| to).collect();
     let partner = match step.after.fixed_partners.is_empty() {
         true => format!("{}, chosen at random", names(&receivers)),
@@ -54,13 +54,13 @@ fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let (dropped, to) = (dropped_items(step), names(&receivers));
     let round_flags = |rumor: &u32| before.known.get(rumor).map(|state| *state.this_round);
     Some(match news {
-        Some(news) if !dropped.is_empty() && !step.ran_line("remove") => {
+        Some(news) if !dropped.is_empty() && !step.ran_line(label::REMOVE) => {
             format!("{me} tells {to} of {news}, and stops at once, whatever comes of it.")
         }
-        Some(_) if step.ran_line("remove") && step.ran_line("blind") => {
+        Some(_) if step.ran_line(label::REMOVE) && step.ran_line(label::BLIND) => {
             format!("{me} tells {to} of {}, for the last time: {me} stops telling others.", items_text(&dropped))
         }
-        _ if step.ran_line("remove") => {
+        _ if step.ran_line(label::REMOVE) => {
             let needed = dropped.iter().any(|item| round_flags(&item.rumor).is_some_and(|round| round.needed));
             let dropped = items_text(&dropped);
             match needed {
@@ -71,7 +71,7 @@ fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
         Some(news) if has_pushed && has_pulled => {
             format!("The next round begins: {me} tells {partner}, of {news}, and asks for news.")
         }
-        Some(news) if step.ran_line("blind") => {
+        Some(news) if step.ran_line(label::BLIND) => {
             format!("The next round begins: {me} tells {partner}, of {news}. Nobody answers here.")
         }
         Some(news) => format!("The next round begins: {me} tells {partner}, of {news}."),
@@ -89,15 +89,15 @@ fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &
     | Message::PullResponse(items)) = message;
     let item_names = items_text(items);
     match step.ignore_reason() {
-        Some("heard it before") => {
+        Some(reason::HEARD_BEFORE) => {
             return Some(format!("{me} knows of {item_names} already, but does not tell {from} so: nothing changes."));
         }
-        Some("lost interest before") => {
+        Some(reason::LOST_INTEREST) => {
             return Some(format!(
                 "{from} knew of {item_names} already, but {me} has stopped telling others: nothing changes."
             ));
         }
-        Some("nothing new") => return Some(format!("{from} has nothing new for {me}.")),
+        Some(reason::NOTHING_NEW) => return Some(format!("{from} has nothing new for {me}.")),
         _ => {}
     }
     let sent_items_text = |items_of: fn(&Message) -> Option<&Vec<Item>>| {
@@ -107,7 +107,7 @@ fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &
     let new_items: Vec<Item> = items.iter().copied().filter(|item| before.is_news(*item)).collect();
     let deleted_rumor = new_items.iter().find(|item| item.dead).map(|item| item.rumor);
     Some(match message {
-        Message::PullRequest(_) if step.ran_line("wake") => {
+        Message::PullRequest(_) if step.ran_line(label::WAKE) => {
             format!("{from} asks {me} for news, but knows more than {me} itself: {me} goes on asking others.")
         }
         Message::PullRequest(_) => {
@@ -126,7 +126,7 @@ fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &
         Message::Fresh(_) => {
             format!("{from} did not know of {item_names} yet, but {me} has stopped telling others: nothing changes.")
         }
-        Message::Stale(_) if step.ran_line("remove") => {
+        Message::Stale(_) if step.ran_line(label::REMOVE) => {
             format!("{from} knew of {} already: {me} stops telling others.", items_text(&dropped_items(step)))
         }
         Message::Stale(_) => {
@@ -145,7 +145,7 @@ fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &
             Some(rumor) => {
                 format!("{me} hears that r{rumor} is deleted: {me} will take no old copy, and spreads the news.")
             }
-            None if step.ran_line("again") => {
+            None if step.ran_line(label::AGAIN) => {
                 format!("{me} has only just heard of {item_names}: {me} still tells {from} that it was news.")
             }
             None => format!("{me} knew of {item_names} already: {me} tells {from} so."),

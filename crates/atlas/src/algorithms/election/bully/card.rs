@@ -1,5 +1,6 @@
 //! What the bully algorithm assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -32,17 +33,17 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  state := NORMAL; leader := the highest process"),
-        line("notice", "upon the leader not answering, state = NORMAL:  start an election"),
-        line("recover", "upon recovery:  start an election"),
-        line("start", "to start an election:  state := CANDIDATE; leader := ⊥"),
-        line("start", "    send ELECTION to all higher processes; wait until the timeout T"),
-        line("win", "upon timeout T, or at once if no process is higher:"),
-        line("win", "    state := NORMAL; leader := self; send COORDINATOR to all lower processes"),
-        line("answer", "upon ELECTION from j:  send ALIVE to j"),
-        line("take-over", "    if state = NORMAL:  start an election"),
-        line("alive", "upon ALIVE, state = CANDIDATE:  state := WAITING; wait until the timeout T′"),
-        line("again", "upon timeout T′:  start an election"),
-        line("follow", "upon COORDINATOR from j:  state := NORMAL; leader := j; stop waiting"),
+        line(label::NOTICE, "upon the leader not answering, state = NORMAL:  start an election"),
+        line(label::RECOVER, "upon recovery:  start an election"),
+        line(label::START, "to start an election:  state := CANDIDATE; leader := ⊥"),
+        line(label::START, "    send ELECTION to all higher processes; wait until the timeout T"),
+        line(label::WIN, "upon timeout T, or at once if no process is higher:"),
+        line(label::WIN, "    state := NORMAL; leader := self; send COORDINATOR to all lower processes"),
+        line(label::ANSWER, "upon ELECTION from j:  send ALIVE to j"),
+        line(label::TAKE_OVER, "    if state = NORMAL:  start an election"),
+        line(label::ALIVE, "upon ALIVE, state = CANDIDATE:  state := WAITING; wait until the timeout T′"),
+        line(label::AGAIN, "upon timeout T′:  start an election"),
+        line(label::FOLLOW, "upon COORDINATOR from j:  state := NORMAL; leader := j; stop waiting"),
     ],
     simplified: &[
         "This is the form of the textbooks. In the paper the winner first halts all lower processes, then announces \

@@ -8,7 +8,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -113,7 +115,7 @@ impl Algorithm for Bully {
     fn on_recover((): (), ctx: &mut Context<'_, Self>) -> Self {
         let mut process = Bully { id: ctx.me(), state: State::Normal, leader: None, has_recovered: true };
         if !ctx.options().no_recovery_election {
-            ctx.step("recover");
+            ctx.step(label::RECOVER);
             process.start_election(ctx);
         }
         process
@@ -140,9 +142,9 @@ impl Algorithm for Bully {
 
     fn refusal(&self, Request::Start: &Request) -> Option<&'static str> {
         match self.state {
-            State::Normal if self.is_leader() => Some("it leads itself"),
+            State::Normal if self.is_leader() => Some(reason::IS_LEADER),
             State::Normal => None,
-            State::Candidate | State::Waiting => Some("it takes part in an election already"),
+            State::Candidate | State::Waiting => Some(reason::ALREADY_IN_ELECTION),
         }
     }
 
@@ -164,12 +166,12 @@ impl Bully {
         if let Some(reason) = self.refusal(&Request::Start) {
             return ctx.ignore(reason);
         }
-        ctx.step("notice");
+        ctx.step(label::NOTICE);
         self.start_election(ctx);
     }
 
     fn start_election(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("start");
+        ctx.step(label::START);
         self.state = State::Candidate;
         self.leader = None;
         let higher = ctx.others().filter(|&process| process > self.id);
@@ -182,7 +184,7 @@ impl Bully {
     }
 
     fn win(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("win");
+        ctx.step(label::WIN);
         self.state = State::Normal;
         self.leader = Some(ctx.me());
         ctx.indicate(Indication::Leads);
@@ -191,21 +193,21 @@ impl Bully {
     }
 
     fn upon_election(&mut self, from: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("answer");
+        ctx.step(label::ANSWER);
         ctx.send(from, Message::Alive);
         if self.state == State::Normal && !ctx.options().no_takeover {
-            ctx.step("take-over");
+            ctx.step(label::TAKE_OVER);
             self.start_election(ctx);
         }
     }
 
     fn upon_alive(&mut self, ctx: &mut Context<'_, Self>) {
         match self.state {
-            State::Normal => return ctx.ignore("its election is over"),
-            State::Waiting => return ctx.ignore("another process has answered already"),
+            State::Normal => return ctx.ignore(reason::ELECTION_OVER),
+            State::Waiting => return ctx.ignore(reason::OTHER_ANSWERED_FIRST),
             State::Candidate => {}
         }
-        ctx.step("alive");
+        ctx.step(label::ALIVE);
         self.state = State::Waiting;
         ctx.cancel_timer(Timer::AnswerDue);
         if !ctx.options().no_second_try {
@@ -214,12 +216,12 @@ impl Bully {
     }
 
     fn upon_coordinator_due(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("again");
+        ctx.step(label::AGAIN);
         self.start_election(ctx);
     }
 
     fn upon_coordinator(&mut self, from: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("follow");
+        ctx.step(label::FOLLOW);
         self.state = State::Normal;
         self.leader = Some(from);
         ctx.cancel_timer(Timer::AnswerDue);

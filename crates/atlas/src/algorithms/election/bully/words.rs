@@ -14,18 +14,19 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
     let is_highest = me.0 + 1 == step.process_count;
     let higher = names_or((me.0 + 1..step.process_count).map(ProcessId), &format!("all above {me}"));
     let lower = names_or((0..me.0).map(ProcessId), &format!("all below {me}"));
-    let (starts_election, wins, waited) = (step.ran_line("start"), step.ran_line("win"), timer_duration(step));
+    let (starts_election, wins, waited) =
+        (step.ran_line(label::START), step.ran_line(label::WIN), timer_duration(step));
     Some(match step.cause {
-        _ if step.ran_line("take-over") && wins && !is_highest => {
+        _ if step.ran_line(label::TAKE_OVER) && wins && !is_highest => {
             format!("{me} replies to {from}, asks {higher}, but does not wait for a reply: {me} leads.")
         }
-        _ if step.ran_line("take-over") && wins && before.is_leader() => {
+        _ if step.ran_line(label::TAKE_OVER) && wins && before.is_leader() => {
             format!("{me} replies to {from}: {me} is up and leads, and tells {lower} so once more.")
         }
-        _ if step.ran_line("take-over") && wins => {
+        _ if step.ran_line(label::TAKE_OVER) && wins => {
             format!("{me} replies to {from}, and nobody is above {me}: {me} leads, and tells {lower}.")
         }
-        _ if step.ran_line("take-over") => {
+        _ if step.ran_line(label::TAKE_OVER) => {
             format!("{me} is above {from}: {me} replies, and now asks {higher} itself.")
         }
         _ if starts_election && wins && !is_highest => {
@@ -41,25 +42,27 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
         _ if starts_election && wins => {
             format!("{me} knows of no leader, and nobody is above {me}: {me} leads, and tells {lower}.")
         }
-        _ if step.ran_line("notice") => match before.leader {
+        _ if step.ran_line(label::NOTICE) => match before.leader {
             Some(leader) => format!("{me} believes that its leader {leader} is down, and asks {higher} for a reply."),
             None => format!("{me} knows of no leader, and asks {higher} for a reply."),
         },
-        _ if step.ran_line("again") => format!("No new leader has come within {waited}: {me} asks {higher} again."),
-        _ if step.ran_line("answer") && before.state == State::Normal => {
+        _ if step.ran_line(label::AGAIN) => {
+            format!("No new leader has come within {waited}: {me} asks {higher} again.")
+        }
+        _ if step.ran_line(label::ANSWER) && before.state == State::Normal => {
             format!("{me} replies to {from} that it is up, and does nothing more.")
         }
-        _ if step.ran_line("answer") => {
+        _ if step.ran_line(label::ANSWER) => {
             format!("{me} replies to {from}, and asks nobody again: {me} is taking part already.")
         }
-        _ if step.ran_line("alive") => {
+        _ if step.ran_line(label::ALIVE) => {
             format!("{from} has replied and is above {me}: {me} does not lead, and waits for a new leader.")
         }
         _ if wins && me.0 > 0 => {
             format!("Nobody above {me} has replied within {waited}: {me} leads, and tells {lower}.")
         }
         _ if wins => format!("Nobody above {me} has replied within {waited}: {me} leads."),
-        _ if step.ran_line("follow") => format!("{from} says that it leads: {me} follows {from}."),
+        _ if step.ran_line(label::FOLLOW) => format!("{from} says that it leads: {me} follows {from}."),
         _ => return None,
     })
 }
@@ -67,13 +70,13 @@ pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
 fn tell_ignored(step: &StepView<'_, Bully>, from: ProcessId, reason: &str) -> Option<String> {
     let me = step.me;
     Some(match reason {
-        "another process has answered already" => {
+        reason::OTHER_ANSWERED_FIRST => {
             format!("{from} has replied too: {me} is waiting for a new leader already.")
         }
-        "its election is over" if step.after.is_leader() => {
+        reason::ELECTION_OVER if step.after.is_leader() => {
             format!("{from}’s reply comes too late: {me} leads already.")
         }
-        "its election is over" => format!("{from}’s reply comes too late: {me} is not asking any more."),
+        reason::ELECTION_OVER => format!("{from}’s reply comes too late: {me} is not asking any more."),
         _ => return None,
     })
 }

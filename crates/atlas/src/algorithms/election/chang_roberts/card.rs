@@ -1,5 +1,6 @@
 //! What Chang and Roberts' election assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -37,19 +38,19 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  participant := false; leader := ⊥"),
-        line("start", "upon START, not participant:"),
-        line("start", "    participant := true; send ELECTION(id) to next"),
-        line("election", "upon ELECTION(j):"),
-        line("forward", "    j > id:  participant := true; send ELECTION(j) to next"),
-        line("replace", "    j < id, not participant:"),
-        line("replace", "        participant := true; send ELECTION(id) to next"),
-        line("swallow", "    j < id, participant:  nothing; j cannot win"),
-        line("win", "    j = id:  leader := id; indicate LEADER(id)"),
-        line("win", "        send ELECTED(id) to next"),
-        line("elected", "upon ELECTED(j):  participant := false"),
-        line("learn", "    j ≠ id:  leader := j; indicate LEADER(j)"),
-        line("learn", "        send ELECTED(j) to next"),
-        line("done", "    j = id:  all know; the election is over"),
+        line(label::START, "upon START, not participant:"),
+        line(label::START, "    participant := true; send ELECTION(id) to next"),
+        line(label::ELECTION, "upon ELECTION(j):"),
+        line(label::FORWARD, "    j > id:  participant := true; send ELECTION(j) to next"),
+        line(label::REPLACE, "    j < id, not participant:"),
+        line(label::REPLACE, "        participant := true; send ELECTION(id) to next"),
+        line(label::SWALLOW, "    j < id, participant:  nothing; j cannot win"),
+        line(label::WIN, "    j = id:  leader := id; indicate LEADER(id)"),
+        line(label::WIN, "        send ELECTED(id) to next"),
+        line(label::ELECTED, "upon ELECTED(j):  participant := false"),
+        line(label::LEARN, "    j ≠ id:  leader := j; indicate LEADER(j)"),
+        line(label::LEARN, "        send ELECTED(j) to next"),
+        line(label::DONE, "    j = id:  all know; the election is over"),
     ],
     simplified: &[
         "The paper ends when the greatest process knows that it is the greatest. The second lap, ELECTED, is the \

@@ -9,7 +9,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -97,7 +99,7 @@ impl Algorithm for ChangRoberts {
     }
 
     fn refusal(&self, Request::Start: &Request) -> Option<&'static str> {
-        self.participant.then_some("it takes part already")
+        self.participant.then_some(reason::ALREADY_PARTICIPATING)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -115,29 +117,29 @@ impl Algorithm for ChangRoberts {
 impl ChangRoberts {
     fn upon_start(&mut self, ctx: &mut Context<'_, Self>) {
         if self.participant {
-            return ctx.ignore("it takes part already");
+            return ctx.ignore(reason::ALREADY_PARTICIPATING);
         }
-        ctx.step("start");
+        ctx.step(label::START);
         self.send_election(self.id, ctx);
     }
 
     fn upon_election(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
         let Options { no_swallow, forget_participant, .. } = *ctx.options();
-        ctx.step("election");
+        ctx.step(label::ELECTION);
         if id > self.id || no_swallow && id < self.id {
-            ctx.step("forward");
+            ctx.step(label::FORWARD);
             self.send_election(id, ctx);
         } else if id == self.id {
-            ctx.step("win");
+            ctx.step(label::WIN);
             self.leader = Some(id);
             ctx.indicate(Indication::Leads(id));
             send_to_next(Message::Elected(id), ctx);
         } else if !self.participant || forget_participant {
-            ctx.step("replace");
+            ctx.step(label::REPLACE);
             self.send_election(self.id, ctx);
         } else {
-            ctx.step("swallow");
-            ctx.ignore("a smaller identifier than its own cannot win");
+            ctx.step(label::SWALLOW);
+            ctx.ignore(reason::SMALLER_ID);
         }
     }
 
@@ -148,13 +150,13 @@ impl ChangRoberts {
     }
 
     fn upon_elected(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("elected");
+        ctx.step(label::ELECTED);
         self.participant = false;
         self.sent = 0;
         if id == self.id {
-            return ctx.step("done");
+            return ctx.step(label::DONE);
         }
-        ctx.step("learn");
+        ctx.step(label::LEARN);
         self.leader = Some(id);
         ctx.indicate(Indication::Follows(id));
         send_to_next(Message::Elected(id), ctx);

@@ -8,24 +8,24 @@ pub fn tell(step: &StepView<'_, ChangRoberts>) -> Option<String> {
     let next = ProcessId((me.0 + 1) % step.process_count);
     Some(match step.cause {
         StepCause::Message { message: Message::Election(j), .. } => match j {
-            _ if step.ran_line("win") => {
+            _ if step.ran_line(label::WIN) => {
                 format!("Its own number, {id}, comes to {me}: nobody seems to be greater, so {me} leads.")
             }
-            j if step.ran_line("forward") && *j < id => {
+            j if step.ran_line(label::FORWARD) && *j < id => {
                 format!("{j} is smaller than {me}’s own {id}, and {me} passes the {j} on anyway.")
             }
-            j if step.ran_line("forward") => {
+            j if step.ran_line(label::FORWARD) => {
                 format!("{j} is greater than {me}’s own {id}: {me} passes the {j} on to {next}.")
             }
-            j if step.ran_line("replace") && before.participant => {
+            j if step.ran_line(label::REPLACE) && before.participant => {
                 format!("{j} is smaller than {me}’s own {id}: {me} sends its {id} round once more.")
             }
-            j if step.ran_line("replace") => {
+            j if step.ran_line(label::REPLACE) => {
                 format!("{me}’s own {id} is greater than {j}: {me} sends the {id} on, and the {j} ends here.")
             }
             j => format!("{j} is smaller than {me}’s own {id}, so the {j} cannot win: it ends here."),
         },
-        StepCause::Message { message: Message::Elected(j), .. } => match step.ran_line("done") {
+        StepCause::Message { message: Message::Elected(j), .. } => match step.ran_line(label::DONE) {
             true => format!("The news that {j} leads reaches {me}, which is {j} itself: the news ends here."),
             false => format!("{me} hears that {j} leads, and tells {next}."),
         },

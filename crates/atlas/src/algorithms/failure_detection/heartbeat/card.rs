@@ -1,5 +1,6 @@
 //! The card of the heartbeat failure detector.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const STYLE: Parameter = Parameter::new("detector", "0 pull (ping and acknowledge), 1 push (heartbeats)", 0, 0..=1);
@@ -51,20 +52,20 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "pull, every T:  seq := seq + 1;  ∀ q ≠ self:"),
-        line("suspect", "    q ∉ alive, q ∉ suspected:  suspected := suspected ∪ {q};  SUSPECT q"),
-        line("restore", "    q ∈ alive ∩ suspected (only ◇P):"),
-        line("restore", "        suspected := suspected ∖ {q};  RESTORE q;  T := T + δ, once"),
-        line("ping", "    send PING(seq) to q;  then alive := ∅"),
-        line("answer", "upon PING(s) from q:  send ACK(s) to q"),
-        line("alive", "upon ACK(s) from q, s = seq:  alive := alive ∪ {q}"),
-        line("late", "    s < seq, q ∈ suspected (only ◇P):  alive := alive ∪ {q}"),
+        line(label::SUSPECT, "    q ∉ alive, q ∉ suspected:  suspected := suspected ∪ {q};  SUSPECT q"),
+        line(label::RESTORE, "    q ∈ alive ∩ suspected (only ◇P):"),
+        line(label::RESTORE, "        suspected := suspected ∖ {q};  RESTORE q;  T := T + δ, once"),
+        line(label::PING, "    send PING(seq) to q;  then alive := ∅"),
+        line(label::ANSWER, "upon PING(s) from q:  send ACK(s) to q"),
+        line(label::ALIVE, "upon ACK(s) from q, s = seq:  alive := alive ∪ {q}"),
+        line(label::LATE, "    s < seq, q ∈ suspected (only ◇P):  alive := alive ∪ {q}"),
         line("", ""),
-        line("beat", "push, every h:  seq := seq + 1;  send HEARTBEAT(seq) to all others"),
-        line("heard", "upon HEARTBEAT(s) from q, s > last[q]:  last[q] := s"),
-        line("mistaken", "    q ∈ suspected (only ◇P):  suspected := suspected ∖ {q};  RESTORE q"),
-        line("mistaken", "        timeout[q] := timeout[q] + δ"),
-        line("heard", "    deadline(q) := now + timeout[q]"),
-        line("silence", "upon deadline(q):  suspected := suspected ∪ {q};  SUSPECT q"),
+        line(label::BEAT, "push, every h:  seq := seq + 1;  send HEARTBEAT(seq) to all others"),
+        line(label::HEARD, "upon HEARTBEAT(s) from q, s > last[q]:  last[q] := s"),
+        line(label::MISTAKEN, "    q ∈ suspected (only ◇P):  suspected := suspected ∖ {q};  RESTORE q"),
+        line(label::MISTAKEN, "        timeout[q] := timeout[q] + δ"),
+        line(label::HEARD, "    deadline(q) := now + timeout[q]"),
+        line(label::SILENCE, "upon deadline(q):  suspected := suspected ∪ {q};  SUSPECT q"),
     ],
     simplified: &[
         "The first pings leave at the start, not one period after it.",

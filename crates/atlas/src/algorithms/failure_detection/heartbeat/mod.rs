@@ -7,7 +7,9 @@
 
 mod appearance;
 mod card;
+pub(in crate::algorithms) mod label;
 mod properties;
+pub(in crate::algorithms) mod reason;
 mod scenarios;
 mod words;
 
@@ -131,7 +133,7 @@ impl Algorithm for Heartbeat {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Ping(seq) => {
-                ctx.step("answer");
+                ctx.step(label::ANSWER);
                 ctx.send(from, Message::Ack(seq));
             }
             Message::Ack(seq) => self.upon_ack(from, seq, ctx),
@@ -143,7 +145,7 @@ impl Algorithm for Heartbeat {
         match timer {
             Timer::Period => self.upon_period(ctx),
             Timer::Deadline(q) => {
-                ctx.step("silence");
+                ctx.step(label::SILENCE);
                 self.suspect(q, ctx);
             }
         }
@@ -205,7 +207,7 @@ impl Heartbeat {
     fn upon_period(&mut self, ctx: &mut Ctx<'_>) {
         self.seq += 1;
         if ctx.options().push {
-            ctx.step("beat");
+            ctx.step(label::BEAT);
             ctx.send_all(ctx.others(), &Message::Heartbeat(self.seq));
             return ctx.set_timer(Timer::Period, ctx.options().period);
         }
@@ -214,11 +216,11 @@ impl Heartbeat {
         for q in ctx.others() {
             match (alive.contains(&q), self.suspected.contains_key(&q)) {
                 (false, false) => {
-                    ctx.step("suspect");
+                    ctx.step(label::SUSPECT);
                     self.suspect(q, ctx);
                 }
                 (true, true) => {
-                    ctx.step("restore");
+                    ctx.step(label::RESTORE);
                     self.restore(q, ctx);
                 }
                 (true, false) | (false, true) => {}
@@ -227,7 +229,7 @@ impl Heartbeat {
         if self.mistakes > mistakes_before && !ctx.options().fixed_timeout {
             self.period += ctx.options().step;
         }
-        ctx.step("ping");
+        ctx.step(label::PING);
         ctx.send_all(ctx.others(), &Message::Ping(self.seq));
         ctx.set_timer(Timer::Period, self.period);
     }
@@ -235,15 +237,15 @@ impl Heartbeat {
     fn upon_ack(&mut self, from: ProcessId, seq: u32, ctx: &mut Ctx<'_>) {
         let is_suspected = self.suspected.contains_key(&from);
         if is_suspected && self.is_suspicion_final(ctx) {
-            return ctx.ignore("no suspicion is taken back");
+            return ctx.ignore(reason::SUSPICION_IS_FINAL);
         }
         let is_new = self.last.get(&from).is_none_or(|&last| last < seq);
         if seq == self.seq || ctx.options().any_answer {
-            ctx.step("alive");
+            ctx.step(label::ALIVE);
         } else if is_suspected && is_new {
-            ctx.step("late");
+            ctx.step(label::LATE);
         } else {
-            return ctx.ignore("it answers the ping of an earlier period");
+            return ctx.ignore(reason::OLD_PING);
         }
         self.last.insert(from, seq);
         self.alive.insert(from);
@@ -251,16 +253,16 @@ impl Heartbeat {
 
     fn upon_heartbeat(&mut self, from: ProcessId, seq: u32, ctx: &mut Ctx<'_>) {
         if self.last.get(&from).is_some_and(|&last| seq <= last) {
-            return ctx.ignore("a later heartbeat has been heard");
+            return ctx.ignore(reason::OLD_HEARTBEAT);
         }
         let is_suspected = self.suspected.contains_key(&from);
         if is_suspected && self.is_suspicion_final(ctx) {
-            return ctx.ignore("no suspicion is taken back");
+            return ctx.ignore(reason::SUSPICION_IS_FINAL);
         }
-        ctx.step("heard");
+        ctx.step(label::HEARD);
         self.last.insert(from, seq);
         if is_suspected {
-            ctx.step("mistaken");
+            ctx.step(label::MISTAKEN);
             self.restore(from, ctx);
         }
         let timeout = self.timeout.get_or_insert_with(from, || ctx.options().timeout);

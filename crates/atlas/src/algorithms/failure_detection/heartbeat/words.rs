@@ -15,25 +15,25 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
     let restored = names(before.suspected.keys().filter(|q| !after.suspected.contains_key(*q)));
     let timeout = Time(after.timeout.get(&from).copied().unwrap_or(after.period));
     Some(match &step.cause {
-        StepCause::Start if step.ran_line("ping") => format!("{me} asks all others whether they are up."),
+        StepCause::Start if step.ran_line(label::PING) => format!("{me} asks all others whether they are up."),
         StepCause::Start => format!("{me} tells all others that it is up."),
-        _ if step.ran_line("suspect") && step.ran_line("restore") => {
+        _ if step.ran_line(label::SUSPECT) && step.ran_line(label::RESTORE) => {
             format!("After a reply, {me} trusts {restored} again. Without one, {me} now suspects {new_suspects}.")
         }
-        _ if step.ran_line("suspect") => {
+        _ if step.ran_line(label::SUSPECT) => {
             format!("No reply within {waited}: {me} now suspects {new_suspects}, and asks all again.")
         }
-        _ if step.ran_line("restore") && after.period == before.period => {
+        _ if step.ran_line(label::RESTORE) && after.period == before.period => {
             format!("After a reply, {me} trusts {restored} again, but does not wait longer than before.")
         }
-        _ if step.ran_line("restore") => {
+        _ if step.ran_line(label::RESTORE) => {
             let period = Time(after.period);
             format!("After a reply, {me} trusts {restored} again, and from now on waits {period} each time.")
         }
-        _ if step.ran_line("mistaken") => {
+        _ if step.ran_line(label::MISTAKEN) => {
             format!("{from} is up after all: {me} trusts {from} again, and now waits up to {timeout}.")
         }
-        StepCause::Timer { .. } if step.ran_line("ping") => match after.suspected.is_empty() {
+        StepCause::Timer { .. } if step.ran_line(label::PING) => match after.suspected.is_empty() {
             true => format!("{me} has a reply from all others: {me} suspects nobody, and asks all again."),
             false => {
                 let suspected = names(after.suspected.keys());
@@ -43,20 +43,20 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
         StepCause::Message { message: Message::Ping(_), .. } => {
             format!("{from} asks whether {me} is up: {me} replies.")
         }
-        StepCause::Message { message: Message::Ack(seq), .. } if step.ran_line("alive") => {
+        StepCause::Message { message: Message::Ack(seq), .. } if step.ran_line(label::ALIVE) => {
             match after.suspected.contains_key(&from) {
                 _ if *seq != after.seq => format!("This reply of {from} is old, but {me} counts it as a new one."),
                 true => format!("{from} replies, although {me} suspects {from}: {me} will soon trust {from} again."),
                 false => format!("{from} has replied to {me} in time: {me} does not suspect {from}."),
             }
         }
-        _ if step.ran_line("late") => {
+        _ if step.ran_line(label::LATE) => {
             format!("{from}’s reply comes late, but shows that {from} is up: {me} will soon trust {from} again.")
         }
-        StepCause::Timer { .. } if step.ran_line("beat") => {
+        StepCause::Timer { .. } if step.ran_line(label::BEAT) => {
             format!("{waited} are over: {me} tells all others that it is up.")
         }
-        _ if step.ran_line("heard") => {
+        _ if step.ran_line(label::HEARD) => {
             format!("{from} was up when it sent this: {me} now waits up to {timeout} for the next sign.")
         }
         StepCause::Timer { timer: Timer::Deadline(q), .. } => {
@@ -68,13 +68,13 @@ pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
 
 fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
-        "no suspicion is taken back" => {
+        reason::SUSPICION_IS_FINAL => {
             format!("{from} gives a sign, but {me} never takes a suspicion back: nothing changes.")
         }
-        "it answers the ping of an earlier period" => {
+        reason::OLD_PING => {
             format!("This reply belongs to an earlier question: it does not show that {from} is still up.")
         }
-        "a later heartbeat has been heard" => {
+        reason::OLD_HEARTBEAT => {
             format!("{me} has had a later sign of {from}: this one changes nothing.")
         }
         _ => return None,

@@ -1,5 +1,6 @@
 //! What the φ-accrual failure detector assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -18,13 +19,13 @@ pub const CARD: Card = Card {
         ("until a crash is noticed", "the mean interval, and 5.6 standard deviations for φ = 8"),
     ],
     pseudocode: &[
-        line("beat", "every h:  send HEARTBEAT to all others"),
-        line("note", "upon HEARTBEAT from q:  add the time since the last one to window[q]"),
-        line("outage", "    unless q was suspected: that was no interval but an outage"),
-        line("wait", "    μ, σ := mean and standard deviation of window[q]"),
-        line("wait", "    φ(t) := −log10 of the chance that a heartbeat takes longer than t"),
-        line("doubt", "when φ reaches 1, and when it reaches 3:  tell the application"),
-        line("suspect", "when φ reaches the threshold:  q is suspected"),
+        line(label::BEAT, "every h:  send HEARTBEAT to all others"),
+        line(label::NOTE, "upon HEARTBEAT from q:  add the time since the last one to window[q]"),
+        line(label::OUTAGE, "    unless q was suspected: that was no interval but an outage"),
+        line(label::WAIT, "    μ, σ := mean and standard deviation of window[q]"),
+        line(label::WAIT, "    φ(t) := −log10 of the chance that a heartbeat takes longer than t"),
+        line(label::DOUBT, "when φ reaches 1, and when it reaches 3:  tell the application"),
+        line(label::SUSPECT, "when φ reaches the threshold:  q is suspected"),
     ],
     simplified: &[
         "The application reacts at three values of φ. In the paper it can ask for φ at any time, and each application has a \

@@ -11,7 +11,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod window;
 mod words;
@@ -135,7 +137,7 @@ impl Algorithm for PhiAccrual {
 
 impl PhiAccrual {
     fn send_heartbeat(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("beat");
+        ctx.step(label::BEAT);
         self.seq += 1;
         ctx.send_all(ctx.others(), &Heartbeat { seq: self.seq });
         ctx.set_timer(Timer::Beat, ctx.options().period);
@@ -147,9 +149,9 @@ impl PhiAccrual {
         let was_suspected = watched.level == options.levels().len() as u32;
         if let Some(last_arrival) = watched.last_arrival {
             if was_suspected && !options.include_outage {
-                ctx.step("outage");
+                ctx.step(label::OUTAGE);
             } else {
-                ctx.step("note");
+                ctx.step(label::NOTE);
                 watched.window.push(ctx.now().since(last_arrival), options.window);
             }
         }
@@ -158,7 +160,7 @@ impl PhiAccrual {
         if was_suspected {
             ctx.indicate(Indication::Trusts(from));
         }
-        ctx.step("wait");
+        ctx.step(label::WAIT);
         ctx.set_timer(Timer::Level(from), watched.next_level_delay(options));
     }
 
@@ -167,14 +169,14 @@ impl PhiAccrual {
         let Some(watched) = self.others.get_mut(&process) else { return };
         let elapsed = watched.next_level_delay(options);
         let Some(&phi) = options.levels().get(watched.level as usize) else {
-            return ctx.ignore("it is suspected already");
+            return ctx.ignore(reason::ALREADY_SUSPECTED);
         };
         watched.level += 1;
         if watched.level == options.levels().len() as u32 {
-            ctx.step("suspect");
+            ctx.step(label::SUSPECT);
             ctx.indicate(Indication::Suspects { process, phi });
         } else {
-            ctx.step("doubt");
+            ctx.step(label::DOUBT);
             ctx.indicate(Indication::Doubts { process, phi });
             ctx.set_timer(Timer::Level(process), watched.next_level_delay(options).saturating_sub(elapsed));
         }

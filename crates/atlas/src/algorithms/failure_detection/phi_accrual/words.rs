@@ -46,7 +46,7 @@ pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
         StepCause::Message { from, .. } => {
             let (before, after) = (step.before?.others.get(&from)?, after.others.get(&from)?);
             match before.last_arrival {
-                _ if step.ran_line("outage") => {
+                _ if step.ran_line(label::OUTAGE) => {
                     format!(
                         "{from} is up after all: {me} trusts {from} again, and does not count this silence as usual."
                     )

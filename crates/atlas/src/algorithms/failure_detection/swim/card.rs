@@ -1,5 +1,6 @@
 //! What SWIM assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -31,23 +32,23 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "every period"),
-        line("suspect", "    nobody has answered for the last target:  apply SUSPECT(target, inc[target])"),
-        line("ping", "    target := the next member of a shuffled list;  send PING to target"),
-        line("indirect", "no answer within the timeout:  send PING-REQ(target) to k other members"),
-        line("help", "upon PING-REQ(q) from p:  send PING to q, for p"),
-        line("answer", "upon PING:  send ACK"),
-        line("forward", "upon ACK of a PING for p:  send ACK to p"),
-        line("alive", "upon ACK of the own PING, or from a helper:  the target has answered"),
-        line("late", "upon any other ACK:  only the updates on it count"),
+        line(label::SUSPECT, "    nobody has answered for the last target:  apply SUSPECT(target, inc[target])"),
+        line(label::PING, "    target := the next member of a shuffled list;  send PING to target"),
+        line(label::INDIRECT, "no answer within the timeout:  send PING-REQ(target) to k other members"),
+        line(label::HELP, "upon PING-REQ(q) from p:  send PING to q, for p"),
+        line(label::ANSWER, "upon PING:  send ACK"),
+        line(label::FORWARD, "upon ACK of a PING for p:  send ACK to p"),
+        line(label::ALIVE, "upon ACK of the own PING, or from a helper:  the target has answered"),
+        line(label::LATE, "upon any other ACK:  only the updates on it count"),
         line("", ""),
         line("", "every message carries the latest updates along; upon each:"),
-        line("adopt-alive", "ALIVE(q, i), i > inc[q]:  trust q, inc[q] := i"),
-        line("adopt-suspect", "SUSPECT(q, i), i > inc[q], or i = inc[q] and q is trusted:"),
-        line("adopt-suspect", "    suspect q, inc[q] := i"),
-        line("confirm", "    q still suspected after some periods:  apply FAILED(q)"),
-        line("adopt-failed", "FAILED(q):  remove q for good"),
-        line("refute", "SUSPECT(self, i), i ≥ inc:  inc := i + 1; spread ALIVE(self, inc)"),
-        line("leave", "FAILED(self):  this member has been removed, and stops"),
+        line(label::ADOPT_ALIVE, "ALIVE(q, i), i > inc[q]:  trust q, inc[q] := i"),
+        line(label::ADOPT_SUSPECT, "SUSPECT(q, i), i > inc[q], or i = inc[q] and q is trusted:"),
+        line(label::ADOPT_SUSPECT, "    suspect q, inc[q] := i"),
+        line(label::CONFIRM, "    q still suspected after some periods:  apply FAILED(q)"),
+        line(label::ADOPT_FAILED, "FAILED(q):  remove q for good"),
+        line(label::REFUTE, "SUSPECT(self, i), i ≥ inc:  inc := i + 1; spread ALIVE(self, inc)"),
+        line(label::LEAVE, "FAILED(self):  this member has been removed, and stops"),
     ],
     simplified: &[
         "All members know one another from the start. Joining and leaving are left out.",

@@ -9,8 +9,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -128,24 +130,24 @@ impl Algorithm for Swim {
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         if self.is_removed {
-            return ctx.ignore("it is no member any more");
+            return ctx.ignore(reason::NO_LONGER_MEMBER);
         }
         match message {
             Message::Ping { seq, asker, updates } => {
                 self.apply_updates(updates, ctx);
-                ctx.step("answer");
+                ctx.step(label::ANSWER);
                 ctx.send(from, Message::Ack { seq, asker, updates: self.updates_for(from, ctx) });
             }
-            Message::PingRequest { target, .. } if target == ctx.me() => ctx.ignore("nobody pings itself"),
+            Message::PingRequest { target, .. } if target == ctx.me() => ctx.ignore(reason::SELF_PING),
             Message::PingRequest { seq, target, updates } => {
                 self.apply_updates(updates, ctx);
-                ctx.step("help");
+                ctx.step(label::HELP);
                 let updates = self.updates_for(target, ctx);
                 ctx.send(target, Message::Ping { seq, asker: Some(from), updates });
             }
             Message::Ack { seq, asker: Some(asker), updates } if asker != ctx.me() => {
                 self.apply_updates(updates, ctx);
-                ctx.step("forward");
+                ctx.step(label::FORWARD);
                 let updates = self.updates_for(asker, ctx);
                 ctx.send(asker, Message::Ack { seq, asker: Some(asker), updates });
             }
@@ -161,7 +163,7 @@ impl Algorithm for Swim {
             Timer::Period => self.upon_period(ctx),
             Timer::AnswerDue => self.upon_answer_due(ctx),
             Timer::Suspicion(member) => {
-                ctx.step("confirm");
+                ctx.step(label::CONFIRM);
                 self.declare_status(member, Status::Failed, ctx);
             }
         }
@@ -176,11 +178,11 @@ impl Algorithm for Swim {
 impl Swim {
     fn upon_period(&mut self, ctx: &mut Ctx<'_>) {
         if let Some(Probe { target, answered: false, .. }) = self.probe.take() {
-            ctx.step("suspect");
+            ctx.step(label::SUSPECT);
             self.declare_status(target, if ctx.options().no_suspicion { Status::Failed } else { Status::Suspect }, ctx);
         }
         if let Some(target) = self.next_target(ctx) {
-            ctx.step("ping");
+            ctx.step(label::PING);
             self.seq += 1;
             self.probe = Some(Probe { target, answered: false, has_asked_helpers: false });
             let updates = self.updates_for(target, ctx);
@@ -214,9 +216,9 @@ impl Swim {
 
     fn upon_answer_due(&mut self, ctx: &mut Ctx<'_>) {
         let Some(probe) = self.probe.as_mut().filter(|probe| !probe.answered) else {
-            return ctx.ignore("the ping has been answered");
+            return ctx.ignore(reason::PING_ANSWERED);
         };
-        ctx.step("indirect");
+        ctx.step(label::INDIRECT);
         probe.has_asked_helpers = true;
         let target = probe.target;
         let others = self.remaining_members().filter(|member| *member != target).collect();
@@ -229,11 +231,11 @@ impl Swim {
     fn upon_ack(&mut self, seq: u32, ctx: &mut Ctx<'_>) {
         match &mut self.probe {
             Some(probe) if seq == self.seq && !probe.answered => {
-                ctx.step("alive");
+                ctx.step(label::ALIVE);
                 probe.answered = true;
                 ctx.cancel_timer(Timer::AnswerDue);
             }
-            _ => ctx.step("late"),
+            _ => ctx.step(label::LATE),
         }
     }
 }
@@ -269,19 +271,19 @@ impl Swim {
         self.gossip_buffer.insert(member, (update, 0));
         match status {
             Status::Alive => {
-                ctx.step("adopt-alive");
+                ctx.step(label::ADOPT_ALIVE);
                 ctx.cancel_timer(Timer::Suspicion(member));
                 if was_suspect {
                     ctx.indicate(Indication::Trust(member));
                 }
             }
             Status::Suspect => {
-                ctx.step("adopt-suspect");
+                ctx.step(label::ADOPT_SUSPECT);
                 ctx.set_timer(Timer::Suspicion(member), ctx.options().suspicion * ctx.options().period);
                 ctx.indicate(Indication::Suspect(member));
             }
             Status::Failed => {
-                ctx.step("adopt-failed");
+                ctx.step(label::ADOPT_FAILED);
                 ctx.cancel_timer(Timer::Suspicion(member));
                 ctx.indicate(Indication::Remove(member));
             }
@@ -293,7 +295,7 @@ impl Swim {
             Status::Alive => {}
             Status::Suspect if incarnation < self.incarnation => {} // It has refuted that.
             Status::Suspect => {
-                ctx.step("refute");
+                ctx.step(label::REFUTE);
                 self.incarnation = if ctx.options().same_incarnation { incarnation } else { incarnation + 1 };
                 ctx.store(Stable { incarnation: self.incarnation });
                 let update = Update { member: ctx.me(), status: Status::Alive, incarnation: self.incarnation };
@@ -302,7 +304,7 @@ impl Swim {
             }
             Status::Failed if self.is_removed => {}
             Status::Failed => {
-                ctx.step("leave");
+                ctx.step(label::LEAVE);
                 self.is_removed = true;
                 self.probe = None;
                 ctx.cancel_timer(Timer::Period);

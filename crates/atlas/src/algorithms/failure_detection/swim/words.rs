@@ -7,18 +7,18 @@ use crate::algorithms::words::{names, timer_duration};
 pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
     let (me, after, waited) = (step.me, step.after, timer_duration(step));
     if let Some(reason) = step.ignore_reason() {
-        return (reason == "it is no member any more").then(|| format!("{me} has been removed: {me} answers nobody."));
+        return (reason == reason::NO_LONGER_MEMBER).then(|| format!("{me} has been removed: {me} answers nobody."));
     }
     let target = after.probe.map(|probe| probe.target);
     Some(match &step.cause {
         StepCause::Start => "All members are up, and each pings one other to see whether it answers.".to_owned(),
         StepCause::Recovery => format!("{me} is back: {me} pings {}.", target?),
-        StepCause::Timer { timer: Timer::Period, .. } => match (step.ran_line("suspect"), target) {
+        StepCause::Timer { timer: Timer::Period, .. } => match (step.ran_line(label::SUSPECT), target) {
             (true, _) => tell_unanswered(step)?,
             (false, Some(target)) => format!("{me} begins a new round and pings {target}."),
             (false, None) => format!("{me} begins a new round, but nobody is left to ping."),
         },
-        StepCause::Timer { timer: Timer::Suspicion(member), .. } if step.ran_line("adopt-failed") => {
+        StepCause::Timer { timer: Timer::Suspicion(member), .. } if step.ran_line(label::ADOPT_FAILED) => {
             format!(
                 "{me} has suspected {member} for {waited}, and hears nothing newer of {member}: {me} removes {member}."
             )
@@ -42,10 +42,12 @@ fn tell_unanswered(step: &StepView<'_, Swim>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
     let member = before.probe?.target;
     Some(match before.members.get(&member)?.status {
-        _ if step.ran_line("adopt-failed") => {
+        _ if step.ran_line(label::ADOPT_FAILED) => {
             format!("{me} has no answer from {member}: {me} removes {member} at once.")
         }
-        _ if step.ran_line("adopt-suspect") => format!("{me} has no answer from {member}: {me} suspects {member}."),
+        _ if step.ran_line(label::ADOPT_SUSPECT) => {
+            format!("{me} has no answer from {member}: {me} suspects {member}.")
+        }
         Status::Failed => {
             format!("{me} has no answer from {member}, which it has removed already: nothing changes.")
         }
@@ -57,7 +59,7 @@ fn tell_unanswered(step: &StepView<'_, Swim>) -> Option<String> {
 fn tell_membership_change(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
     let (me, after, state_before) = (step.me, step.after, step.before?);
     let inc = after.incarnation;
-    if step.ran_line("refute") {
+    if step.ran_line(label::REFUTE) {
         return Some(match inc == state_before.incarnation {
             true => {
                 format!("{me} hears that others suspect it: {me} says that it is alive, but with its old number {inc}.")
@@ -67,7 +69,7 @@ fn tell_membership_change(step: &StepView<'_, Swim>, from: ProcessId) -> Option<
             }
         });
     }
-    if step.ran_line("leave") {
+    if step.ran_line(label::LEAVE) {
         return Some(format!("{me} hears that the others have removed it: {me} stops."));
     }
     let changed = after.members.iter().filter_map(|(member, belief)| {
@@ -100,7 +102,7 @@ fn tell_message(step: &StepView<'_, Swim>, from: ProcessId, message: &Message) -
         Message::Ack { asker: Some(asker), .. } if *asker != me => {
             format!("{from} has answered {me}, which had asked for {asker}: {me} passes the answer on.")
         }
-        Message::Ack { .. } if step.ran_line("late") => {
+        Message::Ack { .. } if step.ran_line(label::LATE) => {
             format!("{me} does not wait for this answer any more: only the news in it counts.")
         }
         Message::Ack { .. } => match target? {

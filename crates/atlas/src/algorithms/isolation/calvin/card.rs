@@ -1,5 +1,6 @@
 //! What Calvin assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -28,22 +29,22 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Sequencer"),
-        line("collect", "upon a transaction, at a master:  add it to the batch of this epoch"),
-        line("close", "when the epoch ends, here or at another master:"),
-        line("close", "    publish the batch; send REPLICATE(batch) to the copies of this partition"),
-        line("replicate", "upon REPLICATE(batch):  publish it"),
+        line(label::COLLECT, "upon a transaction, at a master:  add it to the batch of this epoch"),
+        line(label::CLOSE, "when the epoch ends, here or at another master:"),
+        line(label::CLOSE, "    publish the batch; send REPLICATE(batch) to the copies of this partition"),
+        line(label::REPLICATE, "upon REPLICATE(batch):  publish it"),
         line("", "to publish:  log the batch; send BATCH(its part) to each scheduler of this replica"),
         line("", "Scheduler"),
-        line("batch", "upon BATCH:  keep it"),
-        line("schedule", "when every sequencer's batch of the next epoch is there:"),
-        line("schedule", "    request the locks, by sequencer and then by place in the batch"),
-        line("serve", "when T has its lock:  read; send READS(T, value) to other participants that write"),
-        line("serve", "    if T writes nothing here:  release the lock"),
-        line("reads", "upon READS(T, value):  keep it"),
-        line("execute", "when T has its lock and all reads:  run T; apply local writes; release the lock"),
+        line(label::BATCH, "upon BATCH:  keep it"),
+        line(label::SCHEDULE, "when every sequencer's batch of the next epoch is there:"),
+        line(label::SCHEDULE, "    request the locks, by sequencer and then by place in the batch"),
+        line(label::SERVE, "when T has its lock:  read; send READS(T, value) to other participants that write"),
+        line(label::SERVE, "    if T writes nothing here:  release the lock"),
+        line(label::READS, "upon READS(T, value):  keep it"),
+        line(label::EXECUTE, "when T has its lock and all reads:  run T; apply local writes; release the lock"),
         line("", "Recovery"),
-        line("recover", "upon recovery:  send RECOVER; start over, and send the logged batches again"),
-        line("resend", "upon RECOVER from p:  repeat all that was sent to p"),
+        line(label::RECOVER, "upon recovery:  send RECOVER; start over, and send the logged batches again"),
+        line(label::RESEND, "upon RECOVER from p:  repeat all that was sent to p"),
     ],
     simplified: &[
         "Input is replicated asynchronously from a master replica. The paper's other mode, Paxos, is left out, and so are \

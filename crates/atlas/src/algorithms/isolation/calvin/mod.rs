@@ -7,7 +7,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod transaction;
 mod words;
@@ -130,8 +132,6 @@ pub struct Options {
     random_fee: bool,
 }
 
-const DUPLICATE: &str = "it has that already";
-
 impl Algorithm for Calvin {
     type Message = Message;
     type Timer = Timer;
@@ -168,7 +168,7 @@ impl Algorithm for Calvin {
 
     /// Replays the input. The batches are sent again too, because the crash may have come between two sends.
     fn on_recover(log: InputLog, ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         let mut node = Self::on_start(ctx);
         let placement = node.placement;
         if !placement.is_spare() {
@@ -209,7 +209,7 @@ impl Algorithm for Calvin {
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
-        (!self.placement.is_master()).then_some("only the master replica takes transactions")
+        (!self.placement.is_master()).then_some(reason::ONLY_MASTER)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -220,7 +220,7 @@ impl Algorithm for Calvin {
 /// The sequencer: section 3.1 of the paper.
 impl Calvin {
     fn upon_transaction(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
-        ctx.step("collect");
+        ctx.step(label::COLLECT);
         if self.collected.is_empty() {
             ctx.set_timer(Timer::EpochEnds, ctx.options().epoch);
         }
@@ -236,7 +236,7 @@ impl Calvin {
     }
 
     fn close_epoch(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("close");
+        ctx.step(label::CLOSE);
         ctx.cancel_timer(Timer::EpochEnds);
         let transactions = std::mem::take(&mut self.collected);
         self.publish(&Batch { epoch: self.current_epoch(), sequencer: self.placement.partition, transactions }, ctx);
@@ -244,9 +244,9 @@ impl Calvin {
 
     fn upon_replicate(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
         if self.log.batches.iter().any(|logged| logged.epoch == batch.epoch) {
-            return ctx.ignore(DUPLICATE);
+            return ctx.ignore(reason::DUPLICATE);
         }
-        ctx.step("replicate");
+        ctx.step(label::REPLICATE);
         self.publish(batch, ctx);
     }
 
@@ -278,7 +278,7 @@ impl Calvin {
     }
 
     fn upon_recover_of(&self, node: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("resend");
+        ctx.step(label::RESEND);
         for (_, message) in self.sent.iter().filter(|(to, _)| *to == node) {
             ctx.send(node, message.clone());
         }
@@ -291,9 +291,9 @@ impl Calvin {
         let epoch = batch.epoch;
         if epoch <= self.scheduled_epoch || self.batches.iter().any(|buffered| buffered.sort_key() == batch.sort_key())
         {
-            return ctx.ignore(DUPLICATE);
+            return ctx.ignore(reason::DUPLICATE);
         }
-        ctx.step("batch");
+        ctx.step(label::BATCH);
         self.buffer_batch(batch, ctx);
         while self.placement.is_master() && self.current_epoch() <= epoch {
             self.close_epoch(ctx);
@@ -329,7 +329,7 @@ impl Calvin {
 
     /// Requests locks in the global order. A transaction waits only for earlier ones, so there is no deadlock.
     fn schedule_epoch(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("schedule");
+        ctx.step(label::SCHEDULE);
         for _ in 0..self.next_batches().len() {
             self.lock_queue.append(&mut self.batches.remove(0).transactions);
         }
@@ -338,9 +338,9 @@ impl Calvin {
 
     fn upon_reads(&mut self, transaction: Transaction, balance: u32, ctx: &mut Context<'_, Self>) {
         if self.remote_read(transaction).is_some() {
-            return ctx.ignore(DUPLICATE);
+            return ctx.ignore(reason::DUPLICATE);
         }
-        ctx.step("reads");
+        ctx.step(label::READS);
         self.remote_reads.push((transaction, balance));
         self.run_lock_queue(ctx);
     }
@@ -355,7 +355,7 @@ impl Calvin {
         while let Some(&transaction) = self.lock_queue.first() {
             let other = transaction.other_participant(own_partition);
             if let Some(remote_writer) = other.filter(|&other| transaction.writes(other) && !self.has_read) {
-                ctx.step("serve");
+                ctx.step(label::SERVE);
                 self.has_read = true;
                 self.send(
                     self.placement.node_of(remote_writer),
@@ -377,7 +377,7 @@ impl Calvin {
 
     /// Runs the whole logic, and applies the local write only: the other participant applies its own.
     fn execute(&mut self, transaction: Transaction, remote_balance: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("execute");
+        ctx.step(label::EXECUTE);
         let Some(mut balance) = transaction.balance_after(self.placement.partition, self.balance, remote_balance)
         else {
             return ctx.indicate(Indication::Abort { transaction });

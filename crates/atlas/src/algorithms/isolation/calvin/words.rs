@@ -9,7 +9,7 @@ type CalvinStep<'a> = StepView<'a, Calvin>;
 /// Sentence that describes a step; `None` where the generic description is enough.
 pub fn tell(step: &CalvinStep<'_>) -> Option<String> {
     let (me, after) = (step.me, step.after);
-    if step.ran_line("recover") && !after.placement.is_spare() {
+    if step.ran_line(label::RECOVER) && !after.placement.is_spare() {
         return Some(format!("{me} has only its input log: it starts over, and asks for all that it was sent."));
     }
     let before = step.before?;
@@ -42,11 +42,11 @@ pub fn tell(step: &CalvinStep<'_>) -> Option<String> {
                 read
             }
             Message::Replicate { .. } => format!("{me} logs {from}’s batch and passes it on"),
-            Message::Batch { .. } if step.ran_line("close") && before.collected.is_empty() => {
+            Message::Batch { .. } if step.ran_line(label::CLOSE) && before.collected.is_empty() => {
                 format!("{me} answers with an empty batch")
             }
-            Message::Batch { .. } if step.ran_line("close") => format!("{me} answers with its own batch"),
-            Message::Batch { .. } if step.ran_line("schedule") => {
+            Message::Batch { .. } if step.ran_line(label::CLOSE) => format!("{me} answers with its own batch"),
+            Message::Batch { .. } if step.ran_line(label::SCHEDULE) => {
                 format!("{me} has all batches of epoch {}", after.scheduled_epoch)
             }
             Message::Batch { .. } => format!("{me} keeps {from}’s batch"),
@@ -84,7 +84,7 @@ fn tell_scheduler(step: &CalvinStep<'_>, before: &Calvin) -> String {
             Some(expected) if expected > balance => {
                 format!("{me} runs {one}, and draws a fee of {}", expected - balance)
             }
-            Some(_) if step.ran_line("reads") => {
+            Some(_) if step.ran_line(label::READS) => {
                 format!("{me} knows both, and commits {one} without a vote: {account}={balance}{next}")
             }
             Some(_) => format!("{me} runs {one}: {account}={balance}{next}"),
@@ -93,7 +93,7 @@ fn tell_scheduler(step: &CalvinStep<'_>, before: &Calvin) -> String {
         ([], [first, second, ..]) if before.lock_queue.is_empty() => {
             format!("{first} comes before {second}, and locks {account}")
         }
-        ([], [first]) if step.ran_line("serve") => {
+        ([], [first]) if step.ran_line(label::SERVE) => {
             format!("{first} locks {account}, and {me} sends {account}={balance}")
         }
         ([], [first]) if before.lock_queue.is_empty() => format!("{first} locks {account}, and waits for a read"),

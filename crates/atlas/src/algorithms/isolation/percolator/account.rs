@@ -1,6 +1,6 @@
 //! The server of one row: three columns, with versions by timestamp.
 
-use super::{Message, Percolator, Timestamp};
+use super::{Message, Percolator, Timestamp, label, reason};
 use crate::sim::prelude::*;
 
 /// The columns of a row.
@@ -31,20 +31,20 @@ impl Account {
     /// `start`.
     pub(super) fn upon_get(&self, from: ProcessId, start: Timestamp, ctx: &mut Ctx<'_>) {
         if let Some(lock_start) = self.lock.filter(|lock_start| *lock_start <= start) {
-            ctx.step("locked");
+            ctx.step(label::LOCKED);
             return ctx.send(from, Message::Locked { start, by: lock_start });
         }
-        ctx.step("get");
+        ctx.step(label::GET);
         ctx.send(from, Message::Value { start, value: self.value_at(start) });
     }
 
     pub(super) fn upon_prewrite(&mut self, from: ProcessId, start: Timestamp, value: u32, ctx: &mut Ctx<'_>) {
         let has_newer_write = self.write.keys().next_back().is_some_and(|commit| *commit >= start);
         if self.lock.is_some() || has_newer_write && !ctx.options().no_conflict_check {
-            ctx.step("conflict");
+            ctx.step(label::CONFLICT);
             return ctx.send(from, Message::Reply { start, done: false });
         }
-        ctx.step("lock");
+        ctx.step(label::LOCK);
         self.lock = Some(start);
         self.data.insert(start, value);
         ctx.send(from, Message::Reply { start, done: true });
@@ -54,10 +54,10 @@ impl Account {
         // A client that finishes another's transaction may find it committed already.
         let is_committed = self.commit_timestamp(start).is_some();
         if self.lock != Some(start) && !is_committed {
-            ctx.step("too late");
+            ctx.step(label::TOO_LATE);
             return ctx.send(from, Message::Reply { start, done: false });
         }
-        ctx.step("show");
+        ctx.step(label::SHOW);
         if !is_committed {
             self.lock = None;
             self.write.insert(commit, start);
@@ -71,7 +71,7 @@ impl Account {
     }
 
     pub(super) fn upon_resolve(&mut self, from: ProcessId, lock_start: Timestamp, ctx: &mut Ctx<'_>) {
-        ctx.step("resolve");
+        ctx.step(label::RESOLVE);
         let commit = self.commit_timestamp(lock_start);
         if commit.is_none() {
             self.erase(lock_start);
@@ -81,9 +81,9 @@ impl Account {
 
     pub(super) fn upon_undo(&mut self, start: Timestamp, ctx: &mut Ctx<'_>) {
         if self.lock != Some(start) {
-            return ctx.ignore("that transaction has no lock here");
+            return ctx.ignore(reason::NO_LOCK_HERE);
         }
-        ctx.step("undo");
+        ctx.step(label::UNDO);
         self.erase(start);
     }
 

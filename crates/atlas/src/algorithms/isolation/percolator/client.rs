@@ -1,6 +1,6 @@
 //! A client: it reads both accounts, locks them, and commits its writes. It also resolves locks that others have left.
 
-use super::{Indication, Message, ORACLE, PRIMARY, Percolator, Request, SECONDARY, Timer, Timestamp};
+use super::{Indication, Message, ORACLE, PRIMARY, Percolator, Request, SECONDARY, Timer, Timestamp, label, reason};
 use crate::sim::prelude::*;
 
 /// A client's variables.
@@ -51,19 +51,19 @@ impl Client {
     }
 
     fn begin(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("begin");
+        ctx.step(label::BEGIN);
         *self = Client { amount: self.amount, phase: Phase::Starting, ..Client::default() };
         ctx.send(ORACLE, Message::When);
     }
 
     fn end_transaction(&mut self, indication: Indication, ctx: &mut Ctx<'_>) {
-        ctx.step("end");
+        ctx.step(label::END);
         *self = Client::default();
         ctx.indicate(indication);
     }
 
     fn start_over(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("abort");
+        ctx.step(label::ABORT);
         ctx.indicate(Indication::Aborted);
         self.begin(ctx);
     }
@@ -75,25 +75,25 @@ impl Client {
                 self.read_missing(ctx);
             }
             Phase::AwaitingCommitTs => {
-                ctx.step("commit");
+                ctx.step(label::COMMIT);
                 self.phase = Phase::Committing(ts);
                 ctx.send(commit_order(ctx)[0], Message::Commit { start: self.start, commit: ts });
             }
-            _ => ctx.ignore("it needs no timestamp"),
+            _ => ctx.ignore(reason::TIMESTAMP_NOT_NEEDED),
         }
     }
 
     fn read_missing(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("read");
+        ctx.step(label::READ);
         let missing = [PRIMARY, SECONDARY].into_iter().filter(|row| !self.balances.contains_key(row));
         ctx.send_all(missing, &Message::Get { start: self.start });
     }
 
     pub(super) fn upon_value(&mut self, from: ProcessId, start: Timestamp, value: u32, ctx: &mut Ctx<'_>) {
         if start != self.start || self.phase != Phase::Reading {
-            return ctx.ignore(TRANSACTION_ENDED);
+            return ctx.ignore(reason::TRANSACTION_ENDED);
         }
-        ctx.step("value");
+        ctx.step(label::VALUE);
         self.balances.insert(from, value);
         let (Some(&primary), Some(&secondary)) = (self.balances.get(&PRIMARY), self.balances.get(&SECONDARY)) else {
             return;
@@ -110,7 +110,7 @@ impl Client {
     }
 
     fn lock(&mut self, row: ProcessId, value: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("prewrite");
+        ctx.step(label::PREWRITE);
         self.phase = Phase::Locking(row);
         ctx.send(row, Message::Prewrite { start: self.start, value });
     }
@@ -118,16 +118,16 @@ impl Client {
     /// Waits before it resolves the lock: the owner may be working, or may have crashed.
     pub(super) fn upon_locked(&mut self, start: Timestamp, lock_start: Timestamp, ctx: &mut Ctx<'_>) {
         if start != self.start || self.phase != Phase::Reading {
-            return ctx.ignore(TRANSACTION_ENDED);
+            return ctx.ignore(reason::TRANSACTION_ENDED);
         }
-        ctx.step("wait");
+        ctx.step(label::WAIT);
         self.blocked_by = Some(lock_start);
         ctx.set_timer(Timer::PatienceOver, ctx.options().patience);
     }
 
     pub(super) fn upon_patience_over(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(lock_start) = self.blocked_by else { return ctx.ignore("it waits for no lock") };
-        ctx.step("clear");
+        let Some(lock_start) = self.blocked_by else { return ctx.ignore(reason::NO_LOCK_AWAITED) };
+        ctx.step(label::CLEAR);
         if ctx.options().skip_primary && !self.balances.contains_key(&SECONDARY) {
             self.blocked_by = None;
             ctx.send(SECONDARY, Message::Undo { start: lock_start });
@@ -146,9 +146,9 @@ impl Client {
     /// Rolls the blocking transaction forward or back at the secondary, as the primary has decided.
     pub(super) fn upon_fate(&mut self, lock_start: Timestamp, commit: Option<Timestamp>, ctx: &mut Ctx<'_>) {
         if self.blocked_by != Some(lock_start) {
-            return ctx.ignore(TRANSACTION_ENDED);
+            return ctx.ignore(reason::TRANSACTION_ENDED);
         }
-        ctx.step("finish");
+        ctx.step(label::FINISH);
         self.stop_waiting(ctx);
         let finish = match commit {
             Some(commit) => Message::Commit { start: lock_start, commit },
@@ -161,14 +161,14 @@ impl Client {
     pub(super) fn upon_reply(&mut self, start: Timestamp, done: bool, ctx: &mut Ctx<'_>) {
         let [_, second_row] = commit_order(ctx);
         match self.phase {
-            _ if start != self.start => ctx.ignore(TRANSACTION_ENDED),
+            _ if start != self.start => ctx.ignore(reason::TRANSACTION_ENDED),
             Phase::Locking(PRIMARY) if done => {
                 let secondary = self.balances.get(&SECONDARY).copied().unwrap_or(0);
                 self.lock(SECONDARY, secondary + self.amount, ctx);
             }
             Phase::Locking(PRIMARY) => self.start_over(ctx),
             Phase::Locking(_) if done => {
-                ctx.step("stamp");
+                ctx.step(label::STAMP);
                 self.phase = Phase::AwaitingCommitTs;
                 ctx.send(ORACLE, Message::When);
             }
@@ -184,10 +184,9 @@ impl Client {
                 ctx.send(second_row, Message::Undo { start });
                 self.start_over(ctx);
             }
-            Phase::Idle | Phase::Starting | Phase::Reading | Phase::AwaitingCommitTs => ctx.ignore(TRANSACTION_ENDED),
+            Phase::Idle | Phase::Starting | Phase::Reading | Phase::AwaitingCommitTs => {
+                ctx.ignore(reason::TRANSACTION_ENDED)
+            }
         }
     }
 }
-
-/// Why a client drops an answer.
-pub(super) const TRANSACTION_ENDED: &str = "that transaction has ended";

@@ -15,7 +15,9 @@ mod account;
 mod appearance;
 mod card;
 mod client;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -154,7 +156,7 @@ impl Algorithm for Percolator {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         match (self, message) {
             (Self::Oracle(last), Message::When) => {
-                ctx.step("issue");
+                ctx.step(label::ISSUE);
                 *last += 1;
                 ctx.send(from, Message::Timestamp { ts: *last });
             }
@@ -172,28 +174,28 @@ impl Algorithm for Percolator {
             (Self::Client(client), Message::Locked { start, by }) => client.upon_locked(start, by, ctx),
             (Self::Client(client), Message::Reply { start, done }) => client.upon_reply(start, done, ctx),
             (Self::Client(client), Message::Fate { by, commit }) => client.upon_fate(by, commit, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
     fn on_timer(&mut self, Timer::PatienceOver: Timer, ctx: &mut Context<'_, Self>) {
         match self {
             Self::Client(client) => client.upon_patience_over(ctx),
-            Self::Oracle(_) | Self::Account(_) => ctx.ignore("it is meant for another part"),
+            Self::Oracle(_) | Self::Account(_) => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => client.upon_request(request, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(ONLY_CLIENTS)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(reason::ONLY_CLIENTS)),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => (client.phase != Phase::Idle).then_some(CLIENT_BUSY),
-            Self::Oracle(_) | Self::Account(_) => Some(ONLY_CLIENTS),
+            Self::Client(client) => (client.phase != Phase::Idle).then_some(reason::CLIENT_BUSY),
+            Self::Oracle(_) | Self::Account(_) => Some(reason::ONLY_CLIENTS),
         }
     }
 
@@ -210,6 +212,3 @@ impl Algorithm for Percolator {
         process > SECONDARY
     }
 }
-
-const ONLY_CLIENTS: &str = "only clients begin transactions";
-const CLIENT_BUSY: &str = "its last transaction has not ended";

@@ -26,20 +26,20 @@ fn tell_account(step: &StepView<'_, Percolator>, from: ProcessId, before: &Accou
     };
     let balance = after.value_at(Timestamp::MAX);
     Some(match message {
-        _ if step.ran_line("locked") => {
+        _ if step.ran_line(label::LOCKED) => {
             format!("{me} is locked by somebody else, who may be about to change it: {from} must wait.")
         }
         Message::Get { start } => {
             format!("{from} began at time {start}, and {me} says what was there then: {}.", before.value_at(*start))
         }
-        Message::Prewrite { value, .. } if step.ran_line("lock") => {
+        Message::Prewrite { value, .. } if step.ran_line(label::LOCK) => {
             format!("{me} is locked for {from}, and has the new amount {value}, which nobody sees yet.")
         }
         Message::Prewrite { .. } if before.lock.is_some() => {
             format!("{me} is locked by somebody else: {from} has to begin again.")
         }
         Message::Prewrite { .. } => format!("{me} has changed since {from} began: {from} has to begin again."),
-        Message::Commit { .. } if step.ran_line("too late") => {
+        Message::Commit { .. } if step.ran_line(label::TOO_LATE) => {
             format!("{from} comes too late: somebody has undone its transaction.")
         }
         Message::Commit { .. } if before.lock == after.lock => format!("That change is visible at {me} already."),

@@ -1,5 +1,6 @@
 //! What RAMP-Fast assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -25,21 +26,21 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Partition"),
-        line("prepare", "upon PREPARE(v):  add v to versions; answer PREPARED"),
-        line("commit", "upon COMMIT(ts):  latestCommit := max(latestCommit, ts); answer COMMITTED"),
-        line("get-latest", "upon GET(⊥):  answer with the version of latestCommit"),
-        line("get-exact", "upon GET(ts):  answer with the version of ts, committed or not"),
+        line(label::PREPARE, "upon PREPARE(v):  add v to versions; answer PREPARED"),
+        line(label::COMMIT, "upon COMMIT(ts):  latestCommit := max(latestCommit, ts); answer COMMITTED"),
+        line(label::GET_LATEST, "upon GET(⊥):  answer with the version of latestCommit"),
+        line(label::GET_EXACT, "upon GET(ts):  answer with the version of ts, committed or not"),
         line("", "Client"),
-        line("put-all", "to write the items W:  ts := a new timestamp"),
-        line("put-all", "    for each i in W:  send PREPARE(i, value, ts, siblings: W without i)"),
-        line("prepared", "upon PREPARED:  if all have answered, send them COMMIT(ts)"),
-        line("committed", "upon COMMITTED:  if all have answered, the write is done"),
-        line("get-all", "to read the items R:  for each i in R, send GET(⊥)"),
-        line("version", "upon VERSION(v) of i:  read[i] := v"),
-        line("repair", "after the first round, for each i in R:"),
-        line("repair", "    ts := highest timestamp of a version read that has i as a sibling"),
-        line("repair", "    if ts > timestamp of read[i]:  send GET(ts)"),
-        line("return", "when no answer is missing:  return read"),
+        line(label::PUT_ALL, "to write the items W:  ts := a new timestamp"),
+        line(label::PUT_ALL, "    for each i in W:  send PREPARE(i, value, ts, siblings: W without i)"),
+        line(label::PREPARED, "upon PREPARED:  if all have answered, send them COMMIT(ts)"),
+        line(label::COMMITTED, "upon COMMITTED:  if all have answered, the write is done"),
+        line(label::GET_ALL, "to read the items R:  for each i in R, send GET(⊥)"),
+        line(label::VERSION, "upon VERSION(v) of i:  read[i] := v"),
+        line(label::REPAIR, "after the first round, for each i in R:"),
+        line(label::REPAIR, "    ts := highest timestamp of a version read that has i as a sibling"),
+        line(label::REPAIR, "    if ts > timestamp of read[i]:  send GET(ts)"),
+        line(label::RETURN, "when no answer is missing:  return read"),
     ],
     simplified: &[
         "Each partition has one item, which begins with 0, and is not replicated. Every read is of all items.",

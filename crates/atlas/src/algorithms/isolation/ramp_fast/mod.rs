@@ -6,7 +6,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -134,9 +136,6 @@ pub struct Options {
     discard_overwritten: bool,
 }
 
-const IS_PARTITION: &str = "it is a partition";
-const NOT_AWAITED: &str = "it does not wait for that";
-
 impl Algorithm for RampFast {
     type Message = Message;
     type Timer = NoTimer;
@@ -177,7 +176,7 @@ impl Algorithm for RampFast {
             (Self::Client(client), Message::Prepared { timestamp }) => client.upon_prepared(from, timestamp, ctx),
             (Self::Client(client), Message::Committed { timestamp }) => client.upon_committed(from, timestamp, ctx),
             (Self::Client(client), Message::Version { version, round }) => client.upon_version(version, round, ctx),
-            _ => ctx.ignore(NOT_AWAITED),
+            _ => ctx.ignore(reason::NOT_AWAITED),
         }
     }
 
@@ -190,13 +189,13 @@ impl Algorithm for RampFast {
                 Request::WriteRest(value) => client.put_all(1..item_count, &|_| value, ctx),
                 Request::ReadAll | Request::Increment => client.get_all(request == Request::Increment, ctx),
             },
-            (reason, _) => ctx.ignore(reason.unwrap_or(IS_PARTITION)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(reason::IS_PARTITION)),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
-        let Self::Client(client) = self else { return Some(IS_PARTITION) };
-        (client.phase != Phase::Idle).then_some("its last transaction goes on")
+        let Self::Client(client) = self else { return Some(reason::IS_PARTITION) };
+        (client.phase != Phase::Idle).then_some(reason::TRANSACTION_IN_PROGRESS)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -219,7 +218,7 @@ impl Partition {
     }
 
     fn upon_prepare(&mut self, from: ProcessId, version: Version, ctx: &mut Context<'_, RampFast>) {
-        ctx.step("prepare");
+        ctx.step(label::PREPARE);
         let timestamp = version.timestamp;
         if self.version(timestamp).is_none() {
             self.versions.insert(self.versions.partition_point(|stored| stored.timestamp < timestamp), version);
@@ -232,7 +231,7 @@ impl Partition {
 
     /// The highest timestamp wins, so the order in which commits arrive does not matter.
     fn upon_commit(&mut self, from: ProcessId, timestamp: Timestamp, ctx: &mut Context<'_, RampFast>) {
-        ctx.step("commit");
+        ctx.step(label::COMMIT);
         if self.version(timestamp).is_some() {
             self.latest_commit = self.latest_commit.max(timestamp);
         }
@@ -244,7 +243,7 @@ impl Partition {
 
     /// Sends the version asked for, or else the latest committed one. A version can be missing only under a variant.
     fn upon_get(&self, from: ProcessId, timestamp: Option<Timestamp>, round: Round, ctx: &mut Context<'_, RampFast>) {
-        ctx.step(if timestamp.is_some() { "get-exact" } else { "get-latest" });
+        ctx.step(if timestamp.is_some() { label::GET_EXACT } else { label::GET_LATEST });
         let exact = timestamp.and_then(|timestamp| self.version(timestamp));
         if let Some(version) = exact.or(self.version(self.latest_commit)) {
             ctx.send(from, Message::Version { version: version.clone(), round });
@@ -259,7 +258,7 @@ impl Client {
         value_of: &dyn Fn(Item) -> u32,
         ctx: &mut Context<'_, RampFast>,
     ) {
-        ctx.step("put-all");
+        ctx.step(label::PUT_ALL);
         self.timestamp = self.next_timestamp(ctx);
         self.write_set = items.map(ProcessId).collect();
         (self.phase, self.awaited) = (Phase::Preparing, self.write_set.clone());
@@ -280,9 +279,9 @@ impl Client {
 
     fn upon_prepared(&mut self, from: Item, timestamp: Timestamp, ctx: &mut Context<'_, RampFast>) {
         if (self.phase, self.timestamp) != (Phase::Preparing, timestamp) || !self.awaited.remove(&from) {
-            return ctx.ignore(NOT_AWAITED);
+            return ctx.ignore(reason::NOT_AWAITED);
         }
-        ctx.step("prepared");
+        ctx.step(label::PREPARED);
         if self.awaited.is_empty() {
             (self.phase, self.awaited) = (Phase::Committing, self.write_set.clone());
             ctx.send_all(self.write_set.iter().copied(), &Message::Commit { timestamp });
@@ -291,9 +290,9 @@ impl Client {
 
     fn upon_committed(&mut self, from: Item, timestamp: Timestamp, ctx: &mut Context<'_, RampFast>) {
         if (self.phase, self.timestamp) != (Phase::Committing, timestamp) || !self.awaited.remove(&from) {
-            return ctx.ignore(NOT_AWAITED);
+            return ctx.ignore(reason::NOT_AWAITED);
         }
-        ctx.step("committed");
+        ctx.step(label::COMMITTED);
         if self.awaited.is_empty() {
             self.phase = Phase::Idle;
             self.read.clear();
@@ -302,7 +301,7 @@ impl Client {
     }
 
     fn get_all(&mut self, is_increment: bool, ctx: &mut Context<'_, RampFast>) {
-        ctx.step("get-all");
+        ctx.step(label::GET_ALL);
         (self.phase, self.is_increment) = (Phase::Reading, is_increment);
         self.round += 1;
         self.read.clear();
@@ -316,9 +315,9 @@ impl Client {
 
     fn upon_version(&mut self, version: Version, round: Round, ctx: &mut Context<'_, RampFast>) {
         if !self.is_reading() || round != self.round || !self.awaited.remove(&version.item) {
-            return ctx.ignore(NOT_AWAITED);
+            return ctx.ignore(reason::NOT_AWAITED);
         }
-        ctx.step("version");
+        ctx.step(label::VERSION);
         self.timestamp = self.timestamp.max(version.timestamp);
         self.read.retain(|read| read.item != version.item);
         self.read.insert(self.read.partition_point(|read| read.item < version.item), version);
@@ -341,7 +340,7 @@ impl Client {
         for read in &self.read {
             let required_timestamp = self.newest_with_sibling(read.item).map_or(0, |sibling| sibling.timestamp);
             if required_timestamp > read.timestamp {
-                ctx.step("repair");
+                ctx.step(label::REPAIR);
                 (self.phase, self.round) = (Phase::Repairing, round);
                 self.awaited.insert(read.item);
                 ctx.send(read.item, Message::Get { timestamp: Some(required_timestamp), round });
@@ -350,7 +349,7 @@ impl Client {
     }
 
     fn end_read(&mut self, ctx: &mut Context<'_, RampFast>) {
-        ctx.step("return");
+        ctx.step(label::RETURN);
         if self.is_increment {
             let read = self.read.clone();
             return self.put_all(0..read.len() as u16, &|item| read[usize::from(item.0)].value.saturating_add(1), ctx);

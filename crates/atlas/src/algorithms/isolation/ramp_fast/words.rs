@@ -9,8 +9,8 @@ type RampStep<'a> = StepView<'a, RampFast>;
 pub fn tell(step: &RampStep<'_>) -> Option<String> {
     let me = step.me;
     match (step.ignore_reason(), step.before?, step.after) {
-        (Some(IS_PARTITION), ..) => Some(format!("{me} is a partition: only clients run transactions.")),
-        (Some(NOT_AWAITED), ..) => Some(format!("{me} does not wait for this answer: nothing changes.")),
+        (Some(reason::IS_PARTITION), ..) => Some(format!("{me} is a partition: only clients run transactions.")),
+        (Some(reason::NOT_AWAITED), ..) => Some(format!("{me} does not wait for this answer: nothing changes.")),
         (Some(_), ..) => Some(format!("{me} has to finish its last transaction first.")),
         (None, RampFast::Partition(before), RampFast::Partition(after)) => tell_partition(step, before, after),
         (None, RampFast::Client(before), RampFast::Client(after)) => tell_client(step, before, after),

@@ -1,5 +1,6 @@
 //! What the doctors' rota assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -30,18 +31,18 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Doctor"),
-        line("begin", "upon SIGN OFF or SIGN ON:  send READ to the database"),
-        line("stay", "upon ROWS(s, on call), to sign off, and nobody else is on call:  stay"),
-        line("decide", "upon ROWS(s, on call), otherwise:  take the time to decide"),
-        line("write", "when it is decided:  send COMMIT(s, own row)"),
-        line("done", "upon REPLY(committed):  the rota is changed"),
-        line("again", "upon REPLY(aborted):  begin again, with another READ"),
+        line(label::BEGIN, "upon SIGN OFF or SIGN ON:  send READ to the database"),
+        line(label::STAY, "upon ROWS(s, on call), to sign off, and nobody else is on call:  stay"),
+        line(label::DECIDE, "upon ROWS(s, on call), otherwise:  take the time to decide"),
+        line(label::WRITE, "when it is decided:  send COMMIT(s, own row)"),
+        line(label::DONE, "upon REPLY(committed):  the rota is changed"),
+        line(label::AGAIN, "upon REPLY(aborted):  begin again, with another READ"),
         line("", "Database"),
-        line("read", "upon READ from d:  s := number of the last commit; send ROWS(s, who is on call) to d"),
-        line("abort", "upon COMMIT(s, row) from d, a row that d has read was written after s:"),
-        line("abort", "    send REPLY(aborted) to d"),
-        line("commit", "upon COMMIT(s, row) from d, otherwise:"),
-        line("commit", "    write the row of d; send REPLY(committed) to d"),
+        line(label::READ, "upon READ from d:  s := number of the last commit; send ROWS(s, who is on call) to d"),
+        line(label::ABORT, "upon COMMIT(s, row) from d, a row that d has read was written after s:"),
+        line(label::ABORT, "    send REPLY(aborted) to d"),
+        line(label::COMMIT, "upon COMMIT(s, row) from d, otherwise:"),
+        line(label::COMMIT, "    write the row of d; send REPLY(committed) to d"),
     ],
     simplified: &[
         "Every transaction reads the whole rota, and writes a row of its own. So the one check of snapshot isolation, that of \

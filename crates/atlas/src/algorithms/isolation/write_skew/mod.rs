@@ -8,7 +8,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -163,30 +165,30 @@ impl Algorithm for WriteSkew {
             }
             (Self::Doctor(doctor), Message::Rows { snapshot, on_call }) => doctor.upon_rows(snapshot, &on_call, ctx),
             (Self::Doctor(doctor), Message::Reply { committed }) => doctor.upon_reply(committed, ctx),
-            _ => ctx.ignore("it is for the other side"),
+            _ => ctx.ignore(reason::FOR_OTHER_SIDE),
         }
     }
 
     fn on_timer(&mut self, Timer::DecisionDue: Timer, ctx: &mut Context<'_, Self>) {
         match self {
             Self::Doctor(doctor) => doctor.upon_decision_due(ctx),
-            Self::Database(_) => ctx.ignore("it is for the other side"),
+            Self::Database(_) => ctx.ignore(reason::FOR_OTHER_SIDE),
         }
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match (self.refusal(&request), self) {
             (None, Self::Doctor(doctor)) => doctor.begin(request == Request::SignOn, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(IS_DATABASE)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(reason::IS_DATABASE)),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        let Self::Doctor(doctor) = self else { return Some(IS_DATABASE) };
+        let Self::Doctor(doctor) = self else { return Some(reason::IS_DATABASE) };
         match (doctor.transaction, request) {
-            (Transaction::None, Request::SignOff) => (!doctor.on_call).then_some("it is off call already"),
-            (Transaction::None, Request::SignOn) => doctor.on_call.then_some("it is on call already"),
-            _ => Some("its last request goes on"),
+            (Transaction::None, Request::SignOff) => (!doctor.on_call).then_some(reason::ALREADY_OFF_CALL),
+            (Transaction::None, Request::SignOn) => doctor.on_call.then_some(reason::ALREADY_ON_CALL),
+            _ => Some(reason::REQUEST_IN_PROGRESS),
         }
     }
 
@@ -200,12 +202,10 @@ impl Algorithm for WriteSkew {
     }
 }
 
-const IS_DATABASE: &str = "it is the database";
-
 impl Doctor {
     /// Begins a transaction that wants to set the doctor's row to `on_call`, by reading the rota.
     fn begin(&mut self, on_call: bool, ctx: &mut Context<'_, WriteSkew>) {
-        ctx.step("begin");
+        ctx.step(label::BEGIN);
         self.transaction = Transaction::Reading { on_call };
         ctx.send(DATABASE, Message::Read);
     }
@@ -216,22 +216,22 @@ impl Doctor {
         doctors_on_call: &Set<ProcessId>,
         ctx: &mut Context<'_, WriteSkew>,
     ) {
-        let Transaction::Reading { on_call } = self.transaction else { return ctx.ignore("it has not asked") };
+        let Transaction::Reading { on_call } = self.transaction else { return ctx.ignore(reason::NOT_ASKED) };
         if !on_call && doctors_on_call.iter().all(|doctor| *doctor == ctx.me()) {
-            ctx.step("stay");
+            ctx.step(label::STAY);
             self.transaction = Transaction::None;
             return ctx.indicate(Indication::Stay);
         }
-        ctx.step("decide");
+        ctx.step(label::DECIDE);
         self.transaction = Transaction::Thinking { on_call, snapshot };
         ctx.set_timer(Timer::DecisionDue, ctx.options().think);
     }
 
     fn upon_decision_due(&mut self, ctx: &mut Context<'_, WriteSkew>) {
         let Transaction::Thinking { on_call, snapshot } = self.transaction else {
-            return ctx.ignore("nothing is to be decided");
+            return ctx.ignore(reason::NOTHING_TO_DECIDE);
         };
-        ctx.step("write");
+        ctx.step(label::WRITE);
         self.send_commit(on_call, snapshot, ctx);
     }
 
@@ -242,14 +242,14 @@ impl Doctor {
 
     fn upon_reply(&mut self, committed: bool, ctx: &mut Context<'_, WriteSkew>) {
         let Transaction::Committing { on_call, snapshot } = self.transaction else {
-            return ctx.ignore("it has not asked");
+            return ctx.ignore(reason::NOT_ASKED);
         };
         if committed {
-            ctx.step("done");
+            ctx.step(label::DONE);
             *self = Doctor { on_call, transaction: Transaction::None };
             return ctx.indicate(if on_call { Indication::On } else { Indication::Off });
         }
-        ctx.step("again");
+        ctx.step(label::AGAIN);
         ctx.indicate(Indication::Aborted);
         if ctx.options().keep_snapshot {
             return self.send_commit(on_call, snapshot, ctx);
@@ -264,7 +264,7 @@ impl Database {
     }
 
     fn upon_read(&self, from: ProcessId, ctx: &mut Context<'_, WriteSkew>) {
-        ctx.step("read");
+        ctx.step(label::READ);
         ctx.send(from, Message::Rows { snapshot: self.commits, on_call: self.doctors_on_call() });
     }
 
@@ -279,10 +279,10 @@ impl Database {
         let checks_writes_only = ctx.options().snapshot_isolation;
         let is_validated = |doctor: ProcessId| doctor == from || !checks_writes_only;
         if self.rows.iter().any(|(&doctor, row)| is_validated(doctor) && row.written_at > snapshot) {
-            ctx.step("abort");
+            ctx.step(label::ABORT);
             return ctx.send(from, Message::Reply { committed: false });
         }
-        ctx.step("commit");
+        ctx.step(label::COMMIT);
         self.commits += 1;
         self.rows.insert(from, Row { on_call, written_at: self.commits });
         ctx.send(from, Message::Reply { committed: true });

@@ -23,17 +23,17 @@ fn tell_doctor(step: &StepView<'_, WriteSkew>, before: &Doctor, after: &Doctor) 
     };
     let verb = if others.len() == 1 { "is" } else { "are" };
     Some(match after.transaction {
-        _ if step.ran_line("stay") => format!("Nobody else is on call: {me} has to stay."),
-        _ if step.ran_line("again") && step.ran_line("begin") => {
+        _ if step.ran_line(label::STAY) => format!("Nobody else is on call: {me} has to stay."),
+        _ if step.ran_line(label::AGAIN) && step.ran_line(label::BEGIN) => {
             format!("Somebody was faster, and {me} is aborted: {me} reads the rota once more.")
         }
-        _ if step.ran_line("again") => format!("{me} is aborted, and tries again without reading the rota anew."),
-        _ if step.ran_line("begin") && before.on_call => {
+        _ if step.ran_line(label::AGAIN) => format!("{me} is aborted, and tries again without reading the rota anew."),
+        _ if step.ran_line(label::BEGIN) && before.on_call => {
             format!("{me} wants to sign off, and asks the database, {DATABASE}, who is on call.")
         }
-        _ if step.ran_line("begin") => format!("{me} wants to sign on, and reads the rota first."),
-        _ if step.ran_line("done") && after.on_call => format!("The rota is changed: {me} is on call again."),
-        _ if step.ran_line("done") => format!("The rota is changed: {me} goes off call."),
+        _ if step.ran_line(label::BEGIN) => format!("{me} wants to sign on, and reads the rota first."),
+        _ if step.ran_line(label::DONE) && after.on_call => format!("The rota is changed: {me} is on call again."),
+        _ if step.ran_line(label::DONE) => format!("The rota is changed: {me} goes off call."),
         Transaction::Thinking { on_call: false, .. } => {
             format!("{} {verb} on call too: {me} believes that it can go.", names(&others))
         }
@@ -59,7 +59,7 @@ fn tell_database(step: &StepView<'_, WriteSkew>, before: &Database, after: &Data
             let changed = before.rows.iter().filter(|(doctor, row)| **doctor != from && row.written_at > *snapshot);
             let changed: Vec<ProcessId> = changed.map(|(&doctor, _)| doctor).collect();
             let writers = names(&changed);
-            match step.ran_line("abort") {
+            match step.ran_line(label::ABORT) {
                 true if changed.is_empty() => {
                     format!("{from}’s row has changed since {from} read it: {me} aborts {from}.")
                 }
@@ -82,10 +82,10 @@ fn tell_database(step: &StepView<'_, WriteSkew>, before: &Database, after: &Data
 fn tell_ignored(step: &StepView<'_, WriteSkew>) -> Option<String> {
     let me = step.me;
     Some(match step.ignore_reason()? {
-        IS_DATABASE => format!("{me} is the database: only doctors are on call."),
-        "it is off call already" => format!("{me} is off call already: nothing changes."),
-        "it is on call already" => format!("{me} is on call already: nothing changes."),
-        "its last request goes on" => format!("{me} has asked already, and waits for the answer."),
+        reason::IS_DATABASE => format!("{me} is the database: only doctors are on call."),
+        reason::ALREADY_OFF_CALL => format!("{me} is off call already: nothing changes."),
+        reason::ALREADY_ON_CALL => format!("{me} is on call already: nothing changes."),
+        reason::REQUEST_IN_PROGRESS => format!("{me} has asked already, and waits for the answer."),
         _ => return None,
     })
 }

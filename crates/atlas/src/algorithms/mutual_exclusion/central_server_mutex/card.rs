@@ -1,5 +1,6 @@
 //! What mutual exclusion by a central server assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -32,20 +33,20 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "clients, upon start:  state := RELEASED"),
-        line("want", "upon WANT, state = RELEASED:"),
-        line("want", "    state := WANTED; send REQUEST to the server"),
-        line("enter", "upon GRANT, state = WANTED:"),
-        line("enter", "    state := HELD; enter the critical section"),
-        line("leave", "upon DONE, state = HELD:"),
-        line("leave", "    leave the critical section; state := RELEASED"),
-        line("leave", "    send RELEASE to the server"),
+        line(label::WANT, "upon WANT, state = RELEASED:"),
+        line(label::WANT, "    state := WANTED; send REQUEST to the server"),
+        line(label::ENTER, "upon GRANT, state = WANTED:"),
+        line(label::ENTER, "    state := HELD; enter the critical section"),
+        line(label::LEAVE, "upon DONE, state = HELD:"),
+        line(label::LEAVE, "    leave the critical section; state := RELEASED"),
+        line(label::LEAVE, "    send RELEASE to the server"),
         line("", "server, upon start:  holder := nobody; queue := ⟨⟩"),
-        line("grant", "upon REQUEST from j, holder = nobody:"),
-        line("grant", "    holder := j; send GRANT to j"),
-        line("enqueue", "upon REQUEST from j, holder ≠ nobody:  append j to queue"),
-        line("release", "upon RELEASE from j, holder = j:  holder := nobody"),
-        line("next", "    if queue ≠ ⟨⟩:  holder := the first of queue, taken out"),
-        line("next", "        send GRANT to holder"),
+        line(label::GRANT, "upon REQUEST from j, holder = nobody:"),
+        line(label::GRANT, "    holder := j; send GRANT to j"),
+        line(label::ENQUEUE, "upon REQUEST from j, holder ≠ nobody:  append j to queue"),
+        line(label::RELEASE, "upon RELEASE from j, holder = j:  holder := nobody"),
+        line(label::NEXT, "    if queue ≠ ⟨⟩:  holder := the first of queue, taken out"),
+        line(label::NEXT, "        send GRANT to holder"),
     ],
     simplified: &[
         "The critical section lasts as long as the parameter says; it can also be left earlier by hand.",

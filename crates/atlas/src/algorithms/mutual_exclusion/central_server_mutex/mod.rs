@@ -8,7 +8,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -96,7 +98,7 @@ impl Algorithm for CentralServerMutex {
             (Self::Server(server), Message::Release) => server.upon_release(from, ctx),
             (Self::Client(state), Message::Grant) => upon_grant(state, ctx),
             (Self::Server(_), Message::Grant) | (Self::Client(_), Message::Request | Message::Release) => {
-                ctx.ignore("it is for the other side");
+                ctx.ignore(reason::FOR_OTHER_SIDE);
             }
         }
     }
@@ -109,13 +111,13 @@ impl Algorithm for CentralServerMutex {
         match (self, request) {
             (Self::Client(state), Request::Enter) => upon_want(state, ctx),
             (Self::Client(state), Request::Leave) => upon_done(state, ctx),
-            (Self::Server(_), _) => ctx.ignore(NEVER_ENTERS),
+            (Self::Server(_), _) => ctx.ignore(reason::NEVER_ENTERS),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match self {
-            Self::Server(_) => Some(NEVER_ENTERS),
+            Self::Server(_) => Some(reason::NEVER_ENTERS),
             Self::Client(state) => request.refusal_in(*state),
         }
     }
@@ -134,23 +136,21 @@ impl Algorithm for CentralServerMutex {
     }
 }
 
-const NEVER_ENTERS: &str = "it is the server";
-
 /// A client asks the server for the critical section.
 fn upon_want(state: &mut State, ctx: &mut Context<'_, CentralServerMutex>) {
     if *state != State::Released {
-        return ctx.ignore("it has asked already");
+        return ctx.ignore(reason::ALREADY_ASKED);
     }
-    ctx.step("want");
+    ctx.step(label::WANT);
     *state = State::Wanted;
     ctx.send(SERVER, Message::Request);
 }
 
 fn upon_grant(state: &mut State, ctx: &mut Context<'_, CentralServerMutex>) {
     if *state != State::Wanted {
-        return ctx.ignore("it has not asked");
+        return ctx.ignore(reason::NOT_ASKED);
     }
-    ctx.step("enter");
+    ctx.step(label::ENTER);
     *state = State::Held;
     ctx.indicate(Indication::Enter);
     ctx.set_timer(Timer::SectionDue, ctx.options().section);
@@ -158,9 +158,9 @@ fn upon_grant(state: &mut State, ctx: &mut Context<'_, CentralServerMutex>) {
 
 fn upon_done(state: &mut State, ctx: &mut Context<'_, CentralServerMutex>) {
     if *state != State::Held {
-        return ctx.ignore("it is not inside");
+        return ctx.ignore(reason::NOT_INSIDE);
     }
-    ctx.step("leave");
+    ctx.step(label::LEAVE);
     *state = State::Released;
     ctx.cancel_timer(Timer::SectionDue);
     ctx.indicate(Indication::Leave);
@@ -170,13 +170,13 @@ fn upon_done(state: &mut State, ctx: &mut Context<'_, CentralServerMutex>) {
 impl Server {
     fn upon_request(&mut self, from: ProcessId, ctx: &mut Context<'_, CentralServerMutex>) {
         if self.holder.is_none() || ctx.options().grant_at_once {
-            ctx.step("grant");
+            ctx.step(label::GRANT);
             return self.grant(from, ctx);
         }
         if ctx.options().no_queue {
-            return ctx.ignore("somebody has the critical section");
+            return ctx.ignore(reason::SECTION_TAKEN);
         }
-        ctx.step("enqueue");
+        ctx.step(label::ENQUEUE);
         self.queue.push(from);
     }
 
@@ -187,14 +187,14 @@ impl Server {
 
     fn upon_release(&mut self, from: ProcessId, ctx: &mut Context<'_, CentralServerMutex>) {
         if self.holder != Some(from) {
-            return ctx.ignore("the critical section is not granted to this process");
+            return ctx.ignore(reason::NOT_HOLDER);
         }
-        ctx.step("release");
+        ctx.step(label::RELEASE);
         self.holder = None;
         if self.queue.is_empty() {
             return;
         }
-        ctx.step("next");
+        ctx.step(label::NEXT);
         let next = if ctx.options().last_first { self.queue.len() - 1 } else { 0 };
         let next = self.queue.remove(next);
         self.grant(next, ctx);

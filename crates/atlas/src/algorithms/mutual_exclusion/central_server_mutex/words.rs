@@ -14,13 +14,13 @@ pub fn tell(step: &StepView<'_, CentralServerMutex>) -> Option<String> {
         (CentralServerMutex::Server(_), _) => matches!(step.cause, StepCause::Recovery)
             .then(|| format!("{me} is back, and has forgotten who is inside and who waits.")),
         _ => Some(match step.ignore_reason() {
-            Some("it has not asked") => {
+            Some(reason::NOT_ASKED) => {
                 format!("{from} lets {me} in, but {me} does not want to enter: nothing changes.")
             }
             Some(reason) => return tell_refusal(me, reason),
-            None if step.ran_line("want") => format!("{me} wants to enter, and asks the server, {SERVER}."),
-            None if step.ran_line("enter") => format!("{from} has let {me} in: {me} enters."),
-            None if step.ran_line("leave") => format!("{me} leaves, and tells the server, {SERVER}."),
+            None if step.ran_line(label::WANT) => format!("{me} wants to enter, and asks the server, {SERVER}."),
+            None if step.ran_line(label::ENTER) => format!("{from} has let {me} in: {me} enters."),
+            None if step.ran_line(label::LEAVE) => format!("{me} leaves, and tells the server, {SERVER}."),
             None => return None,
         }),
     }
@@ -34,15 +34,15 @@ fn tell_server(
 ) -> Option<String> {
     let me = step.me;
     Some(match (step.ignore_reason(), before.holder, after.holder) {
-        (Some(NEVER_ENTERS), ..) => format!("{me} is the server: {me} lets others in, and never enters."),
-        (Some("somebody has the critical section"), Some(holder), _) => {
+        (Some(reason::NEVER_ENTERS), ..) => format!("{me} is the server: {me} lets others in, and never enters."),
+        (Some(reason::SECTION_TAKEN), Some(holder), _) => {
             format!("{me} has let {holder} in, and has no queue: {me} forgets {from}’s request.")
         }
-        (Some("the critical section is not granted to this process"), ..) => {
+        (Some(reason::NOT_HOLDER), ..) => {
             format!("{from} has left, but {me} has no note that {from} was inside: nothing changes.")
         }
         (Some(_), ..) => return None,
-        (None, _, Some(next)) if step.ran_line("next") => match before.queue.first() {
+        (None, _, Some(next)) if step.ran_line(label::NEXT) => match before.queue.first() {
             _ if next == from => {
                 format!("{from} has left, and has asked again: {me} lets {from} in once more.")
             }
@@ -51,15 +51,15 @@ fn tell_server(
             }
             _ => format!("{from} has left, so {me} lets {next} in, the last in the queue."),
         },
-        (None, Some(holder), _) if step.ran_line("grant") => {
+        (None, Some(holder), _) if step.ran_line(label::GRANT) => {
             format!("{me} has let {holder} in already, and lets {from} in too.")
         }
-        _ if step.ran_line("grant") => format!("{me} knows of nobody inside: {me} lets {from} in."),
-        (None, Some(holder), _) if step.ran_line("enqueue") => {
+        _ if step.ran_line(label::GRANT) => format!("{me} knows of nobody inside: {me} lets {from} in."),
+        (None, Some(holder), _) if step.ran_line(label::ENQUEUE) => {
             let rank = after.queue.len();
             format!("{holder} is inside, as far as {me} knows: {from} waits at place {rank} in the queue.")
         }
-        _ if step.ran_line("release") => {
+        _ if step.ran_line(label::RELEASE) => {
             format!("{from} has left, and the queue is empty: the next who asks can enter.")
         }
         _ => return None,

@@ -1,5 +1,6 @@
 //! What Lamport's mutual exclusion assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -30,20 +31,20 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  state := RELEASED; clock := 0; queue := ∅"),
-        line("receive", "upon any message (t, j), first of all:  clock := max(clock, t) + 1"),
-        line("want", "upon WANT, state = RELEASED:  (rule 1)"),
-        line("want", "    state := WANTED; clock := clock + 1; stamp := (clock, self)"),
-        line("want", "    queue := queue ∪ {stamp}; send REQUEST(stamp) to all others"),
-        line("request", "upon REQUEST(t, j) from j:  (rule 2)"),
-        line("request", "    queue := queue ∪ {(t, j)}; send ACK(clock, self) to j"),
-        line("leave", "upon DONE, state = HELD:  (rule 3)"),
-        line("leave", "    leave the critical section; state := RELEASED"),
-        line("leave", "    queue := queue ∖ {stamp}; clock := clock + 1"),
-        line("leave", "    send RELEASE(clock, self) to all others"),
-        line("release", "upon RELEASE(t, j) from j:  remove the request of j from queue  (rule 4)"),
-        line("enter", "when state = WANTED, stamp is the first in queue, and a message"),
-        line("enter", "with t > stamp's clock has come from each of the others:  (rule 5)"),
-        line("enter", "    state := HELD; enter the critical section"),
+        line(label::RECEIVE, "upon any message (t, j), first of all:  clock := max(clock, t) + 1"),
+        line(label::WANT, "upon WANT, state = RELEASED:  (rule 1)"),
+        line(label::WANT, "    state := WANTED; clock := clock + 1; stamp := (clock, self)"),
+        line(label::WANT, "    queue := queue ∪ {stamp}; send REQUEST(stamp) to all others"),
+        line(label::REQUEST, "upon REQUEST(t, j) from j:  (rule 2)"),
+        line(label::REQUEST, "    queue := queue ∪ {(t, j)}; send ACK(clock, self) to j"),
+        line(label::LEAVE, "upon DONE, state = HELD:  (rule 3)"),
+        line(label::LEAVE, "    leave the critical section; state := RELEASED"),
+        line(label::LEAVE, "    queue := queue ∖ {stamp}; clock := clock + 1"),
+        line(label::LEAVE, "    send RELEASE(clock, self) to all others"),
+        line(label::RELEASE, "upon RELEASE(t, j) from j:  remove the request of j from queue  (rule 4)"),
+        line(label::ENTER, "when state = WANTED, stamp is the first in queue, and a message"),
+        line(label::ENTER, "with t > stamp's clock has come from each of the others:  (rule 5)"),
+        line(label::ENTER, "    state := HELD; enter the critical section"),
     ],
     simplified: &[
         "The critical section lasts as long as the parameter says; it can also be left earlier by hand.",

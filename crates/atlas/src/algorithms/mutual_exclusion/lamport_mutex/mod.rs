@@ -10,7 +10,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -132,9 +134,9 @@ impl Algorithm for LamportMutex {
 impl LamportMutex {
     fn upon_want(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Released {
-            return ctx.ignore("it has asked already");
+            return ctx.ignore(reason::ALREADY_ASKED);
         }
-        ctx.step("want");
+        ctx.step(label::WANT);
         self.state = State::Wanted;
         let stamp = self.tick(ctx);
         self.stamp = Some(stamp);
@@ -145,7 +147,7 @@ impl LamportMutex {
     }
 
     fn upon_request(&mut self, their_stamp: LamportTimestamp, ctx: &mut Context<'_, Self>) {
-        ctx.step("request");
+        ctx.step(label::REQUEST);
         self.queue.insert(their_stamp);
         if !ctx.options().no_ack {
             let stamp = LamportTimestamp { clock: self.clock, process: ctx.me() };
@@ -155,9 +157,9 @@ impl LamportMutex {
 
     fn upon_done(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Held {
-            return ctx.ignore("it is not inside");
+            return ctx.ignore(reason::NOT_INSIDE);
         }
-        ctx.step("leave");
+        ctx.step(label::LEAVE);
         self.state = State::Released;
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);
@@ -167,7 +169,7 @@ impl LamportMutex {
     }
 
     fn upon_release(&mut self, from: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("release");
+        ctx.step(label::RELEASE);
         self.queue.retain(|request| request.process != from);
     }
 
@@ -179,7 +181,7 @@ impl LamportMutex {
             false => self.queue.first() == Some(&own_stamp),
         };
         if is_first && (self.awaiting.is_empty() || own_queue_only) {
-            ctx.step("enter");
+            ctx.step(label::ENTER);
             self.state = State::Held;
             ctx.indicate(Indication::Enter(own_stamp));
             ctx.set_timer(Timer::SectionDue, section);
@@ -189,7 +191,7 @@ impl LamportMutex {
     /// Advances the Lamport clock upon any message, and stops awaiting a sender whose stamp is later than the own
     /// request.
     fn merge_clock(&mut self, their_stamp: LamportTimestamp, ctx: &mut Context<'_, Self>) {
-        ctx.step("receive");
+        ctx.step(label::RECEIVE);
         self.clock = self.clock.max(their_stamp.clock) + 1;
         if self.stamp.is_some_and(|own_stamp| their_stamp.clock > own_stamp.clock) {
             self.awaiting.remove(&their_stamp.process);

@@ -11,11 +11,11 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
         return tell_refusal(me, reason);
     }
     let from = step.sender().unwrap_or(me);
-    let (other_count, enters) = (usize::from(step.process_count) - 1, step.ran_line("enter"));
+    let (other_count, enters) = (usize::from(step.process_count) - 1, step.ran_line(label::ENTER));
     // Whose request is the first in the queue.
     let queue_head = after.queue.first().map_or(me, |request| request.process);
     Some(match step.cause {
-        _ if step.ran_line("want") && enters => {
+        _ if step.ran_line(label::WANT) && enters => {
             format!("{me} wants to enter, and is first in its own queue: {me} enters at once.")
         }
         _ if enters && !after.awaiting.is_empty() => {
@@ -24,10 +24,10 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
         _ if enters && queue_head != me => {
             format!("{me} has heard from all others, and {queue_head}’s timestamp is not smaller: {me} enters.")
         }
-        _ if enters && step.ran_line("request") => {
+        _ if enters && step.ran_line(label::REQUEST) => {
             format!("With this request {me} has heard from all, and {me} is first in its queue: {me} enters.")
         }
-        _ if enters && step.ran_line("release") => {
+        _ if enters && step.ran_line(label::RELEASE) => {
             format!("{from} has left, and now {me} is first in its queue: {me} enters.")
         }
         _ if enters => format!("{me} has heard from all others, and is first in its queue: {me} enters."),
@@ -43,13 +43,13 @@ pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
                 ),
             }
         }
-        _ if step.ran_line("release") => {
+        _ if step.ran_line(label::RELEASE) => {
             format!("{from} has left: {me} takes {from}’s request out of its queue.")
         }
-        _ if step.ran_line("want") => {
+        _ if step.ran_line(label::WANT) => {
             format!("{me} wants to enter: its request, with timestamp {}, goes to all queues.", after.clock)
         }
-        _ if step.ran_line("leave") => {
+        _ if step.ran_line(label::LEAVE) => {
             format!("{me} leaves, takes its request out of its queue, and tells all others.")
         }
         StepCause::Message { .. } => match (before.awaiting.contains(&from), after.awaiting.contains(&from)) {

@@ -1,5 +1,6 @@
 //! What a lock with a lease assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -37,31 +38,34 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client"),
-        line("ask", "upon UPDATE, idle:  send ACQUIRE to the lock service"),
-        line("open", "upon GRANT(t), asking, t newer than its last token:  store t; send READ(t) to the storage"),
-        line("open", "upon GRANT(t), not asking, t newer than its last token:  store t; if idle, send RELEASE(t)"),
-        line("wait", "upon BUSY, asking:  ask again after a while"),
-        line("work", "upon VALUE(t, v), reading with t:  work on v"),
-        line("too late", "when the work is done, and the own clock says that the lease is over:  send ACQUIRE"),
-        line("save", "when the work is done, otherwise:  send WRITE(t, v + 1)"),
-        line("done", "upon REPLY(t, stored):  the update is done; send RELEASE(its last token)"),
-        line("start over", "upon REPLY(t, refused):  send ACQUIRE"),
-        line("again", "while an answer is missing, every so often:  send the last message again"),
+        line(label::ASK, "upon UPDATE, idle:  send ACQUIRE to the lock service"),
+        line(label::OPEN, "upon GRANT(t), asking, t newer than its last token:  store t; send READ(t) to the storage"),
+        line(label::OPEN, "upon GRANT(t), not asking, t newer than its last token:  store t; if idle, send RELEASE(t)"),
+        line(label::WAIT, "upon BUSY, asking:  ask again after a while"),
+        line(label::WORK, "upon VALUE(t, v), reading with t:  work on v"),
+        line(label::TOO_LATE, "when the work is done, and the own clock says that the lease is over:  send ACQUIRE"),
+        line(label::SAVE, "when the work is done, otherwise:  send WRITE(t, v + 1)"),
+        line(label::DONE, "upon REPLY(t, stored):  the update is done; send RELEASE(its last token)"),
+        line(label::START_OVER, "upon REPLY(t, refused):  send ACQUIRE"),
+        line(label::AGAIN, "while an answer is missing, every so often:  send the last message again"),
         line("", "Lock service"),
-        line("lend", "upon ACQUIRE from c, nobody else has a lease:"),
-        line("lend", "    token := token + 1; c has a lease for a time L; send GRANT(token) to c"),
-        line("busy", "upon ACQUIRE from c, otherwise:  send BUSY to c"),
-        line("release", "upon RELEASE(token):  nobody has a lease"),
-        line("expire", "when the lease runs out:  nobody has a lease"),
-        line("recover", "upon recovery:  token is as stored, and somebody may have a lease for a time L from now on"),
+        line(label::LEND, "upon ACQUIRE from c, nobody else has a lease:"),
+        line(label::LEND, "    token := token + 1; c has a lease for a time L; send GRANT(token) to c"),
+        line(label::BUSY, "upon ACQUIRE from c, otherwise:  send BUSY to c"),
+        line(label::RELEASE, "upon RELEASE(token):  nobody has a lease"),
+        line(label::EXPIRE, "when the lease runs out:  nobody has a lease"),
+        line(
+            label::RECOVER,
+            "upon recovery:  token is as stored, and somebody may have a lease for a time L from now on",
+        ),
         line("", "Storage"),
         line(
-            "refuse",
+            label::REFUSE,
             "upon READ(t) or WRITE(t, v), t has not written, and a greater token was shown:  send REPLY(t, refused)",
         ),
-        line("read", "upon READ(t), otherwise:  note t; send VALUE(t, file)"),
-        line("write", "upon WRITE(t, v), otherwise:  note t; file := v; send REPLY(t, stored)"),
-        line("repeat", "upon WRITE(t, v), stored before:  send REPLY(t, stored)"),
+        line(label::READ, "upon READ(t), otherwise:  note t; send VALUE(t, file)"),
+        line(label::WRITE, "upon WRITE(t, v), otherwise:  note t; file := v; send REPLY(t, stored)"),
+        line(label::REPEAT, "upon WRITE(t, v), stored before:  send REPLY(t, stored)"),
     ],
     simplified: &[
         "In the paper of 1989 leases are for cached files: many clients may read with a lease, and a write waits for them. Here \

@@ -1,6 +1,6 @@
 //! A client's part: it asks for the lock, reads the file, adds 1 to it, and gives the lock back.
 
-use super::{CLIENT_BUSY, Indication, LeaseLock, Message, SERVICE, STORAGE, Stable, Timer, Token};
+use super::{Indication, LeaseLock, Message, SERVICE, STORAGE, Stable, Timer, Token, label, reason};
 use crate::sim::prelude::*;
 
 /// A client's variables.
@@ -31,9 +31,9 @@ type Ctx<'a> = Context<'a, LeaseLock>;
 impl Client {
     pub(super) fn upon_update(&mut self, ctx: &mut Ctx<'_>) {
         if self.state != ClientState::Idle {
-            return ctx.ignore(CLIENT_BUSY);
+            return ctx.ignore(reason::CLIENT_BUSY);
         }
-        ctx.step("ask");
+        ctx.step(label::ASK);
         self.enter_state(ClientState::Asking, ctx);
     }
 
@@ -44,9 +44,9 @@ impl Client {
         // Each token is used once: the storage would confirm a second update with it as a duplicate, without storing
         // it.
         if token <= self.last_token {
-            return ctx.ignore(OLD_GRANT);
+            return ctx.ignore(reason::OLD_GRANT);
         }
-        ctx.step("open");
+        ctx.step(label::OPEN);
         self.last_token = token;
         ctx.store(Stable { token, ..Stable::default() });
         self.enter_state(ClientState::Reading(token), ctx);
@@ -55,9 +55,9 @@ impl Client {
     /// Handles the answer to a repeated ACQUIRE. The service has started a new lease, which only its token releases.
     fn upon_extra_grant(&mut self, token: Token, ctx: &mut Ctx<'_>) {
         if token <= self.last_token || ctx.options().has_version_3_rules {
-            return ctx.ignore(NOT_ASKING);
+            return ctx.ignore(reason::NOT_ASKING);
         }
-        ctx.step("open");
+        ctx.step(label::OPEN);
         self.last_token = token;
         ctx.store(Stable { token, ..Stable::default() });
         if self.state == ClientState::Idle {
@@ -68,51 +68,51 @@ impl Client {
     /// Waits for the retry timer, which asks again.
     pub(super) fn upon_busy(&mut self, ctx: &mut Ctx<'_>) {
         if self.state != ClientState::Asking {
-            return ctx.ignore(NOT_ASKING);
+            return ctx.ignore(reason::NOT_ASKING);
         }
-        ctx.step("wait");
+        ctx.step(label::WAIT);
     }
 
     pub(super) fn upon_content(&mut self, token: Token, value: u32, ctx: &mut Ctx<'_>) {
         if self.state != ClientState::Reading(token) {
-            return ctx.ignore("it has that answer already");
+            return ctx.ignore(reason::DUPLICATE_ANSWER);
         }
-        ctx.step("work");
+        ctx.step(label::WORK);
         self.state = ClientState::Working(token, value);
         ctx.cancel_timer(Timer::AgainDue);
         ctx.set_timer(Timer::WorkDue, ctx.options().work);
     }
 
     pub(super) fn upon_work_due(&mut self, ctx: &mut Ctx<'_>) {
-        let ClientState::Working(token, value) = self.state else { return ctx.ignore("it is not at work") };
+        let ClientState::Working(token, value) = self.state else { return ctx.ignore(reason::NOT_WORKING) };
         if ctx.options().check_clock && ctx.now() >= self.lease_end {
-            ctx.step("too late");
+            ctx.step(label::TOO_LATE);
             return self.enter_state(ClientState::Asking, ctx);
         }
-        ctx.step("save");
+        ctx.step(label::SAVE);
         self.enter_state(ClientState::Writing(token, value + 1), ctx);
     }
 
     pub(super) fn upon_reply(&mut self, token: Token, stored: bool, ctx: &mut Ctx<'_>) {
         match self.state {
             ClientState::Reading(own_token) | ClientState::Writing(own_token, _) if own_token == token && !stored => {
-                ctx.step("start over");
+                ctx.step(label::START_OVER);
                 ctx.indicate(Indication::Refused(token));
                 self.enter_state(ClientState::Asking, ctx);
             }
             ClientState::Writing(own_token, value) if own_token == token => {
-                ctx.step("done");
+                ctx.step(label::DONE);
                 self.state = ClientState::Idle;
                 ctx.cancel_timer(Timer::AgainDue);
                 ctx.indicate(Indication::Done(value));
                 ctx.send(SERVICE, Message::Release { token: self.last_token });
             }
-            _ => ctx.ignore("it has that answer already"),
+            _ => ctx.ignore(reason::DUPLICATE_ANSWER),
         }
     }
 
     pub(super) fn upon_retry_due(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("again");
+        ctx.step(label::AGAIN);
         self.enter_state(self.state, ctx);
     }
 
@@ -133,9 +133,3 @@ impl Client {
         ctx.set_timer(Timer::AgainDue, ctx.options().retry);
     }
 }
-
-/// Why a client drops an answer of the lock service.
-pub(super) const NOT_ASKING: &str = "it does not wait for the lock";
-
-/// Why a client drops a GRANT that comes twice, or after a later one.
-pub(super) const OLD_GRANT: &str = "it has had this token or a newer one";

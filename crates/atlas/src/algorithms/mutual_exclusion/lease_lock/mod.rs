@@ -14,7 +14,9 @@
 mod appearance;
 mod card;
 mod client;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod service;
 mod storage;
@@ -186,7 +188,7 @@ impl Algorithm for LeaseLock {
             (Self::Client(client), Message::Busy) => client.upon_busy(ctx),
             (Self::Client(client), Message::Content { token, value }) => client.upon_content(token, value, ctx),
             (Self::Client(client), Message::Reply { token, stored }) => client.upon_reply(token, stored, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
@@ -195,21 +197,21 @@ impl Algorithm for LeaseLock {
             (Self::Service(service), Timer::LeaseDue) => service.upon_lease_due(ctx),
             (Self::Client(client), Timer::WorkDue) => client.upon_work_due(ctx),
             (Self::Client(client), Timer::AgainDue) => client.upon_retry_due(ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
     fn on_request(&mut self, Request::Update: Request, ctx: &mut Context<'_, Self>) {
         match self {
             Self::Client(client) => client.upon_update(ctx),
-            Self::Service(_) | Self::Storage(_) => ctx.ignore(ONLY_CLIENTS),
+            Self::Service(_) | Self::Storage(_) => ctx.ignore(reason::ONLY_CLIENTS),
         }
     }
 
     fn refusal(&self, Request::Update: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => (client.state != ClientState::Idle).then_some(CLIENT_BUSY),
-            Self::Service(_) | Self::Storage(_) => Some(ONLY_CLIENTS),
+            Self::Client(client) => (client.state != ClientState::Idle).then_some(reason::CLIENT_BUSY),
+            Self::Service(_) | Self::Storage(_) => Some(reason::ONLY_CLIENTS),
         }
     }
 
@@ -230,6 +232,3 @@ impl Algorithm for LeaseLock {
         process > STORAGE
     }
 }
-
-const ONLY_CLIENTS: &str = "only clients change the file";
-const CLIENT_BUSY: &str = "it is at an update already";

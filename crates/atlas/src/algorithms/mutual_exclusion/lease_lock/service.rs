@@ -1,6 +1,6 @@
 //! The lock service's part: it lends the lock to one client at a time, and for a limited time.
 
-use super::{Indication, LeaseLock, Message, Stable, Timer, Token};
+use super::{Indication, LeaseLock, Message, Stable, Timer, Token, label, reason};
 use crate::sim::prelude::*;
 
 /// The lock service's variables.
@@ -28,10 +28,10 @@ impl Service {
     pub(super) fn upon_acquire(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         // A holder that asks again has missed its GRANT, and gets a new one.
         if self.lease != Lease::None && self.lease != Lease::HeldBy(from) {
-            ctx.step("busy");
+            ctx.step(label::BUSY);
             return ctx.send(from, Message::Busy);
         }
-        ctx.step("lend");
+        ctx.step(label::LEND);
         self.token += 1;
         self.lease = Lease::HeldBy(from);
         let token = self.token;
@@ -46,9 +46,9 @@ impl Service {
     /// Ends the lease with this token, even if its holder was forgotten in a crash.
     pub(super) fn upon_release(&mut self, token: Token, ctx: &mut Ctx<'_>) {
         if self.lease == Lease::None || token != self.token {
-            return ctx.ignore("that lease is over");
+            return ctx.ignore(reason::LEASE_EXPIRED);
         }
-        ctx.step("release");
+        ctx.step(label::RELEASE);
         self.lease = Lease::None;
         ctx.cancel_timer(Timer::LeaseDue);
         ctx.indicate(Indication::Free);
@@ -56,15 +56,15 @@ impl Service {
 
     pub(super) fn upon_lease_due(&mut self, ctx: &mut Ctx<'_>) {
         if self.lease == Lease::None {
-            return ctx.ignore("nobody has the lock");
+            return ctx.ignore(reason::LOCK_NOT_HELD);
         }
-        ctx.step("expire");
+        ctx.step(label::EXPIRE);
         self.lease = Lease::None;
         ctx.indicate(Indication::Expired);
     }
 
     pub(super) fn upon_recovery(token: Token, ctx: &mut Ctx<'_>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         let token = if ctx.options().forget_tokens { 0 } else { token };
         if ctx.options().lend_after_restart {
             return Service { token, lease: Lease::None };

@@ -1,6 +1,6 @@
 //! The storage's part: it has the file, and refuses whoever comes with an older token than somebody before.
 
-use super::{LeaseLock, Message, Stable, Token};
+use super::{LeaseLock, Message, Stable, Token, label};
 use crate::sim::prelude::*;
 
 /// The storage's variables, which are on its disk as well.
@@ -25,7 +25,7 @@ impl Storage {
         if self.is_fenced_off(token, ctx) && !self.write_tokens.contains(&token) {
             return refuse(from, token, ctx);
         }
-        ctx.step("read");
+        ctx.step(label::READ);
         if token > self.greatest_token && !ctx.options().fence_writes_only {
             self.greatest_token = token;
             self.store(ctx);
@@ -35,13 +35,13 @@ impl Storage {
 
     pub(super) fn upon_write(&mut self, from: ProcessId, token: Token, value: u32, ctx: &mut Ctx<'_>) {
         if self.write_tokens.contains(&token) {
-            ctx.step("repeat");
+            ctx.step(label::REPEAT);
             return ctx.send(from, Message::Reply { token, stored: true });
         }
         if self.is_fenced_off(token, ctx) {
             return refuse(from, token, ctx);
         }
-        ctx.step("write");
+        ctx.step(label::WRITE);
         self.value = value;
         self.greatest_token = self.greatest_token.max(token);
         self.write_tokens.insert(token);
@@ -59,6 +59,6 @@ impl Storage {
 }
 
 fn refuse(from: ProcessId, token: Token, ctx: &mut Ctx<'_>) {
-    ctx.step("refuse");
+    ctx.step(label::REFUSE);
     ctx.send(from, Message::Reply { token, stored: false });
 }

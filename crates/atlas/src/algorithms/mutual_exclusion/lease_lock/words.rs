@@ -31,24 +31,24 @@ fn tell_service(
     }
     let Some(LeaseLock::Service(before)) = before else { return None };
     Some(match before.lease {
-        Lease::HeldBy(holder) if step.ran_line("lend") && holder == from => {
+        Lease::HeldBy(holder) if step.ran_line(label::LEND) && holder == from => {
             format!("{from} has the lock already, and asks again: {me} lends it anew, with token {token}.")
         }
-        _ if step.ran_line("lend") => {
+        _ if step.ran_line(label::LEND) => {
             format!("Nobody has the lock: {me} lends it to {from} for a while, with token {token}.")
         }
-        Lease::HeldBy(holder) if step.ran_line("busy") => format!("{holder} has the lock: {from} must wait."),
-        _ if step.ran_line("busy") => {
+        Lease::HeldBy(holder) if step.ran_line(label::BUSY) => format!("{holder} has the lock: {from} must wait."),
+        _ if step.ran_line(label::BUSY) => {
             format!("{me} does not know who has the lock since it crashed: {from} must wait.")
         }
-        _ if step.ran_line("release") => format!("{from} has given the lock back: whoever asks next gets it."),
-        Lease::HeldBy(holder) if step.ran_line("expire") => {
+        _ if step.ran_line(label::RELEASE) => format!("{from} has given the lock back: whoever asks next gets it."),
+        Lease::HeldBy(holder) if step.ran_line(label::EXPIRE) => {
             format!(
                 "{holder} has had the lock for {}: {me} takes it back, and {holder} does not notice.",
                 timer_duration(step)
             )
         }
-        _ if step.ran_line("expire") => {
+        _ if step.ran_line(label::EXPIRE) => {
             "By now every earlier lease is over: whoever asks next gets the lock.".to_owned()
         }
         _ => return None,
@@ -62,19 +62,19 @@ fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, before: &Storag
     };
     let value = after.value;
     Some(match *token < greatest_token {
-        _ if step.ran_line("refuse") => {
+        _ if step.ran_line(label::REFUSE) => {
             format!("{from} comes with token {token}, but {me} has seen token {greatest_token}: {me} refuses.")
         }
-        _ if step.ran_line("repeat") => {
+        _ if step.ran_line(label::REPEAT) => {
             format!("{me} has stored this with token {token} already, and only answers again.")
         }
-        true if step.ran_line("write") => {
+        true if step.ran_line(label::WRITE) => {
             format!("{from}’s token {token} is old, but {me} does not look: the file now says {value}.")
         }
-        false if step.ran_line("write") && *token == greatest_token => {
+        false if step.ran_line(label::WRITE) && *token == greatest_token => {
             format!("Nobody has come with a newer token than {from}’s {token}: the file now says {value}.")
         }
-        _ if step.ran_line("write") => format!("{from} writes with token {token}: the file now says {value}."),
+        _ if step.ran_line(label::WRITE) => format!("{from} writes with token {token}: the file now says {value}."),
         _ if before.write_tokens.contains(token) => {
             format!("Token {token} has written already: {me} only sends what the file says.")
         }
@@ -89,7 +89,7 @@ fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, before: &Storag
 fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, after: &Client) -> Option<String> {
     let me = step.me;
     let was_asking = matches!(step.before, Some(LeaseLock::Client(before)) if before.state == ClientState::Asking);
-    let is_extra_grant = step.ran_line("open") && !was_asking;
+    let is_extra_grant = step.ran_line(label::OPEN) && !was_asking;
     let retry_sentence = match after.state {
         ClientState::Asking => format!("{me} still wants the lock, and asks {SERVICE} again."),
         _ => format!("No answer from {STORAGE} yet: {me} sends its message again."),
@@ -101,16 +101,18 @@ fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, after: &Client) 
         _ if is_extra_grant => {
             format!("{me} gets another GRANT, so it will release token {} when it is done.", after.last_token)
         }
-        _ if step.ran_line("again") => retry_sentence,
-        _ if step.ran_line("ask") => format!("{me} wants to add 1 to the number in the file: {me} asks for the lock."),
-        _ if step.ran_line("wait") => format!("Somebody else has the lock: {me} will ask again."),
-        _ if step.ran_line("too late") => {
+        _ if step.ran_line(label::AGAIN) => retry_sentence,
+        _ if step.ran_line(label::ASK) => {
+            format!("{me} wants to add 1 to the number in the file: {me} asks for the lock.")
+        }
+        _ if step.ran_line(label::WAIT) => format!("Somebody else has the lock: {me} will ask again."),
+        _ if step.ran_line(label::TOO_LATE) => {
             format!("{me}’s clock says that its lease is over: {me} does not write, and asks again.")
         }
-        _ if step.ran_line("start over") => {
+        _ if step.ran_line(label::START_OVER) => {
             format!("{from} has refused the old token: {me} has to begin again, and asks for the lock.")
         }
-        _ if step.ran_line("done") => format!("The new number is stored: {me} gives the lock back."),
+        _ if step.ran_line(label::DONE) => format!("The new number is stored: {me} gives the lock back."),
         ClientState::Reading(token) => format!("{me} has the lock, with token {token}: {me} reads the file first."),
         ClientState::Working(_, value) => format!("The file says {value}: {me} begins to work on the next number."),
         ClientState::Writing(token, value) => {
@@ -123,14 +125,14 @@ fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, after: &Client) 
 fn tell_ignored(step: &StepView<'_, LeaseLock>, from: ProcessId) -> Option<String> {
     let me = step.me;
     Some(match step.ignore_reason()? {
-        ONLY_CLIENTS => format!("{me} never changes the file: only clients do."),
-        CLIENT_BUSY => format!("{me} is at an update already: asking twice changes nothing."),
-        "that lease is over" => {
+        reason::ONLY_CLIENTS => format!("{me} never changes the file: only clients do."),
+        reason::CLIENT_BUSY => format!("{me} is at an update already: asking twice changes nothing."),
+        reason::LEASE_EXPIRED => {
             format!("{me} ignores {from}’s RELEASE because the lease with that token has already ended.")
         }
-        client::OLD_GRANT => format!("This token is not new, and each is good for one update only: {me} waits on."),
-        client::NOT_ASKING => format!("{me} does not wait for the lock any more: {from}’s answer changes nothing."),
-        "it has that answer already" => format!("{from}’s answer comes a second time: {me} has gone on already."),
+        reason::OLD_GRANT => format!("This token is not new, and each is good for one update only: {me} waits on."),
+        reason::NOT_ASKING => format!("{me} does not wait for the lock any more: {from}’s answer changes nothing."),
+        reason::DUPLICATE_ANSWER => format!("{from}’s answer comes a second time: {me} has gone on already."),
         _ => return None,
     })
 }

@@ -1,5 +1,6 @@
 //! What Maekawa's algorithm assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -35,25 +36,28 @@ pub const CARD: Card = Card {
         ("from one process leaving to the next entering", "2 message delays: RELEASE and LOCKED"),
     ],
     pseudocode: &[
-        line("want", "upon WANT, state = RELEASED:"),
-        line("want", "    state := WANTED; clock := clock + 1; r := (clock, self)"),
-        line("want", "    send REQUEST(r) to quorum"),
-        line("locked", "upon LOCKED(r) from j:  locked := locked ∪ {j}; failed := failed ∖ {j}"),
-        line("enter", "    if locked = quorum:  state := HELD; enter the critical section"),
-        line("failed", "upon FAILED(r) from j:  failed := failed ∪ {j}"),
-        line("inquired", "upon INQUIRE(r) from j, state = WANTED:  inquired := inquired ∪ {j}"),
-        line("yield", "when failed ≠ ∅, for every j in inquired:"),
-        line("yield", "    move j from locked and inquired to failed; send YIELD(r) to j"),
-        line("leave", "upon DONE, state = HELD:"),
-        line("leave", "    leave the critical section; state := RELEASED; send RELEASE(r) to quorum"),
+        line(label::WANT, "upon WANT, state = RELEASED:"),
+        line(label::WANT, "    state := WANTED; clock := clock + 1; r := (clock, self)"),
+        line(label::WANT, "    send REQUEST(r) to quorum"),
+        line(label::LOCKED, "upon LOCKED(r) from j:  locked := locked ∪ {j}; failed := failed ∖ {j}"),
+        line(label::ENTER, "    if locked = quorum:  state := HELD; enter the critical section"),
+        line(label::FAILED, "upon FAILED(r) from j:  failed := failed ∪ {j}"),
+        line(label::INQUIRED, "upon INQUIRE(r) from j, state = WANTED:  inquired := inquired ∪ {j}"),
+        line(label::YIELD, "when failed ≠ ∅, for every j in inquired:"),
+        line(label::YIELD, "    move j from locked and inquired to failed; send YIELD(r) to j"),
+        line(label::LEAVE, "upon DONE, state = HELD:"),
+        line(label::LEAVE, "    leave the critical section; state := RELEASED; send RELEASE(r) to quorum"),
         line("", "members, upon REQUEST(r):  clock := max(clock, r's clock)"),
-        line("lock", "    if lock = nobody:  lock := r; send LOCKED(r) to its sender"),
+        line(label::LOCK, "    if lock = nobody:  lock := r; send LOCKED(r) to its sender"),
         line("", "    else:  put r into queue, and"),
-        line("fail", "        if lock or another request in queue is before r:  send FAILED(r)"),
-        line("displace", "        else:  if the first in queue until now is before lock:  send FAILED to its sender"),
-        line("inquire", "            send INQUIRE(lock) to its sender, if not done yet"),
-        line("yielded", "upon YIELD(lock):  put lock back into queue, and as below"),
-        line("release", "upon RELEASE(lock):  lock := nobody; then lock for the first in queue, as above"),
+        line(label::FAIL, "        if lock or another request in queue is before r:  send FAILED(r)"),
+        line(
+            label::DISPLACE,
+            "        else:  if the first in queue until now is before lock:  send FAILED to its sender",
+        ),
+        line(label::INQUIRE, "            send INQUIRE(lock) to its sender, if not done yet"),
+        line(label::YIELDED, "upon YIELD(lock):  put lock back into queue, and as below"),
+        line(label::RELEASE, "upon RELEASE(lock):  lock := nobody; then lock for the first in queue, as above"),
     ],
     simplified: &[
         "The critical section lasts as long as the parameter says; it can also be left earlier by hand.",

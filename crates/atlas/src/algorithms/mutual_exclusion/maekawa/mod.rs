@@ -9,8 +9,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
 mod quorums;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -133,7 +135,7 @@ impl Algorithm for Maekawa {
             Message::Locked(request) | Message::Failed(request) | Message::Inquire(request)
                 if self.state != State::Wanted || self.stamp != Some(request) =>
             {
-                ctx.ignore("this request does not wait any more");
+                ctx.ignore(reason::REQUEST_NOT_WAITING);
             }
             Message::Locked(_) => self.upon_locked(from, ctx),
             Message::Failed(_) => self.upon_failed(from, ctx),
@@ -171,9 +173,9 @@ impl Algorithm for Maekawa {
 impl Maekawa {
     fn upon_want(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Released {
-            return ctx.ignore("it has asked already");
+            return ctx.ignore(reason::ALREADY_ASKED);
         }
-        ctx.step("want");
+        ctx.step(label::WANT);
         self.state = State::Wanted;
         self.clock += 1;
         let stamp = LamportTimestamp { clock: self.clock, process: ctx.me() };
@@ -182,11 +184,11 @@ impl Maekawa {
     }
 
     fn upon_locked(&mut self, member: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("locked");
+        ctx.step(label::LOCKED);
         self.locked.insert(member);
         self.failed.remove(&member);
         if self.locked == self.quorum {
-            ctx.step("enter");
+            ctx.step(label::ENTER);
             self.state = State::Held;
             ctx.indicate(Indication::Enter);
             ctx.set_timer(Timer::SectionDue, ctx.options().section);
@@ -194,13 +196,13 @@ impl Maekawa {
     }
 
     fn upon_failed(&mut self, member: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("failed");
+        ctx.step(label::FAILED);
         self.failed.insert(member);
         self.try_yield(ctx);
     }
 
     fn upon_inquire(&mut self, member: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("inquired");
+        ctx.step(label::INQUIRED);
         self.inquired.insert(member);
         self.try_yield(ctx);
     }
@@ -209,7 +211,7 @@ impl Maekawa {
     /// still succeed.
     fn try_yield(&mut self, ctx: &mut Context<'_, Self>) {
         let Some(stamp) = self.stamp.filter(|_| !self.failed.is_empty() && !self.inquired.is_empty()) else { return };
-        ctx.step("yield");
+        ctx.step(label::YIELD);
         let inquired = std::mem::take(&mut self.inquired);
         self.locked.retain(|member| !inquired.contains(member));
         self.failed.extend(inquired.iter().copied());
@@ -219,8 +221,8 @@ impl Maekawa {
     }
 
     fn upon_done(&mut self, ctx: &mut Context<'_, Self>) {
-        let (State::Held, Some(stamp)) = (self.state, self.stamp) else { return ctx.ignore("it is not inside") };
-        ctx.step("leave");
+        let (State::Held, Some(stamp)) = (self.state, self.stamp) else { return ctx.ignore(reason::NOT_INSIDE) };
+        ctx.step(label::LEAVE);
         self.state = State::Released;
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);
@@ -255,42 +257,42 @@ impl Maekawa {
         let queue_head = self.queue.first().copied();
         self.queue.insert(request);
         if request > locked_for || queue_head.is_some_and(|queue_head| request > queue_head) {
-            ctx.step("fail");
+            ctx.step(label::FAIL);
             return self.send(request.process, Message::Failed(request), ctx);
         }
         if let Some(displaced) =
             queue_head.filter(|queue_head| *queue_head < locked_for && !ctx.options().no_second_failed)
         {
-            ctx.step("displace");
+            ctx.step(label::DISPLACE);
             self.send(displaced.process, Message::Failed(displaced), ctx);
         }
         if !self.inquiring && !ctx.options().no_inquire {
-            ctx.step("inquire");
+            ctx.step(label::INQUIRE);
             self.inquiring = true;
             self.send(locked_for.process, Message::Inquire(locked_for), ctx);
         }
     }
 
     fn lock_for(&mut self, request: LamportTimestamp, ctx: &mut Context<'_, Self>) {
-        ctx.step("lock");
+        ctx.step(label::LOCK);
         self.lock = Some(request);
         self.send(request.process, Message::Locked(request), ctx);
     }
 
     fn upon_yield(&mut self, request: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         if self.lock != Some(request) {
-            return ctx.ignore("it is not locked for this request");
+            return ctx.ignore(reason::NOT_LOCKED_FOR_REQUEST);
         }
-        ctx.step("yielded");
+        ctx.step(label::YIELDED);
         self.queue.insert(request);
         self.lock_for_next(ctx);
     }
 
     fn upon_release(&mut self, request: LamportTimestamp, ctx: &mut Context<'_, Self>) {
         if self.lock != Some(request) {
-            return ctx.ignore("it is not locked for this request");
+            return ctx.ignore(reason::NOT_LOCKED_FOR_REQUEST);
         }
-        ctx.step("release");
+        ctx.step(label::RELEASE);
         self.lock_for_next(ctx);
     }
 

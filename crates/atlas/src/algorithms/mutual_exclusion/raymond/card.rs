@@ -1,5 +1,6 @@
 //! What Raymond's algorithm assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -30,17 +31,17 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  holder := parent, at the root self; queue := ⟨⟩; asked := false"),
-        line("want", "upon WANT:  state := WANTED; append self to queue"),
-        line("request", "upon REQUEST from j:  append j to queue"),
-        line("token", "upon TOKEN:  holder := self"),
-        line("leave", "upon DONE:  leave the critical section; state := RELEASED"),
+        line(label::WANT, "upon WANT:  state := WANTED; append self to queue"),
+        line(label::REQUEST, "upon REQUEST from j:  append j to queue"),
+        line(label::TOKEN, "upon TOKEN:  holder := self"),
+        line(label::LEAVE, "upon DONE:  leave the critical section; state := RELEASED"),
         line("", "after each of these:  ASSIGN_PRIVILEGE; MAKE_REQUEST"),
         line("", "ASSIGN_PRIVILEGE, if holder = self, state ≠ HELD and queue ≠ ⟨⟩:"),
         line("", "    j := the first of queue, taken out; asked := false"),
-        line("enter", "    if j = self:  state := HELD; enter the critical section"),
-        line("pass", "    else:  send TOKEN to j; holder := j"),
-        line("ask", "MAKE_REQUEST, if holder ≠ self, queue ≠ ⟨⟩ and not asked:"),
-        line("ask", "    asked := true; send REQUEST to holder"),
+        line(label::ENTER, "    if j = self:  state := HELD; enter the critical section"),
+        line(label::PASS, "    else:  send TOKEN to j; holder := j"),
+        line(label::ASK, "MAKE_REQUEST, if holder ≠ self, queue ≠ ⟨⟩ and not asked:"),
+        line(label::ASK, "    asked := true; send REQUEST to holder"),
     ],
     simplified: &[
         "The paper calls the TOKEN message PRIVILEGE, and has a flag USING for state = HELD.",

@@ -9,6 +9,7 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
 mod scenarios;
 mod tree;
@@ -148,7 +149,7 @@ impl Algorithm for Raymond {
 
 impl Raymond {
     fn upon_want(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("want");
+        ctx.step(label::WANT);
         self.state = State::Wanted;
         ctx.indicate(Indication::Ask);
         self.queue.push(self.me);
@@ -157,21 +158,21 @@ impl Raymond {
     }
 
     fn upon_request(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("request");
+        ctx.step(label::REQUEST);
         self.queue.push(from);
         self.assign_privilege(ctx);
         self.make_request(ctx);
     }
 
     fn upon_token(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("token");
+        ctx.step(label::TOKEN);
         self.holder = self.me;
         self.assign_privilege(ctx);
         self.make_request(ctx);
     }
 
     fn upon_done(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("leave");
+        ctx.step(label::LEAVE);
         self.state = State::Released;
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);
@@ -187,12 +188,12 @@ impl Raymond {
         let next = self.queue.remove(0);
         self.asked = false;
         if next == self.me {
-            ctx.step("enter");
+            ctx.step(label::ENTER);
             self.state = State::Held;
             ctx.indicate(Indication::Enter);
             return ctx.set_timer(Timer::SectionDue, ctx.options().section);
         }
-        ctx.step("pass");
+        ctx.step(label::PASS);
         ctx.send(next, Message::Token);
         if !ctx.options().no_reverse {
             self.holder = next;
@@ -205,7 +206,7 @@ impl Raymond {
     /// MAKE_REQUEST: one REQUEST stands for the whole queue.
     fn make_request(&mut self, ctx: &mut Ctx<'_>) {
         if !self.has_token() && !self.queue.is_empty() && (!self.asked || ctx.options().ask_always) {
-            ctx.step("ask");
+            ctx.step(label::ASK);
             self.asked = true;
             ctx.send(self.holder, Message::Request);
         }

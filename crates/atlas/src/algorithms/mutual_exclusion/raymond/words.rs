@@ -13,11 +13,11 @@ pub fn tell(step: &StepView<'_, Raymond>) -> Option<String> {
     if let Some((next, _)) = step.sent().find(|(_, message)| **message == Message::Token) {
         return Some(tell_token_passed(step, next));
     }
-    if step.ran_line("leave") {
+    if step.ran_line(label::LEAVE) {
         return Some(format!("{me} leaves. No neighbour is in its queue, so the token stays with {me}."));
     }
     let cause = if from == me { format!("{me} wants to enter") } else { format!("{from} asks for the token") };
-    Some(match (step.ran_line("token"), step.ran_line("enter")) {
+    Some(match (step.ran_line(label::TOKEN), step.ran_line(label::ENTER)) {
         (true, true) => format!("The token comes from {from}, and {me} itself is first in its queue: {me} enters."),
         (true, false) if before.has_token() => {
             format!("A second token comes from {from}: {me} has one, so nothing changes.")
@@ -25,13 +25,13 @@ pub fn tell(step: &StepView<'_, Raymond>) -> Option<String> {
         (true, false) => format!("The token comes from {from}, but nobody here waits for it: {me} keeps it."),
         (false, true) => format!("{me} points to itself, which means that it has the token: {me} enters at once."),
         _ if after.has_token() => format!("{cause}, but {me} is inside: {me} queues {from}."),
-        _ if step.ran_line("ask") && before.asked => {
+        _ if step.ran_line(label::ASK) && before.asked => {
             format!("{cause}. {me} has asked {holder} already, and asks once more.")
         }
-        _ if step.ran_line("ask") && from == me => {
+        _ if step.ran_line(label::ASK) && from == me => {
             format!("{cause}, and its arrow to the token points to {holder}: {me} asks {holder}.")
         }
-        _ if step.ran_line("ask") => {
+        _ if step.ran_line(label::ASK) => {
             format!("{cause}, which lies towards {holder}: {me} queues {from}, and asks {holder}.")
         }
         _ if from == holder => {
@@ -51,7 +51,7 @@ fn tell_token_passed(step: &StepView<'_, Raymond>, next: ProcessId) -> String {
     };
     let final_clause = match step.after.queue.first() {
         _ if step.after.has_token() => "but still points to itself".to_owned(),
-        Some(waiting) if step.ran_line("ask") => format!("and asks for it back for {waiting}"),
+        Some(waiting) if step.ran_line(label::ASK) => format!("and asks for it back for {waiting}"),
         Some(waiting) => format!("but does not say that {waiting} waits"),
         None => format!("and now points to {next}"),
     };

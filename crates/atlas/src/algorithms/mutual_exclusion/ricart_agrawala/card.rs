@@ -1,5 +1,6 @@
 //! What Ricart and Agrawala's algorithm assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -31,20 +32,20 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  state := RELEASED; clock := 0; deferred := ∅"),
-        line("want", "upon WANT, state = RELEASED:"),
-        line("want", "    state := WANTED; clock := clock + 1; stamp := (clock, self)"),
-        line("want", "    awaiting := others; send REQUEST(stamp) to all others"),
-        line("request", "upon REQUEST(t, j) from j:"),
-        line("request", "    clock := max(clock, t) + 1"),
-        line("defer", "    if state = HELD, or state = WANTED and stamp < (t, j):"),
-        line("defer", "        deferred := deferred ∪ {j}"),
-        line("grant", "    else:  send REPLY to j"),
-        line("reply", "upon REPLY from j:  awaiting := awaiting ∖ {j}"),
-        line("enter", "when state = WANTED and awaiting = ∅:"),
-        line("enter", "    state := HELD; enter the critical section"),
-        line("leave", "upon DONE, state = HELD:"),
-        line("leave", "    leave the critical section; state := RELEASED"),
-        line("leave", "    send REPLY to every j in deferred; deferred := ∅"),
+        line(label::WANT, "upon WANT, state = RELEASED:"),
+        line(label::WANT, "    state := WANTED; clock := clock + 1; stamp := (clock, self)"),
+        line(label::WANT, "    awaiting := others; send REQUEST(stamp) to all others"),
+        line(label::REQUEST, "upon REQUEST(t, j) from j:"),
+        line(label::REQUEST, "    clock := max(clock, t) + 1"),
+        line(label::DEFER, "    if state = HELD, or state = WANTED and stamp < (t, j):"),
+        line(label::DEFER, "        deferred := deferred ∪ {j}"),
+        line(label::GRANT, "    else:  send REPLY to j"),
+        line(label::REPLY, "upon REPLY from j:  awaiting := awaiting ∖ {j}"),
+        line(label::ENTER, "when state = WANTED and awaiting = ∅:"),
+        line(label::ENTER, "    state := HELD; enter the critical section"),
+        line(label::LEAVE, "upon DONE, state = HELD:"),
+        line(label::LEAVE, "    leave the critical section; state := RELEASED"),
+        line(label::LEAVE, "    send REPLY to every j in deferred; deferred := ∅"),
     ],
     simplified: &[
         "The critical section lasts as long as the parameter says; it can also be left earlier by hand.",

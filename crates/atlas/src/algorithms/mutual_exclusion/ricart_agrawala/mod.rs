@@ -9,7 +9,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -137,9 +139,9 @@ impl Algorithm for RicartAgrawala {
 impl RicartAgrawala {
     fn upon_want(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Released {
-            return ctx.ignore("it has asked already");
+            return ctx.ignore(reason::ALREADY_ASKED);
         }
-        ctx.step("want");
+        ctx.step(label::WANT);
         self.state = State::Wanted;
         self.clock += 1;
         let stamp = LamportTimestamp { clock: self.clock, process: ctx.me() };
@@ -149,15 +151,15 @@ impl RicartAgrawala {
     }
 
     fn upon_request(&mut self, from: ProcessId, their_stamp: LamportTimestamp, ctx: &mut Context<'_, Self>) {
-        ctx.step("request");
+        ctx.step(label::REQUEST);
         if !ctx.options().no_clock_merge {
             self.clock = self.clock.max(their_stamp.clock) + 1;
         }
         if self.must_defer(their_stamp, ctx.options()) {
-            ctx.step("defer");
+            ctx.step(label::DEFER);
             self.deferred.insert(from);
         } else {
-            ctx.step("grant");
+            ctx.step(label::GRANT);
             ctx.send(from, Message::Reply);
         }
     }
@@ -174,16 +176,16 @@ impl RicartAgrawala {
 
     fn upon_reply(&mut self, from: ProcessId, ctx: &mut Context<'_, Self>) {
         if self.state != State::Wanted || !self.awaiting.contains(&from) {
-            return ctx.ignore("no permission is missing from this process");
+            return ctx.ignore(reason::PERMISSION_NOT_AWAITED);
         }
-        ctx.step("reply");
+        ctx.step(label::REPLY);
         self.awaiting.remove(&from);
         self.try_enter(ctx);
     }
 
     fn try_enter(&mut self, ctx: &mut Context<'_, Self>) {
         let (true, Some(stamp)) = (self.awaiting.is_empty(), self.stamp) else { return };
-        ctx.step("enter");
+        ctx.step(label::ENTER);
         self.state = State::Held;
         ctx.indicate(Indication::Enter(stamp));
         ctx.set_timer(Timer::SectionDue, ctx.options().section);
@@ -191,9 +193,9 @@ impl RicartAgrawala {
 
     fn upon_done(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Held {
-            return ctx.ignore("it is not inside");
+            return ctx.ignore(reason::NOT_INSIDE);
         }
-        ctx.step("leave");
+        ctx.step(label::LEAVE);
         self.state = State::Released;
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);

@@ -10,7 +10,7 @@ pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
     let before = step.before?;
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
-        Some("no permission is missing from this process") => {
+        Some(reason::PERMISSION_NOT_AWAITED) => {
             return Some(format!("{me} is not waiting for a reply from {from}: nothing changes."));
         }
         Some(reason) => return tell_refusal(me, reason),
@@ -19,26 +19,28 @@ pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
     let other_count = step.process_count - 1;
     Some(match step.cause {
         StepCause::Message { message: Message::Request(theirs), .. } => tell_request(step, before, *theirs),
-        _ if step.ran_line("enter") => format!("{from} agrees, and {me} has the replies of all others: {me} enters."),
-        _ if step.ran_line("want") => {
+        _ if step.ran_line(label::ENTER) => {
+            format!("{from} agrees, and {me} has the replies of all others: {me} enters.")
+        }
+        _ if step.ran_line(label::WANT) => {
             let asked = names_or(&after.awaiting, "all others");
             format!("{me} wants to enter: {me} asks {asked}, with timestamp {}.", after.clock)
         }
-        _ if step.ran_line("reply") => {
+        _ if step.ran_line(label::REPLY) => {
             let reply_count = usize::from(other_count) - after.awaiting.len();
             format!("{from} agrees: {me} now has {reply_count} of {other_count} replies.")
         }
-        _ if step.ran_line("leave") && before.deferred.is_empty() => {
+        _ if step.ran_line(label::LEAVE) && before.deferred.is_empty() => {
             format!("{me} leaves. As far as {me} knows, nobody is waiting for its reply.")
         }
-        _ if step.ran_line("leave") => format!("{me} leaves, so {me} now agrees to {}.", names(&before.deferred)),
+        _ if step.ran_line(label::LEAVE) => format!("{me} leaves, so {me} now agrees to {}.", names(&before.deferred)),
         _ => return None,
     })
 }
 
 /// Why a process agrees to a request, or lets it wait.
 fn tell_request(step: &StepView<'_, RicartAgrawala>, before: &RicartAgrawala, theirs: LamportTimestamp) -> String {
-    let (me, from, grants) = (step.me, theirs.process, step.ran_line("grant"));
+    let (me, from, grants) = (step.me, theirs.process, step.ran_line(label::GRANT));
     let LamportTimestamp { clock: their_clock, .. } = theirs;
     match (before.state, before.stamp) {
         (State::Held, _) if grants => format!("{me} is inside, and agrees to {from} anyway."),

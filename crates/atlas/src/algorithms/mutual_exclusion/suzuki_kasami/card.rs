@@ -1,5 +1,6 @@
 //! What Suzuki and Kasami's algorithm assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -30,20 +31,20 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  state := RELEASED; RN := 0…; A has the token: LN := 0…, Q := ⟨⟩"),
-        line("re-enter", "upon WANT, state = RELEASED, token here:  enter as below"),
-        line("want", "upon WANT, state = RELEASED, no token here:"),
-        line("want", "    state := WANTED; RN[self] := RN[self] + 1"),
-        line("want", "    send REQUEST(RN[self]) to all others"),
-        line("request", "upon REQUEST(n) from j:  RN[j] := max(RN[j], n)"),
-        line("pass", "    if token here, state = RELEASED and RN[j] = LN[j] + 1:"),
-        line("pass", "        send TOKEN(LN, Q) to j; the token is gone"),
-        line("token", "upon TOKEN(LN, Q):  the token is here"),
-        line("enter", "    state := HELD; enter the critical section"),
-        line("leave", "upon DONE, state = HELD:"),
-        line("leave", "    leave the critical section; state := RELEASED; LN[self] := RN[self]"),
-        line("enqueue", "    append to Q every j not in Q with RN[j] = LN[j] + 1"),
-        line("hand-on", "    if Q ≠ ⟨⟩:  j := the first of Q, taken out"),
-        line("hand-on", "        send TOKEN(LN, Q) to j; the token is gone"),
+        line(label::RE_ENTER, "upon WANT, state = RELEASED, token here:  enter as below"),
+        line(label::WANT, "upon WANT, state = RELEASED, no token here:"),
+        line(label::WANT, "    state := WANTED; RN[self] := RN[self] + 1"),
+        line(label::WANT, "    send REQUEST(RN[self]) to all others"),
+        line(label::REQUEST, "upon REQUEST(n) from j:  RN[j] := max(RN[j], n)"),
+        line(label::PASS, "    if token here, state = RELEASED and RN[j] = LN[j] + 1:"),
+        line(label::PASS, "        send TOKEN(LN, Q) to j; the token is gone"),
+        line(label::TOKEN, "upon TOKEN(LN, Q):  the token is here"),
+        line(label::ENTER, "    state := HELD; enter the critical section"),
+        line(label::LEAVE, "upon DONE, state = HELD:"),
+        line(label::LEAVE, "    leave the critical section; state := RELEASED; LN[self] := RN[self]"),
+        line(label::ENQUEUE, "    append to Q every j not in Q with RN[j] = LN[j] + 1"),
+        line(label::HAND_ON, "    if Q ≠ ⟨⟩:  j := the first of Q, taken out"),
+        line(label::HAND_ON, "        send TOKEN(LN, Q) to j; the token is gone"),
     ],
     simplified: &[
         "The critical section lasts as long as the parameter says; it can also be left earlier by hand.",

@@ -9,7 +9,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -149,14 +151,14 @@ impl Algorithm for SuzukiKasami {
 impl SuzukiKasami {
     fn upon_want(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Released {
-            return ctx.ignore("it has asked already");
+            return ctx.ignore(reason::ALREADY_ASKED);
         }
         ctx.indicate(Indication::Ask);
         if self.token.is_some() {
-            ctx.step("re-enter");
+            ctx.step(label::RE_ENTER);
             return self.enter(ctx);
         }
-        ctx.step("want");
+        ctx.step(label::WANT);
         self.state = State::Wanted;
         let number = &mut self.request_numbers[ctx.me().index()];
         *number += 1;
@@ -164,12 +166,12 @@ impl SuzukiKasami {
     }
 
     fn upon_request(&mut self, from: ProcessId, number: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("request");
+        ctx.step(label::REQUEST);
         let known = &mut self.request_numbers[from.index()];
         *known = if ctx.options().latest_arrived { number } else { number.max(*known) };
         let is_idle_holder = self.state == State::Released && self.token.is_some();
         if is_idle_holder && (self.has_unserved_request(from) || ctx.options().no_outdated_check) {
-            ctx.step("pass");
+            ctx.step(label::PASS);
             self.send_token(from, ctx);
         }
     }
@@ -189,15 +191,15 @@ impl SuzukiKasami {
 
     fn upon_token(&mut self, token: Token, ctx: &mut Context<'_, Self>) {
         if self.token.is_some() {
-            return ctx.ignore("it has the token already");
+            return ctx.ignore(reason::HAS_TOKEN);
         }
-        ctx.step("token");
+        ctx.step(label::TOKEN);
         self.token = Some(token);
         self.enter(ctx);
     }
 
     fn enter(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("enter");
+        ctx.step(label::ENTER);
         self.state = State::Held;
         ctx.indicate(Indication::Enter);
         ctx.set_timer(Timer::SectionDue, ctx.options().section);
@@ -205,9 +207,9 @@ impl SuzukiKasami {
 
     fn upon_done(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Held {
-            return ctx.ignore("it is not inside");
+            return ctx.ignore(reason::NOT_INSIDE);
         }
-        ctx.step("leave");
+        ctx.step(label::LEAVE);
         self.state = State::Released;
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);
@@ -220,11 +222,11 @@ impl SuzukiKasami {
         let newly_waiting = waiting.into_iter().filter(|process| !token.queue.contains(process));
         let newly_waiting: Vec<ProcessId> = newly_waiting.collect();
         if !newly_waiting.is_empty() {
-            ctx.step("enqueue");
+            ctx.step(label::ENQUEUE);
             token.queue.extend(newly_waiting);
         }
         if !token.queue.is_empty() {
-            ctx.step("hand-on");
+            ctx.step(label::HAND_ON);
             let next = token.queue.remove(0);
             self.send_token(next, ctx);
         }

@@ -9,7 +9,7 @@ pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
     let (me, before) = (step.me, step.before?);
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
-        Some("it has the token already") => return Some(format!("{me} has the token already: nothing changes.")),
+        Some(reason::HAS_TOKEN) => return Some(format!("{me} has the token already: nothing changes.")),
         Some(reason) => return tell_refusal(me, reason),
         None => {}
     }
@@ -19,16 +19,16 @@ pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
     });
     Some(match &step.cause {
         StepCause::Message { message: Message::Request(number), .. } => tell_request(step, before, from, *number),
-        _ if step.ran_line("re-enter") => {
+        _ if step.ran_line(label::RE_ENTER) => {
             format!("{me} wants to enter, and has the token already: {me} enters without asking.")
         }
-        _ if step.ran_line("token") && before.state == State::Wanted => {
+        _ if step.ran_line(label::TOKEN) && before.state == State::Wanted => {
             format!("The token comes from {from}: {me} enters.")
         }
-        _ if step.ran_line("token") => {
+        _ if step.ran_line(label::TOKEN) => {
             format!("The token comes from {from}, and {me} enters, although {me} has not asked for it.")
         }
-        _ if step.ran_line("leave") => match handover {
+        _ if step.ran_line(label::LEAVE) => match handover {
             Some((next, rest)) if rest.is_empty() => {
                 format!("{me} leaves. As far as {me} knows, {next} is waiting: {me} sends the token to {next}.")
             }
@@ -37,7 +37,7 @@ pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
             }
             None => format!("{me} leaves. Nobody is waiting, as far as {me} knows: the token stays with {me}."),
         },
-        _ if step.ran_line("want") => {
+        _ if step.ran_line(label::WANT) => {
             let others = names_or(step.sent().map(|(to, _)| to), "all others");
             format!("{me} wants to enter, but does not have the token: {me} asks {others} for it.")
         }
@@ -53,7 +53,7 @@ fn tell_request(step: &StepView<'_, SuzukiKasami>, before: &SuzukiKasami, from: 
     let is_new =
         before.token.as_ref().is_some_and(|token| after.request_numbers[index] == token.last_served[index] + 1);
     match (&before.token, before.state) {
-        _ if step.ran_line("pass") => match is_new {
+        _ if step.ran_line(label::PASS) => match is_new {
             true => format!("{me} has the token, and does not need it: {me} sends it to {from}."),
             false => format!("This is an old request of {from}, and {me} sends the token anyway."),
         },

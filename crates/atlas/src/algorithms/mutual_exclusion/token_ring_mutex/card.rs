@@ -1,5 +1,6 @@
 //! What mutual exclusion by a token in a ring assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -32,13 +33,13 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  state := RELEASED; the token is at A, which acts as upon TOKEN"),
-        line("want", "upon WANT, state = RELEASED:  state := WANTED"),
-        line("pass", "upon TOKEN, state = RELEASED:  send TOKEN to the next process"),
-        line("enter", "upon TOKEN, state = WANTED:"),
-        line("enter", "    state := HELD; enter the critical section"),
-        line("leave", "upon DONE, state = HELD:"),
-        line("leave", "    leave the critical section; state := RELEASED"),
-        line("leave", "    send TOKEN to the next process"),
+        line(label::WANT, "upon WANT, state = RELEASED:  state := WANTED"),
+        line(label::PASS, "upon TOKEN, state = RELEASED:  send TOKEN to the next process"),
+        line(label::ENTER, "upon TOKEN, state = WANTED:"),
+        line(label::ENTER, "    state := HELD; enter the critical section"),
+        line(label::LEAVE, "upon DONE, state = HELD:"),
+        line(label::LEAVE, "    leave the critical section; state := RELEASED"),
+        line(label::LEAVE, "    send TOKEN to the next process"),
     ],
     simplified: &[
         "The critical section lasts as long as the parameter says; it can also be left earlier by hand.",

@@ -8,7 +8,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -126,9 +128,9 @@ impl Algorithm for TokenRingMutex {
 impl TokenRingMutex {
     fn upon_want(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Released {
-            return ctx.ignore("it has asked already");
+            return ctx.ignore(reason::ALREADY_ASKED);
         }
-        ctx.step("want");
+        ctx.step(label::WANT);
         self.state = State::Wanted;
         if self.token {
             self.enter(ctx); // Only with the variant `keep-while-idle`.
@@ -137,7 +139,7 @@ impl TokenRingMutex {
 
     fn upon_token(&mut self, ctx: &mut Context<'_, Self>) {
         if self.token {
-            return ctx.ignore("it has a token already");
+            return ctx.ignore(reason::HAS_TOKEN);
         }
         self.token = true;
         if ctx.options().second_token {
@@ -146,13 +148,13 @@ impl TokenRingMutex {
         if self.state == State::Wanted {
             self.enter(ctx);
         } else if !ctx.options().keep_while_idle {
-            ctx.step("pass");
+            ctx.step(label::PASS);
             self.pass_token(ctx);
         }
     }
 
     fn enter(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("enter");
+        ctx.step(label::ENTER);
         self.state = State::Held;
         ctx.indicate(Indication::Enter);
         ctx.set_timer(Timer::SectionDue, ctx.options().section);
@@ -163,9 +165,9 @@ impl TokenRingMutex {
 
     fn upon_done(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Held {
-            return ctx.ignore("it is not inside");
+            return ctx.ignore(reason::NOT_INSIDE);
         }
-        ctx.step("leave");
+        ctx.step(label::LEAVE);
         self.state = State::Released;
         ctx.cancel_timer(Timer::SectionDue);
         ctx.indicate(Indication::Leave);

@@ -9,7 +9,7 @@ pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
     let (me, has_token) = (step.me, step.after.token);
     let next = ProcessId((me.0 + 1) % step.process_count);
     match step.ignore_reason() {
-        Some("it has a token already") => {
+        Some(reason::HAS_TOKEN) => {
             return Some(format!("{me} has a token already: the second one, which comes now, ends here."));
         }
         Some(reason) => return tell_refusal(me, reason),
@@ -17,22 +17,22 @@ pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
     }
     Some(match step.cause {
         StepCause::Start if has_token => format!("{me} has the token at the start, and keeps it."),
-        StepCause::Start if step.ran_line("pass") => {
+        StepCause::Start if step.ran_line(label::PASS) => {
             format!("{me} has the token at the start, and passes it on to {next}.")
         }
-        StepCause::Request(Request::Enter) if step.ran_line("enter") => {
+        StepCause::Request(Request::Enter) if step.ran_line(label::ENTER) => {
             format!("{me} wants to enter, and has the token already: {me} enters.")
         }
         StepCause::Request(Request::Enter) => format!("{me} wants to enter, and waits for the token."),
         StepCause::Timer { timer: Timer::TokenDue, .. } => {
             let opening = format!("No token has come for {}: {me} makes a new one", timer_duration(step));
-            match (step.ran_line("enter"), has_token) {
+            match (step.ran_line(label::ENTER), has_token) {
                 (true, _) => format!("{opening}, and enters."),
                 (false, true) => format!("{opening}, and keeps it."),
                 (false, false) => format!("{opening}, and passes it on to {next}."),
             }
         }
-        StepCause::Message { .. } => match (step.ran_line("enter"), has_token) {
+        StepCause::Message { .. } => match (step.ran_line(label::ENTER), has_token) {
             (true, true) => format!("The token comes to {me}, who wants to enter: {me} enters, and keeps the token."),
             (true, false) => {
                 format!("The token comes to {me}: {me} enters, but passes the token on to {next} at once.")
@@ -43,7 +43,7 @@ pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
             }
             (false, false) => format!("{me} does not want to enter, and passes the token on to {next}."),
         },
-        _ if step.ran_line("leave") => match step.sent().next() {
+        _ if step.ran_line(label::LEAVE) => match step.sent().next() {
             Some(_) => format!("{me} leaves, and passes the token on to {next}."),
             None => format!("{me} leaves, and has no token to pass on."),
         },

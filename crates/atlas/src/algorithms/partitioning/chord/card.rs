@@ -1,5 +1,6 @@
 //! What Chord assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 const fn place(name: &'static str, meaning: &'static str) -> Parameter {
@@ -34,21 +35,24 @@ pub const CARD: Card = Card {
         ("what a node knows", "a finger for each bit, and its successors"),
     ],
     pseudocode: &[
-        line("answer", "FIND(k) at n, k after n and not after its successor:  send FOUND(k, successor) to who asks"),
-        line("forward", "    otherwise:  send FIND(k) to the last node before k that n knows"),
-        line("found", "upon FOUND(k, o):  k is at o"),
-        line("join", "upon JOIN:  send FIND(own place) to some node"),
-        line("enter", "upon FOUND from p:  predecessor := p; take over all successors of p"),
-        line("stabilise", "every so often:  ask the successor for its neighbours"),
-        line("tell", "upon NEIGHBOURS?:  send predecessor and successors"),
-        line("adopt", "upon NEIGHBOURS(p, list) from s:  successors := s, then list"),
-        line("nearer", "    p is nearer than s:  ask p for its neighbours too"),
-        line("notify", "    otherwise:  send NOTIFY to the successor"),
-        line("drop", "when the successor does not answer:  take it off the list, and ask the next one"),
-        line("notified", "upon NOTIFY from q, nearer than the predecessor:  predecessor := q"),
-        line("forget", "when the predecessor has not sent NOTIFY for long:  there is none"),
-        line("refresh", "every so often:  FIND(own place + 2^i) for the next finger i"),
-        line("finger", "upon FOUND(k, o) for finger i:  finger i := o"),
+        line(
+            label::ANSWER,
+            "FIND(k) at n, k after n and not after its successor:  send FOUND(k, successor) to who asks",
+        ),
+        line(label::FORWARD, "    otherwise:  send FIND(k) to the last node before k that n knows"),
+        line(label::FOUND, "upon FOUND(k, o):  k is at o"),
+        line(label::JOIN, "upon JOIN:  send FIND(own place) to some node"),
+        line(label::ENTER, "upon FOUND from p:  predecessor := p; take over all successors of p"),
+        line(label::STABILISE, "every so often:  ask the successor for its neighbours"),
+        line(label::TELL, "upon NEIGHBOURS?:  send predecessor and successors"),
+        line(label::ADOPT, "upon NEIGHBOURS(p, list) from s:  successors := s, then list"),
+        line(label::NEARER, "    p is nearer than s:  ask p for its neighbours too"),
+        line(label::NOTIFY, "    otherwise:  send NOTIFY to the successor"),
+        line(label::DROP, "when the successor does not answer:  take it off the list, and ask the next one"),
+        line(label::NOTIFIED, "upon NOTIFY from q, nearer than the predecessor:  predecessor := q"),
+        line(label::FORGET, "when the predecessor has not sent NOTIFY for long:  there is none"),
+        line(label::REFRESH, "every so often:  FIND(own place + 2^i) for the next finger i"),
+        line(label::FINGER, "upon FOUND(k, o) for finger i:  finger i := o"),
     ],
     simplified: &[
         "In the paper a node asks whether its predecessor is up. Here it waits for its NOTIFY.",

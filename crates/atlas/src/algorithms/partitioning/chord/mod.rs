@@ -10,8 +10,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod ring;
 mod scenarios;
 mod words;
@@ -110,10 +112,10 @@ impl Algorithm for Chord {
             Message::Found { key, owner, successors, purpose } => {
                 self.upon_found(from, key, owner, successors, purpose, ctx);
             }
-            _ if !self.is_member => ctx.ignore("it is not on the ring"),
+            _ if !self.is_member => ctx.ignore(reason::NOT_ON_RING),
             Message::Find { key, asker, purpose } => self.find(key, asker, purpose, ctx),
             Message::Neighbours => {
-                ctx.step("tell");
+                ctx.step(label::TELL);
                 let (predecessor, successors) = (self.predecessor, self.successors.clone());
                 ctx.send(from, Message::Known { predecessor, successors });
             }
@@ -127,7 +129,7 @@ impl Algorithm for Chord {
             Timer::StabiliseDue => self.stabilise(ctx),
             Timer::AnswerDue => self.upon_silence(ctx),
             Timer::PredecessorSilent => {
-                ctx.step("forget");
+                ctx.step(label::FORGET);
                 self.predecessor = None;
             }
             Timer::RetryDue => match self.lookup_key {
@@ -157,9 +159,9 @@ impl Algorithm for Chord {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match (request, self.is_member) {
-            (Request::Join, true) => Some("it is on the ring"),
-            (Request::LookUp(_), false) => Some("it is not on the ring"),
-            (Request::LookUp(_), true) => self.lookup_key.is_some().then_some("its last lookup has not ended"),
+            (Request::Join, true) => Some(reason::ALREADY_ON_RING),
+            (Request::LookUp(_), false) => Some(reason::NOT_ON_RING),
+            (Request::LookUp(_), true) => self.lookup_key.is_some().then_some(reason::LOOKUP_IN_PROGRESS),
             (Request::Join, false) => None,
         }
     }
@@ -201,7 +203,7 @@ impl Chord {
         let (me, ring) = (ctx.me(), ctx.options().ring);
         let successor = self.successors.first().copied().unwrap_or(me);
         if ring.is_between(me, key, successor) {
-            ctx.step("answer");
+            ctx.step(label::ANSWER);
             let successors = if purpose == Purpose::Join { self.successors.clone() } else { Vec::new() };
             let skips_owner =
                 ctx.options().key_to_next && matches!(purpose, Purpose::Lookup(_)) && ring.place(successor) == key;
@@ -211,7 +213,7 @@ impl Chord {
             }
             return ctx.send(asker, Message::Found { key, owner: successor, successors, purpose });
         }
-        ctx.step("forward");
+        ctx.step(label::FORWARD);
         let known = self.successors.iter().copied().chain(self.fingers.iter().flatten().copied());
         let avoided = self.avoided_hop.filter(|_| asker == me);
         let next = known.filter(|node| *node != me && Some(*node) != avoided && ring.is_before(me, *node, key));
@@ -233,21 +235,21 @@ impl Chord {
     ) {
         match purpose {
             Purpose::Lookup(number) if self.lookup_key.is_some() && number == self.lookup_count => {
-                ctx.step("found");
+                ctx.step(label::FOUND);
                 ctx.cancel_timer(Timer::RetryDue);
                 (self.lookup_key, self.last_result) = (None, Some((key, owner)));
                 (self.last_first_hop, self.avoided_hop) = (None, None);
                 ctx.indicate(Indication::Found { key, owner });
             }
             Purpose::Finger(finger) if self.is_member => {
-                ctx.step("finger");
+                ctx.step(label::FINGER);
                 self.last_finger_found = true;
                 if let Some(known) = self.fingers.get_mut(usize::from(finger)) {
                     *known = Some(owner);
                 }
             }
             Purpose::Join if !self.is_member => self.enter_ring(from, owner, successors, ctx),
-            _ => ctx.ignore("it does not wait for that"),
+            _ => ctx.ignore(reason::NOT_AWAITED),
         }
     }
 }
@@ -255,7 +257,7 @@ impl Chord {
 /// Joining, and keeping the ring in order.
 impl Chord {
     fn join(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("join");
+        ctx.step(label::JOIN);
         let contact = ctx.others().nth(self.join_attempts as usize % usize::from(ctx.count() - 1));
         self.join_attempts += 1;
         ctx.set_timer(Timer::RetryDue, 2 * ctx.options().period);
@@ -267,7 +269,7 @@ impl Chord {
 
     /// Enters the ring after `from`, the node that has answered the join.
     fn enter_ring(&mut self, from: ProcessId, owner: ProcessId, successors: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
-        ctx.step("enter");
+        ctx.step(label::ENTER);
         ctx.cancel_timer(Timer::RetryDue);
         self.is_member = true;
         self.fingers = vec![None; ctx.options().ring.bits() as usize];
@@ -302,8 +304,8 @@ impl Chord {
     }
 
     fn ask_successor(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(&successor) = self.successors.first() else { return ctx.ignore("it is alone") };
-        ctx.step("stabilise");
+        let Some(&successor) = self.successors.first() else { return ctx.ignore(reason::ALONE) };
+        ctx.step(label::STABILISE);
         self.ask_neighbours(successor, ctx);
     }
 
@@ -321,9 +323,9 @@ impl Chord {
         ctx: &mut Ctx<'_>,
     ) {
         if self.asked_node != Some(from) {
-            return ctx.ignore("it has not asked for that, or no longer");
+            return ctx.ignore(reason::NOT_REQUESTED);
         }
-        ctx.step("adopt");
+        ctx.step(label::ADOPT);
         self.set_successors(from, &successors, ctx);
         let ring = ctx.options().ring;
         let nearer = predecessor.filter(|node| *node != ctx.me() && ring.is_before(ctx.me(), *node, ring.place(from)));
@@ -333,7 +335,7 @@ impl Chord {
                 self.notify(ctx);
             }
             Some(node) => {
-                ctx.step("nearer");
+                ctx.step(label::NEARER);
                 self.ask_neighbours(node, ctx);
             }
             None => self.notify(ctx),
@@ -344,18 +346,18 @@ impl Chord {
         self.asked_node = None;
         ctx.cancel_timer(Timer::AnswerDue);
         if let Some(&successor) = self.successors.first() {
-            ctx.step("notify");
+            ctx.step(label::NOTIFY);
             ctx.send(successor, Message::Notify);
         }
     }
 
     /// A node that does not answer counts as crashed.
     fn upon_silence(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(silent) = self.asked_node.take() else { return ctx.ignore("it waits for no answer") };
+        let Some(silent) = self.asked_node.take() else { return ctx.ignore(reason::NO_ANSWER_AWAITED) };
         if self.successors.first() != Some(&silent) {
             return self.notify(ctx);
         }
-        ctx.step("drop");
+        ctx.step(label::DROP);
         self.successors.remove(0);
         self.fingers.iter_mut().filter(|finger| **finger == Some(silent)).for_each(|finger| *finger = None);
         self.ask_successor(ctx);
@@ -365,9 +367,9 @@ impl Chord {
         let ring = ctx.options().ring;
         let is_nearer = |known: ProcessId| ring.is_before(known, from, ring.place(ctx.me()));
         if self.predecessor.is_some_and(|known| known != from && !is_nearer(known)) {
-            return ctx.ignore("it knows a nearer one");
+            return ctx.ignore(reason::KNOWS_NEARER);
         }
-        ctx.step("notified");
+        ctx.step(label::NOTIFIED);
         self.predecessor = Some(from);
         ctx.set_timer(Timer::PredecessorSilent, 3 * ctx.options().period);
         if self.successors.is_empty() {
@@ -387,7 +389,7 @@ impl Chord {
         self.next_finger = (finger + 1) % bits;
         self.last_finger_found = false;
         if let Some(start) = ctx.options().ring.finger_starts(ctx.me()).nth(finger as usize) {
-            ctx.step("refresh");
+            ctx.step(label::REFRESH);
             self.find(start, ctx.me(), Purpose::Finger(finger as u8), ctx);
         }
     }

@@ -9,22 +9,22 @@ pub fn tell(step: &StepView<'_, Chord>) -> Option<String> {
     let to = step.sent().next().map(|(to, _)| to);
     Some(match &step.cause {
         StepCause::Timer { timer, .. } => tell_timer(step, *timer, to)?,
-        StepCause::Request(Request::Join) if step.ran_line("join") => {
+        StepCause::Request(Request::Join) if step.ran_line(label::JOIN) => {
             let place = sought_key(step)?;
             format!("{me} wants to join at place {place}: {me} asks {} which nodes stand around that place.", to?)
         }
-        StepCause::Request(Request::LookUp(_)) if step.ran_line("found") => {
+        StepCause::Request(Request::LookUp(_)) if step.ran_line(label::FOUND) => {
             let (key, owner) = after.last_result?;
             tell_owner(step, key, owner, "")?
         }
-        StepCause::Request(Request::LookUp(_)) if step.ran_line("forward") => {
+        StepCause::Request(Request::LookUp(_)) if step.ran_line(label::FORWARD) => {
             let (key, next) = (after.lookup_key?, to?);
             format!(
                 "{me} looks for key {key}: {next} is the last node before {key} that {me} knows, so {me} asks {next}."
             )
         }
         StepCause::Message { from, message } => match step.ignore_reason() {
-            Some(reason) if !step.ran_line("enter") => return tell_ignored(me, *from, reason),
+            Some(reason) if !step.ran_line(label::ENTER) => return tell_ignored(me, *from, reason),
             _ => tell_message(step, *from, message, to)?,
         },
         _ => return None,
@@ -60,13 +60,13 @@ fn tell_message(
     let next = after.successors.first().copied();
     Some(match message {
         Message::Find { key, asker, purpose } => match (purpose, to?) {
-            (Purpose::Lookup(_), next) if step.ran_line("forward") => {
+            (Purpose::Lookup(_), next) if step.ran_line(label::FORWARD) => {
                 format!("{next} is the last node before {key} that {me} knows: {me} passes the question on to {next}.")
             }
-            (Purpose::Join, next) if step.ran_line("forward") => {
+            (Purpose::Join, next) if step.ran_line(label::FORWARD) => {
                 format!("{next} is the last node before place {key} that {me} knows: {me} sends {asker}’s question on.")
             }
-            (Purpose::Finger(_), _) if step.ran_line("forward") => {
+            (Purpose::Finger(_), _) if step.ran_line(label::FORWARD) => {
                 format!("{me} passes on {asker}’s question who comes next after place {key}.")
             }
             (purpose, _) => {
@@ -84,8 +84,10 @@ fn tell_message(
             }
         },
         Message::Found { key, owner, .. } => match next {
-            _ if step.ran_line("found") => format!("{from} tells {me} that {owner} has key {key}: the search is over."),
-            Some(next) if step.ran_line("enter") => {
+            _ if step.ran_line(label::FOUND) => {
+                format!("{from} tells {me} that {owner} has key {key}: the search is over.")
+            }
+            Some(next) if step.ran_line(label::ENTER) => {
                 format!("{me} has learned its place from {from}: {me} joins between {from} and {next}.")
             }
             _ => {
@@ -96,7 +98,7 @@ fn tell_message(
             Some(predecessor) => format!("{from} asks who stands before {me}: {me} answers that {predecessor} does."),
             None => format!("{from} asks who stands before {me}: {me} knows nobody there."),
         },
-        Message::Known { .. } if step.ran_line("nearer") => {
+        Message::Known { .. } if step.ran_line(label::NEARER) => {
             let nearer = after.asked_node?;
             format!("{from} names {nearer}, which stands between {me} and {from}: {me} asks {nearer} too.")
         }
@@ -121,7 +123,7 @@ fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -
     let (me, after, state_before, waited) = (step.me, step.after, step.before?, timer_duration(step));
     let next = after.successors.first();
     Some(match timer {
-        Timer::StabiliseDue if step.ran_line("stabilise") => {
+        Timer::StabiliseDue if step.ran_line(label::STABILISE) => {
             let next = next?;
             format!("{waited} are over: {me} asks its next node, {next}, who stands before {next}.")
         }
@@ -131,7 +133,7 @@ fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -
             }
             None => format!("{me} knows no other node any more: {me} can ask nobody."),
         },
-        Timer::AnswerDue if step.ran_line("drop") => {
+        Timer::AnswerDue if step.ran_line(label::DROP) => {
             let silent = state_before.asked_node?;
             let silence = format!("{silent} does not answer {me} within {waited}");
             match next {
@@ -144,7 +146,7 @@ fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -
             let predecessor = state_before.predecessor?;
             format!("{me} has heard nothing from {predecessor} for {waited}: {me} forgets who stands before it.")
         }
-        Timer::RetryDue if step.ran_line("join") => {
+        Timer::RetryDue if step.ran_line(label::JOIN) => {
             format!("{me} has no answer and is not on the ring yet: {me} asks {} instead.", to?)
         }
         Timer::RetryDue => match (after.lookup_key?, after.avoided_hop, to?) {
@@ -158,11 +160,11 @@ fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -
 
 fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
     Some(match reason {
-        "it knows a nearer one" => {
+        reason::KNOWS_NEARER => {
             format!("{from} tells {me} that {from} stands before {me}, but {me} knows a nearer node.")
         }
-        "it is not on the ring" => format!("{me} is not on the ring: {me} cannot answer {from}."),
-        "it has not asked for that, or no longer" | "it does not wait for that" => {
+        reason::NOT_ON_RING => format!("{me} is not on the ring: {me} cannot answer {from}."),
+        reason::NOT_REQUESTED | reason::NOT_AWAITED => {
             format!("{me} does not wait for {from}’s answer any more: nothing changes.")
         }
         _ => return None,

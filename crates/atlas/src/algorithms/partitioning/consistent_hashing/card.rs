@@ -1,5 +1,6 @@
 //! What consistent hashing assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 const fn token(name: &'static str, meaning: &'static str) -> Parameter {
@@ -34,15 +35,18 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line("", "ring: the tokens of all nodes;  token i of n is at hash(n, i)"),
         line("", "owner(k):  the node of the first token at k or after it, clockwise"),
-        line("put", "put(k):  send PUT(k) to owner(k), or store it if that is this node"),
+        line(label::PUT, "put(k):  send PUT(k) to owner(k), or store it if that is this node"),
         line("", "upon PUT(k) or TRANSFER(K), for the keys that have come:"),
-        line("store", "    owner = self:  keys := keys ∪ them"),
-        line("forward", "    otherwise:     send TRANSFER(them) to their owner"),
-        line("join", "join:   ring := ring ∪ tokens(self);  send JOIN to all others"),
-        line("leave", "leave:  ring := ring ∖ tokens(self);  send LEAVE to all others; hand over"),
-        line("joined", "upon JOIN from n:   ring := ring ∪ tokens(n);  hand over"),
-        line("left", "upon LEAVE from n:  ring := ring ∖ tokens(n)"),
-        line("hand-over", "hand over:  send TRANSFER(K) to n for the keys K with owner n ≠ self;  keys := keys ∖ K"),
+        line(label::STORE, "    owner = self:  keys := keys ∪ them"),
+        line(label::FORWARD, "    otherwise:     send TRANSFER(them) to their owner"),
+        line(label::JOIN, "join:   ring := ring ∪ tokens(self);  send JOIN to all others"),
+        line(label::LEAVE, "leave:  ring := ring ∖ tokens(self);  send LEAVE to all others; hand over"),
+        line(label::JOINED, "upon JOIN from n:   ring := ring ∪ tokens(n);  hand over"),
+        line(label::LEFT, "upon LEAVE from n:  ring := ring ∖ tokens(n)"),
+        line(
+            label::HAND_OVER,
+            "hand over:  send TRANSFER(K) to n for the keys K with owner n ≠ self;  keys := keys ∖ K",
+        ),
     ],
     simplified: &[
         "A key is its own hash: the angle at which it stands on the ring, from 0 to 359.",

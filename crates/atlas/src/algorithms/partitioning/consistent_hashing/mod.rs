@@ -11,7 +11,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 pub mod ring;
 mod scenarios;
 mod words;
@@ -132,7 +134,7 @@ impl Algorithm for ConsistentHashing {
             Message::Transfer(keys) => self.upon_keys(keys, ctx),
             Message::Join => self.upon_join(from, ctx),
             Message::Leave => {
-                ctx.step("left");
+                ctx.step(label::LEFT);
                 self.ring.leave(from);
             }
         }
@@ -153,9 +155,9 @@ impl Algorithm for ConsistentHashing {
         let nodes = self.ring.nodes();
         match request {
             Request::Put(_) => None,
-            Request::Join => nodes.contains(&self.me).then_some("it is on the ring"),
-            Request::Leave if !nodes.contains(&self.me) => Some("it is not on the ring"),
-            Request::Leave => (nodes.len() == 1).then_some("nobody else is on the ring"),
+            Request::Join => nodes.contains(&self.me).then_some(reason::ALREADY_ON_RING),
+            Request::Leave if !nodes.contains(&self.me) => Some(reason::NOT_ON_RING),
+            Request::Leave => (nodes.len() == 1).then_some(reason::ALONE_ON_RING),
         }
     }
 
@@ -176,7 +178,7 @@ impl Algorithm for ConsistentHashing {
 impl ConsistentHashing {
     /// The node that is asked computes the owner of the key without asking others.
     fn put(&mut self, key: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("put");
+        ctx.step(label::PUT);
         ctx.indicate(Indication::Put { key });
         match self.owner(key, ctx.options()) {
             owner if owner == ctx.me() => self.store([key].into(), ctx),
@@ -193,19 +195,19 @@ impl ConsistentHashing {
             self.store(own_keys.into_iter().collect(), ctx);
         }
         if !foreign_keys.is_empty() {
-            ctx.step("forward");
+            ctx.step(label::FORWARD);
             self.send_to_owners(foreign_keys, ctx);
         }
     }
 
     fn store(&mut self, keys: Set<u32>, ctx: &mut Ctx<'_>) {
-        ctx.step("store");
+        ctx.step(label::STORE);
         self.keys.extend(keys.iter().copied());
         ctx.indicate(Indication::Store { keys: Keys(keys) });
     }
 
     fn join(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("join");
+        ctx.step(label::JOIN);
         self.ring.join(ctx.me(), ctx.options().token_positions(ctx.me()));
         ctx.indicate(Indication::Join);
         if ctx.options().untold {
@@ -219,13 +221,13 @@ impl ConsistentHashing {
     }
 
     fn upon_join(&mut self, node: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("joined");
+        ctx.step(label::JOINED);
         self.ring.join(node, ctx.options().token_positions(node));
         self.hand_over(Some(node), ctx);
     }
 
     fn leave(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("leave");
+        ctx.step(label::LEAVE);
         self.ring.leave(ctx.me());
         ctx.indicate(Indication::Leave);
         ctx.send_all(ctx.others(), &Message::Leave);
@@ -240,7 +242,7 @@ impl ConsistentHashing {
         if foreign_keys.is_empty() {
             return;
         }
-        ctx.step("hand-over");
+        ctx.step(label::HAND_OVER);
         self.keys = own_keys.into_iter().collect();
         for (to, keys) in &self.send_to_owners(foreign_keys, ctx) {
             ctx.indicate(Indication::HandOver { keys: Keys(keys.clone()), to: *to, newcomer });

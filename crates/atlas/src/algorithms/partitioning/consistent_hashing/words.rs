@@ -60,7 +60,7 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
         StepCause::Message { from, message: Message::Put(key) } => {
             let owner = after.ring.owner(*key)?;
             let modulo_owner = nodes.iter().nth(*key as usize % nodes.len().max(1)).copied();
-            match step.ran_line("store") {
+            match step.ran_line(label::STORE) {
                 true if owner != me && modulo_owner != Some(me) => {
                     format!("Key {key} belongs to {owner} by now, but {me} stores whatever comes.")
                 }
@@ -71,21 +71,26 @@ pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
                 ),
             }
         }
-        StepCause::Message { from, message: Message::Transfer(keys) } => match (step.ran_line("store"), keys.len()) {
-            (true, 1..=4) if sent_key_count == 0 => {
-                format!("{from} hands over what now belongs to {me}: {me} stores {}.", keys_text(keys))
+        StepCause::Message { from, message: Message::Transfer(keys) } => {
+            match (step.ran_line(label::STORE), keys.len()) {
+                (true, 1..=4) if sent_key_count == 0 => {
+                    format!("{from} hands over what now belongs to {me}: {me} stores {}.", keys_text(keys))
+                }
+                (true, _) => {
+                    format!(
+                        "{from} hands over what now belongs to {me}: {me} stores {} keys.",
+                        keys.len() - sent_key_count
+                    )
+                }
+                (false, 1) => {
+                    let (key, owner) = (keys_text(keys), transfers.first()?.0);
+                    format!("{from} sends {key}, which belongs to {owner} by now: {me} sends the key on.")
+                }
+                (false, key_count) => {
+                    format!("{key_count} keys reach {me}, but belong to other nodes by now: {me} sends them on.")
+                }
             }
-            (true, _) => {
-                format!("{from} hands over what now belongs to {me}: {me} stores {} keys.", keys.len() - sent_key_count)
-            }
-            (false, 1) => {
-                let (key, owner) = (keys_text(keys), transfers.first()?.0);
-                format!("{from} sends {key}, which belongs to {owner} by now: {me} sends the key on.")
-            }
-            (false, key_count) => {
-                format!("{key_count} keys reach {me}, but belong to other nodes by now: {me} sends them on.")
-            }
-        },
+        }
         _ => return None,
     })
 }

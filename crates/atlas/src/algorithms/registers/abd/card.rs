@@ -1,5 +1,6 @@
 //! What the register of Attiya, Bar-Noy and Dolev assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -31,24 +32,24 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client"),
-        line("read", "upon READ-REQUEST:  ask as below"),
-        line("write", "upon WRITE-REQUEST(v), several writers:  ask as below"),
-        line("write-alone", "upon WRITE-REQUEST(v), one writer:  spread (ts.n + 1, self), v as below"),
-        line("ask", "ask:  rid := rid + 1; send READ(rid) to all"),
-        line("value", "upon VALUE(rid, t, v) from p, rid current:  replies := replies ∪ {(p, t, v)}"),
-        line("read-back", "when replies are a read quorum, and it reads:"),
-        line("read-back", "    spread the pair (t, v) with the greatest t"),
-        line("next-tag", "when replies are a read quorum, and it writes v:"),
-        line("next-tag", "    t := the greatest tag among them; spread (t.n + 1, self), v"),
-        line("spread", "spread t, v:  rid := rid + 1; send WRITE(rid, t, v) to all"),
-        line("ack", "upon ACK(rid) from p, rid current:  acks := acks ∪ {p}"),
-        line("end", "when acks are a write quorum:  the operation ends; a read returns v"),
-        line("resend", "while an operation lasts, every so often:  send again to those who have not answered"),
+        line(label::READ, "upon READ-REQUEST:  ask as below"),
+        line(label::WRITE, "upon WRITE-REQUEST(v), several writers:  ask as below"),
+        line(label::WRITE_ALONE, "upon WRITE-REQUEST(v), one writer:  spread (ts.n + 1, self), v as below"),
+        line(label::ASK, "ask:  rid := rid + 1; send READ(rid) to all"),
+        line(label::VALUE, "upon VALUE(rid, t, v) from p, rid current:  replies := replies ∪ {(p, t, v)}"),
+        line(label::READ_BACK, "when replies are a read quorum, and it reads:"),
+        line(label::READ_BACK, "    spread the pair (t, v) with the greatest t"),
+        line(label::NEXT_TAG, "when replies are a read quorum, and it writes v:"),
+        line(label::NEXT_TAG, "    t := the greatest tag among them; spread (t.n + 1, self), v"),
+        line(label::SPREAD, "spread t, v:  rid := rid + 1; send WRITE(rid, t, v) to all"),
+        line(label::ACK, "upon ACK(rid) from p, rid current:  acks := acks ∪ {p}"),
+        line(label::END, "when acks are a write quorum:  the operation ends; a read returns v"),
+        line(label::RESEND, "while an operation lasts, every so often:  send again to those who have not answered"),
         line("", "Replica"),
-        line("answer", "upon READ(r) from p:  send VALUE(r, ts, val) to p"),
-        line("adopt", "upon WRITE(r, t, v) from p, t > ts:  store ts := t, val := v"),
-        line("acknowledge", "upon WRITE(r, t, v) from p, in any case:  send ACK(r) to p"),
-        line("recover", "upon recovery:  ts, val and rid are as stored; the operation is forgotten"),
+        line(label::ANSWER, "upon READ(r) from p:  send VALUE(r, ts, val) to p"),
+        line(label::ADOPT, "upon WRITE(r, t, v) from p, t > ts:  store ts := t, val := v"),
+        line(label::ACKNOWLEDGE, "upon WRITE(r, t, v) from p, in any case:  send ACK(r) to p"),
+        line(label::RECOVER, "upon recovery:  ts, val and rid are as stored; the operation is forgotten"),
     ],
     simplified: &[
         "Every process is a replica and has one client, which does one thing at a time. What a process would send to \

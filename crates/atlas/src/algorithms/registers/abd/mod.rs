@@ -9,8 +9,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -127,19 +129,19 @@ impl Algorithm for Abd {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         Abd { stable, ..Self::on_start(ctx) }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         match message {
             Message::Read { rid } => {
-                ctx.step("answer");
+                ctx.step(label::ANSWER);
                 ctx.send(from, Message::Value { rid, pair: self.stable.pair });
             }
             Message::Write { rid, pair } => {
                 self.adopt(pair, ctx);
-                ctx.step("acknowledge");
+                ctx.step(label::ACKNOWLEDGE);
                 ctx.send(from, Message::Ack { rid });
             }
             Message::Value { rid, pair } => self.upon_value(from, rid, pair, ctx),
@@ -158,16 +160,16 @@ impl Algorithm for Abd {
         ctx.indicate(Indication::Begins(request));
         match request {
             Request::Write(value) if ctx.options().single_writer || ctx.options().write_without_query => {
-                ctx.step("write-alone");
+                ctx.step(label::WRITE_ALONE);
                 let tag = Tag { number: self.stable.pair.tag.number + 1, writer: ctx.me() };
                 self.spread(request, TaggedValue { tag, value }, ctx);
             }
             Request::Write(_) => {
-                ctx.step("write");
+                ctx.step(label::WRITE);
                 self.ask(request, ctx);
             }
             Request::Read => {
-                ctx.step("read");
+                ctx.step(label::READ);
                 self.ask(request, ctx);
             }
         }
@@ -175,8 +177,8 @@ impl Algorithm for Abd {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            _ if self.operation.is_some() => Some("its last operation has not ended"),
-            Request::Write(_) if self.is_read_only => Some("only A writes"),
+            _ if self.operation.is_some() => Some(reason::BUSY),
+            Request::Write(_) if self.is_read_only => Some(reason::ONLY_A_WRITES),
             Request::Read | Request::Write(_) => None,
         }
     }
@@ -208,7 +210,7 @@ impl Algorithm for Abd {
 
 impl Abd {
     fn ask(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
-        ctx.step("ask");
+        ctx.step(label::ASK);
         let quorum_size = ctx.options().read_quorum;
         self.operation = Some(Operation { request, phase: Phase::Ask { replies: Map::new() }, quorum_size });
         self.begin_phase(ctx);
@@ -216,7 +218,7 @@ impl Abd {
     }
 
     fn spread(&mut self, request: Request, pair: TaggedValue, ctx: &mut Context<'_, Self>) {
-        ctx.step("spread");
+        ctx.step(label::SPREAD);
         let quorum_size = ctx.options().write_quorum;
         self.operation = Some(Operation { request, phase: Phase::Spread { pair, acks: Set::new() }, quorum_size });
         // Stored before it is sent, so that the tag is not reused for another value after a crash.
@@ -233,7 +235,7 @@ impl Abd {
     }
 
     fn upon_resend_due(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("resend");
+        ctx.step(label::RESEND);
         self.send_phase_request(ctx);
     }
 
@@ -241,7 +243,7 @@ impl Abd {
     fn send_phase_request(&self, ctx: &mut Context<'_, Self>) {
         let rid = self.stable.rid;
         match self.operation.as_ref().map(|operation| &operation.phase) {
-            None => return ctx.ignore("nothing is under way"),
+            None => return ctx.ignore(reason::NOTHING_IN_PROGRESS),
             Some(Phase::Ask { replies }) => {
                 let silent = ctx.others().filter(|process| !replies.contains_key(process));
                 ctx.send_all(silent, &Message::Read { rid });
@@ -256,7 +258,7 @@ impl Abd {
 
     /// Why an answer with this number counts no more.
     fn late_reason(&self, rid: u32) -> &'static str {
-        if rid == self.stable.rid { "enough have answered" } else { "it answers an earlier question" }
+        if rid == self.stable.rid { reason::ENOUGH_ANSWERS } else { reason::OLD_QUESTION }
     }
 
     /// Whether an answer with this number counts.
@@ -271,7 +273,7 @@ impl Abd {
         else {
             return ctx.ignore(self.late_reason(rid));
         };
-        ctx.step("value");
+        ctx.step(label::VALUE);
         replies.insert(from, pair);
         if replies.len() < usize::from(*quorum_size) {
             return;
@@ -280,11 +282,11 @@ impl Abd {
         match *request {
             Request::Read if ctx.options().no_write_back => self.end_operation(Indication::Returns(latest), ctx),
             Request::Read => {
-                ctx.step("read-back");
+                ctx.step(label::READ_BACK);
                 self.spread(Request::Read, latest, ctx);
             }
             Request::Write(value) => {
-                ctx.step("next-tag");
+                ctx.step(label::NEXT_TAG);
                 let tag = Tag { number: latest.tag.number + 1, writer: ctx.me() };
                 self.spread(Request::Write(value), TaggedValue { tag, value }, ctx);
             }
@@ -298,7 +300,7 @@ impl Abd {
         else {
             return ctx.ignore(self.late_reason(rid));
         };
-        ctx.step("ack");
+        ctx.step(label::ACK);
         acks.insert(from);
         if acks.len() < usize::from(*quorum_size) {
             return;
@@ -311,7 +313,7 @@ impl Abd {
     }
 
     fn end_operation(&mut self, answer: Indication, ctx: &mut Context<'_, Self>) {
-        ctx.step("end");
+        ctx.step(label::END);
         self.operation = None;
         ctx.cancel_timer(Timer::ResendDue);
         ctx.indicate(answer);
@@ -320,7 +322,7 @@ impl Abd {
     /// The replica takes over what is newer than what it holds.
     fn adopt(&mut self, pair: TaggedValue, ctx: &mut Context<'_, Self>) {
         if pair.tag > self.stable.pair.tag {
-            ctx.step("adopt");
+            ctx.step(label::ADOPT);
             self.stable.pair = pair;
             self.store(ctx);
         }

@@ -8,10 +8,10 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
     let (me, after, process_count) = (step.me, step.after, step.process_count);
     let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
-        Some("it answers an earlier question") => {
+        Some(reason::OLD_QUESTION) => {
             return Some(format!("{from}’s answer comes late: {me} has gone on already."));
         }
-        Some("enough have answered") => {
+        Some(reason::ENOUGH_ANSWERS) => {
             return Some(format!("{from}’s answer comes late: enough have answered already."));
         }
         Some(_) => return None,
@@ -29,10 +29,10 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
     Some(match &step.cause {
         StepCause::Recovery => format!("{me} is back with what was on its disk."),
         StepCause::Request(request) => match (request, value) {
-            (Request::Write(value), _) if step.ran_line("end") => {
+            (Request::Write(value), _) if step.ran_line(label::END) => {
                 format!("{me} needs only its own copy: {me} writes {value} at once.")
             }
-            (Request::Write(value), _) if step.ran_line("write-alone") => {
+            (Request::Write(value), _) if step.ran_line(label::WRITE_ALONE) => {
                 format!("{me} wants to write {value} and asks nobody what is the newest: {me} sends {value} to all.")
             }
             (Request::Write(value), Some(_)) => {
@@ -41,7 +41,7 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
             (Request::Write(value), None) => {
                 format!("{me} wants to write {value}: {me} first asks all which value is the newest.")
             }
-            (Request::Read, Some(value)) if step.ran_line("end") => {
+            (Request::Read, Some(value)) if step.ran_line(label::END) => {
                 format!("{me} needs only its own copy: {me} reads {value} at once.")
             }
             (Request::Read, Some(value)) => {
@@ -55,7 +55,7 @@ pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
         StepCause::Message { message: Message::Read { .. }, .. } => {
             format!("{me} has {} and tells {from} so.", after.stable.pair.value)
         }
-        StepCause::Message { message: Message::Write { pair, .. }, .. } => match step.ran_line("adopt") {
+        StepCause::Message { message: Message::Write { pair, .. }, .. } => match step.ran_line(label::ADOPT) {
             true => format!("{from} sends {}, which is newer: {me} stores it and confirms.", pair.value),
             false => format!("{from} sends nothing newer than {me} has: {me} only confirms."),
         },
@@ -73,12 +73,12 @@ fn tell_answer(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, pr
         Phase::Spread { acks, .. } => acks.len() + usize::from(!acks.contains(&from)),
     };
     Some(match (phase, value) {
-        (Phase::Ask { .. }, Some(value)) if step.ran_line("next-tag") => {
+        (Phase::Ask { .. }, Some(value)) if step.ran_line(label::NEXT_TAG) => {
             format!(
                 "{answer_count} of {process_count} have answered: {me} marks {value} as newer than all these and sends it."
             )
         }
-        (Phase::Ask { .. }, Some(value)) if step.ran_line("read-back") => {
+        (Phase::Ask { .. }, Some(value)) if step.ran_line(label::READ_BACK) => {
             format!(
                 "{answer_count} of {process_count} have answered. The newest value is {value}: {me} first sends it to all."
             )
@@ -91,7 +91,7 @@ fn tell_answer(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, pr
         (Phase::Ask { .. }, None) => {
             format!("{from} has answered: {me} has {answer_count} of the {quorum_size} answers that {me} needs.")
         }
-        (Phase::Spread { .. }, Some(value)) if step.ran_line("end") => match request {
+        (Phase::Spread { .. }, Some(value)) if step.ran_line(label::END) => match request {
             Request::Write(_) => {
                 format!("{answer_count} of {process_count} have confirmed, enough: {me}’s write of {value} is done.")
             }

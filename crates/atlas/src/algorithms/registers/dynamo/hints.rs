@@ -1,11 +1,11 @@
 //! Hinted handoff: a stand-in keeps versions for a silent replica and resends them until the replica acknowledges them.
 
-use super::{Ctx, Dynamo, Hint, Indication, Message, Siblings, Timer};
+use super::{Ctx, Dynamo, Hint, Indication, Message, Siblings, Timer, label};
 use crate::sim::prelude::ProcessId;
 
 impl Dynamo {
     pub(super) fn keep_hint(&mut self, replica: ProcessId, versions: Siblings, ctx: &mut Ctx<'_>) {
-        ctx.step("hint");
+        ctx.step(label::HINT);
         if self.stable.hints.is_empty() {
             ctx.set_timer(Timer::HandoffDue, ctx.options().handoff);
         }
@@ -16,7 +16,7 @@ impl Dynamo {
     }
 
     pub(super) fn upon_handoff_due(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("handoff");
+        ctx.step(label::HANDOFF);
         self.stable.last_number += 1;
         let operation = self.stable.last_number;
         for (_, hint) in self.stable.hints.iter_mut() {
@@ -44,7 +44,7 @@ impl Dynamo {
         if !self.stable.hints.get(&from).is_some_and(confirms) {
             return self.upon_answer(from, number, Siblings::default(), ctx);
         }
-        ctx.step("delete-hint");
+        ctx.step(label::DELETE_HINT);
         self.stable.hints.remove(&from);
         ctx.store(self.stable.clone());
         if self.stable.hints.is_empty() {

@@ -13,8 +13,10 @@
 mod appearance;
 mod card;
 mod hints;
+mod label;
 mod messages;
 mod properties;
+mod reason;
 mod scenarios;
 mod tombstones;
 mod versions;
@@ -187,7 +189,7 @@ impl Algorithm for Dynamo {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         if !stable.hints.is_empty() {
             ctx.set_timer(Timer::HandoffDue, ctx.options().handoff);
         }
@@ -204,12 +206,12 @@ impl Algorithm for Dynamo {
             Message::Reply { request, versions } => self.upon_reply(request, versions, ctx),
             Message::Failure { request } => self.upon_failure(request, ctx),
             Message::Read { operation } => {
-                ctx.step("read");
+                ctx.step(label::READ);
                 ctx.send(from, Message::Versions { operation, versions: self.known_versions(ctx) });
             }
             Message::Versions { operation, versions } => self.upon_answer(from, operation, versions, ctx),
             Message::Write { operation, versions, hint: None } | Message::Handoff { operation, versions } => {
-                ctx.step("store");
+                ctx.step(label::STORE);
                 self.adopt(&versions, ctx);
                 ctx.send(from, Message::Ack { operation });
             }
@@ -235,7 +237,7 @@ impl Algorithm for Dynamo {
             return ctx.ignore(reason);
         }
         if request == Request::Delete {
-            ctx.step("delete");
+            ctx.step(label::DELETE);
         }
         let number = self.next_number(ctx);
         ctx.indicate(Indication::Begins { request, number: operation_id(ctx.me(), number) });
@@ -245,9 +247,9 @@ impl Algorithm for Dynamo {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         if self.pending_request.is_some() {
-            return Some("its last operation has not ended");
+            return Some(reason::BUSY);
         }
-        (*request == Request::Delete && self.context.total() == 0).then_some("it must read first what it deletes")
+        (*request == Request::Delete && self.context.total() == 0).then_some(reason::MUST_READ_FIRST)
     }
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
@@ -294,11 +296,11 @@ impl Dynamo {
                 return self.upon_put(coordinator, number, value, self.context.clone(), ctx);
             }
             None => {
-                ctx.step("forward");
+                ctx.step(label::FORWARD);
                 ctx.send(coordinator, Message::Get { request: number });
             }
             Some(value) => {
-                ctx.step("forward");
+                ctx.step(label::FORWARD);
                 let context = self.context.clone();
                 ctx.send(coordinator, Message::Put { request: number, value, context });
             }
@@ -307,19 +309,19 @@ impl Dynamo {
     }
 
     fn upon_reply_due(&mut self, ctx: &mut Ctx<'_>) {
-        let Some(pending) = self.pending_request.take() else { return ctx.ignore("nobody waits") };
+        let Some(pending) = self.pending_request.take() else { return ctx.ignore(reason::NONE_WAITING) };
         let next = ProcessId(pending.coordinator.0 + 1);
         if next.0 < ctx.options().replicas {
-            ctx.step("next-replica");
+            ctx.step(label::NEXT_REPLICA);
             return self.ask_coordinator(PendingRequest { coordinator: next, ..pending }, ctx);
         }
-        ctx.step("give-up");
+        ctx.step(label::GIVE_UP);
         ctx.indicate(Indication::Fails);
     }
 
     fn upon_reply(&mut self, request: u32, versions: Siblings, ctx: &mut Ctx<'_>) {
         let Some(pending) = self.take_pending_request(request, ctx) else { return };
-        ctx.step("reply");
+        ctx.step(label::REPLY);
         let number = operation_id(ctx.me(), request);
         match pending.request {
             Request::Read => {
@@ -336,7 +338,7 @@ impl Dynamo {
 
     fn upon_failure(&mut self, request: u32, ctx: &mut Ctx<'_>) {
         if self.take_pending_request(request, ctx).is_some() {
-            ctx.step("give-up");
+            ctx.step(label::GIVE_UP);
             ctx.indicate(Indication::Fails);
         }
     }
@@ -344,7 +346,7 @@ impl Dynamo {
     /// Removes and returns the pending request if it has this number; otherwise ignores the event.
     fn take_pending_request(&mut self, request: u32, ctx: &mut Ctx<'_>) -> Option<PendingRequest> {
         if self.pending_request.as_ref().is_none_or(|pending| pending.number != request) {
-            ctx.ignore("the client does not wait for this any more");
+            ctx.ignore(reason::CLIENT_NOT_WAITING);
             return None;
         }
         if !self.is_replica {
@@ -357,18 +359,18 @@ impl Dynamo {
 /// The coordinator's side.
 impl Dynamo {
     fn upon_put(&mut self, client: ProcessId, request: u32, value: u32, context: VectorClock, ctx: &mut Ctx<'_>) {
-        ctx.step("put");
+        ctx.step(label::PUT);
         self.stable.write_count += 1;
         let dot = Dot { replica: ctx.me(), number: self.stable.write_count };
         let version = Version { dot, value, context };
         ctx.indicate(Indication::Creates { client, version: version.clone() });
         self.merge_into_store(&Siblings::only(version.clone()), ctx);
-        ctx.step("write");
+        ctx.step(label::WRITE);
         self.begin_operation(client, request, Task::Put(version), ctx);
     }
 
     fn upon_get(&mut self, client: ProcessId, request: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("get");
+        ctx.step(label::GET);
         self.begin_operation(client, request, Task::Get, ctx);
     }
 
@@ -415,9 +417,9 @@ impl Dynamo {
     /// Counts an answer to a READ or a WRITE.
     fn upon_answer(&mut self, from: ProcessId, number: u32, versions: Siblings, ctx: &mut Ctx<'_>) {
         let Some(mut operation) = self.operations.remove(&number) else {
-            return ctx.ignore("the operation is over");
+            return ctx.ignore(reason::OPERATION_OVER);
         };
-        ctx.step(if operation.task == Task::Get { "versions" } else { "ack" });
+        ctx.step(if operation.task == Task::Get { label::VERSIONS } else { label::ACK });
         operation.answers.insert(from, versions);
         if !operation.has_replied && operation.answers.len() >= usize::from(operation.quorum_size) {
             operation.has_replied = true;
@@ -444,13 +446,13 @@ impl Dynamo {
     /// Some replicas are silent. With a sloppy quorum the next nodes of the preference list are asked in their place.
     fn upon_answers_due(&mut self, number: u32, ctx: &mut Ctx<'_>) {
         let Some(mut operation) = self.operations.remove(&number) else {
-            return ctx.ignore("the operation is over");
+            return ctx.ignore(reason::OPERATION_OVER);
         };
         let replicas = ctx.options().replicas;
         if !ctx.options().sloppy || operation.asked_stand_ins || replicas == ctx.count() {
             return self.finish_operation(number, &operation, ctx);
         }
-        ctx.step("stand-in");
+        ctx.step(label::STAND_IN);
         operation.asked_stand_ins = true;
         let silent = ProcessId::all(replicas).filter(|replica| !operation.answers.contains_key(replica));
         for (replica, stand_in) in silent.zip(ctx.all().skip(usize::from(replicas))) {
@@ -464,7 +466,7 @@ impl Dynamo {
     fn finish_operation(&mut self, number: u32, operation: &Operation, ctx: &mut Ctx<'_>) {
         ctx.cancel_timer(Timer::AnswersDue(number));
         if !operation.has_replied {
-            ctx.step("fail");
+            ctx.step(label::FAIL);
             match operation.client == ctx.me() {
                 true => self.upon_failure(operation.request_number, ctx),
                 false => ctx.send(operation.client, Message::Failure { request: operation.request_number }),
@@ -473,7 +475,7 @@ impl Dynamo {
         if operation.task == Task::Get {
             self.read_repair(number, operation, ctx);
         } else if operation.has_replied && operation.answers.len() < usize::from(operation.replica_count) {
-            ctx.step("leave");
+            ctx.step(label::LEAVE);
         }
     }
 
@@ -485,7 +487,7 @@ impl Dynamo {
         if stale.is_empty() {
             return;
         }
-        ctx.step("repair");
+        ctx.step(label::REPAIR);
         ctx.indicate(Indication::Repairs { replicas: stale.clone() });
         self.adopt(&versions, ctx);
         ctx.send_all(stale, &Message::Write { operation: number, versions, hint: None });

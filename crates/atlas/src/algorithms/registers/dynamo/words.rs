@@ -14,24 +14,24 @@ pub fn tell(step: &StepView<'_, Dynamo>) -> Option<String> {
     if let Some(reason) = step.ignore_reason() {
         step.sender()?;
         return match reason {
-            "the operation is over" => Some(format!("{from}’s answer comes late: nobody waits for it any more.")),
-            "the client does not wait for this any more" => {
-                Some(format!("{from}’s answer comes late: {me} no longer waits for it."))
-            }
+            reason::OPERATION_OVER => Some(format!("{from}’s answer comes late: nobody waits for it any more.")),
+            reason::CLIENT_NOT_WAITING => Some(format!("{from}’s answer comes late: {me} no longer waits for it.")),
             _ => None,
         };
     }
     Some(match &step.cause {
         StepCause::Recovery => format!("{me} is back with the versions that were on its disk."),
         StepCause::Timer { timer, .. } => tell_timer(step, *timer)?,
-        _ if step.ran_line("put") => tell_put(step)?,
-        _ if step.ran_line("get") && step.ran_line("reply") => {
+        _ if step.ran_line(label::PUT) => tell_put(step)?,
+        _ if step.ran_line(label::GET) && step.ran_line(label::REPLY) => {
             format!("One copy is enough here: {me} reads {} from its own.", result_text(step)?)
         }
-        _ if step.ran_line("get") && from == me => {
+        _ if step.ran_line(label::GET) && from == me => {
             format!("{me} wants to read: {me} asks the other copies for their versions.")
         }
-        _ if step.ran_line("get") => format!("{from} wants to read: {me} asks the other copies for their versions."),
+        _ if step.ran_line(label::GET) => {
+            format!("{from} wants to read: {me} asks the other copies for their versions.")
+        }
         StepCause::Request(request) => {
             let to = step.sent().next()?.0;
             match request {
@@ -54,30 +54,31 @@ pub(super) fn value_text(value: u32) -> String {
 fn tell_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
     let (me, store_before, store_after) = (step.me, &step.before?.stable.store, &step.after.stable.store);
     let (old_values, remaining) = (store_before.values(), store_after.without_tombstones());
-    let stores = step.ran_line("put") || step.ran_line("store");
+    let stores = step.ran_line(label::PUT) || step.ran_line(label::STORE);
     Some(match &step.cause {
-        StepCause::Timer { timer: Timer::GraceOver, .. } if step.ran_line("collect") => {
+        StepCause::Timer { timer: Timer::GraceOver, .. } if step.ran_line(label::COLLECT) => {
             format!("The grace period is over: {me} drops the tombstone, and knows of no delete any more.")
         }
         StepCause::Timer { timer: Timer::GraceOver, .. } => {
             format!("The grace period is over, but a write has replaced {me}’s tombstone already.")
         }
-        _ if stores && (step.ran_line("tombstone") || step.ran_line("collect")) => match remaining.is_empty() {
+        _ if stores && (step.ran_line(label::TOMBSTONE) || step.ran_line(label::COLLECT)) => match remaining.is_empty()
+        {
             false => {
                 format!("A delete removes only what its client had read: {me} still keeps {}.", remaining.values())
             }
             true if store_before.without_tombstones().is_empty() => {
                 format!("{me} takes the delete, but has no value to remove.")
             }
-            true if step.ran_line("collect") => {
+            true if step.ran_line(label::COLLECT) => {
                 format!("{me} deletes {old_values}, and keeps nothing that tells of the delete.")
             }
-            true if step.ran_line("put")
+            true if step.ran_line(label::PUT)
                 && !step.sent().any(|(_, message)| matches!(message, Message::Write { .. })) =>
             {
                 format!("{me} stores a tombstone (×) for {old_values}, and one copy is enough here.")
             }
-            true if step.ran_line("put") => {
+            true if step.ran_line(label::PUT) => {
                 format!("To delete {old_values}, {me} stores a tombstone (×) and sends it to the other copies.")
             }
             true => format!("The tombstone is newer than {old_values}: {me} keeps it instead, and confirms."),
@@ -114,7 +115,7 @@ fn tell_put(step: &StepView<'_, Dynamo>) -> Option<String> {
         _ => None,
     })?;
     let value = new.value;
-    if step.ran_line("reply") {
+    if step.ran_line(label::REPLY) {
         return Some(format!("{me} stores {value}, and one copy is enough here: the write is done at once."));
     }
     let (kept, replaced): (Vec<&Version>, Vec<&Version>) =
@@ -162,7 +163,7 @@ fn tell_message(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message)
             false => format!("{me} keeps {}: none of these replaces another.", store_after.contents_text()),
         },
         Message::Write { .. } => format!("{from} sends a new version: {me} stores it and confirms."),
-        Message::Ack { .. } if step.ran_line("delete-hint") => {
+        Message::Ack { .. } if step.ran_line(label::DELETE_HINT) => {
             format!("{from} has its version now: {me} need not keep it any longer.")
         }
         Message::Ack { operation } | Message::Versions { operation, .. } => {
@@ -197,13 +198,13 @@ fn tell_answer(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operati
         _ if is_delete && has_quorum => {
             format!("{answer_count} copies have confirmed, enough: {me} tells {client} that the delete is done.")
         }
-        (false, _) if step.ran_line("reply") => {
+        (false, _) if step.ran_line(label::REPLY) => {
             format!(
                 "{answer_count} copies have the new version, enough: {me}’s write of {} is done.",
                 result_text(step)?
             )
         }
-        (true, _) if step.ran_line("reply") => match result_text(step)? {
+        (true, _) if step.ran_line(label::REPLY) => match result_text(step)? {
             values if values.contains(" and ") => {
                 format!("{answer_count} copies have answered, and no version replaces another: {me} reads {values}.")
             }
@@ -240,7 +241,7 @@ fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
             Timer::HandoffDue => {
                 format!("{me} still keeps a version for {}: {me} tries to hand it over.", names(to))
             }
-            _ if step.ran_line("next-replica") => {
+            _ if step.ran_line(label::NEXT_REPLICA) => {
                 let old_coordinator = state_before.pending_request.as_ref()?.coordinator;
                 format!("No answer from {old_coordinator} for {waited}: {me} asks {} instead.", names(to))
             }
@@ -250,7 +251,7 @@ fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
     let operation = state_before.operations.get(&number)?;
     let silent = ProcessId::all(operation.replica_count).filter(|replica| !operation.answers.contains_key(replica));
     Some(match operation.client {
-        _ if step.ran_line("stand-in") => {
+        _ if step.ran_line(label::STAND_IN) => {
             let silent = names(silent.take(to.len()));
             let to = names(to);
             match operation.task {
@@ -262,18 +263,18 @@ fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
                 }
             }
         }
-        client if step.ran_line("fail") => match client == me {
+        client if step.ran_line(label::FAIL) => match client == me {
             true => format!("Too few copies have answered after {waited}: {me} gives up. What is stored stays."),
             false => format!("Too few copies have answered after {waited}: {me} tells {client} so."),
         },
-        _ if step.ran_line("leave") && matches!(&operation.task, Task::Put(version) if version.is_tombstone()) => {
+        _ if step.ran_line(label::LEAVE) && matches!(&operation.task, Task::Put(version) if version.is_tombstone()) => {
             format!("No answer from {}, but enough have: {me} does not send the delete again.", names(silent))
         }
-        _ if step.ran_line("leave") => {
+        _ if step.ran_line(label::LEAVE) => {
             let silent = names(silent);
             format!("No answer from {silent}, but enough have: {silent} will get the version later.")
         }
-        _ if step.ran_line("repair") => {
+        _ if step.ran_line(label::REPAIR) => {
             format!("Something is missing at {}: {me} brings all copies up to date.", names(to))
         }
         _ => format!("Not all copies have answered, but enough have: {me} waits no longer."),

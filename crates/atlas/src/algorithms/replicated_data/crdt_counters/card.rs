@@ -1,5 +1,6 @@
 //! What merged counters and registers assume, cost and say, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -34,14 +35,14 @@ pub const CARD: Card = Card {
         line("", "G-Counter:     P := 0…                    value: ΣP"),
         line("", "PN-Counter:    P := 0…, M := 0…           value: ΣP − ΣM"),
         line("", "LWW-Register:  x := ⊥, t := (0, A)        value: x"),
-        line("increment", "increment:  P[self] := P[self] + 1"),
-        line("decrement", "decrement:  M[self] := M[self] + 1"),
-        line("assign", "assign(w):  x := w;  t := (max(now, t.clock + 1), self)"),
-        line("send", "every period:  send STATE(s) to the next of the others"),
+        line(label::INCREMENT, "increment:  P[self] := P[self] + 1"),
+        line(label::DECREMENT, "decrement:  M[self] := M[self] + 1"),
+        line(label::ASSIGN, "assign(w):  x := w;  t := (max(now, t.clock + 1), self)"),
+        line(label::SEND, "every period:  send STATE(s) to the next of the others"),
         line("", "upon STATE(s'):  s := merge(s, s')"),
-        line("max", "    counters:  P := max(P, P'), M := max(M, M'), entry by entry"),
-        line("later", "    register:  if t < t':  x := x';  t := t'"),
-        line("recover", "upon recovery:  s is as it was stored after the last change"),
+        line(label::MAX, "    counters:  P := max(P, P'), M := max(M, M'), entry by entry"),
+        line(label::LATER, "    register:  if t < t':  x := x';  t := t'"),
+        line(label::RECOVER, "upon recovery:  s is as it was stored after the last change"),
     ],
     simplified: &[
         "The source leaves open when and to whom a state is sent. Here each replica sends one every period, to one after the \

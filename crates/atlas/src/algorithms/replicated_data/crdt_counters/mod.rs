@@ -14,7 +14,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -135,7 +137,7 @@ impl Algorithm for CrdtCounters {
         if stored.update_counts.is_empty() {
             return Self::on_start(ctx); // Nothing has been stored yet.
         }
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         Self::start_with(stored, ctx)
     }
 
@@ -144,7 +146,7 @@ impl Algorithm for CrdtCounters {
     }
 
     fn on_timer(&mut self, Timer::SendDue: Timer, ctx: &mut Ctx<'_>) {
-        ctx.step("send");
+        ctx.step(label::SEND);
         ctx.send(self.receivers.next(ctx.me(), ctx.count()), Message { state: self.state.clone() });
         ctx.set_timer(Timer::SendDue, ctx.options().period);
     }
@@ -162,9 +164,9 @@ impl Algorithm for CrdtCounters {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match (request, &self.state.crdt) {
-            (Request::Increment | Request::Decrement, Crdt::LwwRegister { .. }) => Some("it is a register"),
-            (Request::Decrement, Crdt::GCounter { .. }) => Some("a G-Counter only grows"),
-            (Request::Assign(_), Crdt::GCounter { .. } | Crdt::PnCounter { .. }) => Some("it is a counter"),
+            (Request::Increment | Request::Decrement, Crdt::LwwRegister { .. }) => Some(reason::IS_REGISTER),
+            (Request::Decrement, Crdt::GCounter { .. }) => Some(reason::ONLY_GROWS),
+            (Request::Assign(_), Crdt::GCounter { .. } | Crdt::PnCounter { .. }) => Some(reason::IS_COUNTER),
             _ => None,
         }
     }
@@ -196,7 +198,7 @@ impl CrdtCounters {
     }
 
     fn upon_increment(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("increment");
+        ctx.step(label::INCREMENT);
         let entry = if ctx.options().one_entry { 0 } else { ctx.me().index() };
         if let Crdt::GCounter { p } | Crdt::PnCounter { p, .. } = &mut self.state.crdt {
             p[entry] = p[entry].saturating_add(1);
@@ -205,7 +207,7 @@ impl CrdtCounters {
     }
 
     fn upon_decrement(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.step("decrement");
+        ctx.step(label::DECREMENT);
         let entry = if ctx.options().one_entry { 0 } else { ctx.me().index() };
         if let Crdt::PnCounter { p, m } = &mut self.state.crdt {
             if ctx.options().one_vector {
@@ -218,7 +220,7 @@ impl CrdtCounters {
     }
 
     fn upon_assign(&mut self, value: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("assign");
+        ctx.step(label::ASSIGN);
         let now = ctx.now().0 / MILLISECOND;
         if let Crdt::LwwRegister { x, t } = &mut self.state.crdt {
             let clock = if ctx.options().clock_only { now } else { now.max(t.clock + 1) };
@@ -244,23 +246,23 @@ impl CrdtCounters {
         merge_entries(&mut self.state.update_counts, &theirs.update_counts);
         match (&mut self.state.crdt, &theirs.crdt) {
             (Crdt::GCounter { p }, Crdt::GCounter { p: their_p }) => {
-                ctx.step("max");
+                ctx.step(label::MAX);
                 options.merge(p, their_p);
             }
             (Crdt::PnCounter { p, m }, Crdt::PnCounter { p: their_p, m: their_m }) => {
-                ctx.step("max");
+                ctx.step(label::MAX);
                 options.merge(p, their_p);
                 options.merge(m, their_m);
             }
             (Crdt::LwwRegister { x, t }, Crdt::LwwRegister { x: their_x, t: their_t }) => {
                 let is_later = if options.no_tie_break { their_t.clock > t.clock } else { their_t > t };
                 if !is_later {
-                    return ctx.ignore("no later assignment has arrived");
+                    return ctx.ignore(reason::NO_LATER_ASSIGNMENT);
                 }
-                ctx.step("later");
+                ctx.step(label::LATER);
                 (*x, *t) = (*their_x, *their_t);
             }
-            _ => return ctx.ignore("it is the state of another type"),
+            _ => return ctx.ignore(reason::WRONG_TYPE),
         }
         let value = self.state.crdt.value().filter(|value| value_before != Some(*value));
         ctx.store_and_indicate(self.state.clone(), value.map(|value| Indication::Merge { value }));

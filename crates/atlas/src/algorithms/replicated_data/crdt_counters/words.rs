@@ -16,7 +16,7 @@ pub fn tell(step: &StepView<'_, CrdtCounters>) -> Option<String> {
         (StepCause::Recovery, _, Crdt::LwwRegister { x: None, .. }) => {
             format!("{me} is back, and has no value on its disk.")
         }
-        (StepCause::Recovery, ..) if step.ran_line("recover") => {
+        (StepCause::Recovery, ..) if step.ran_line(label::RECOVER) => {
             format!("{me} is back and finds on its disk what it knew: {me} reads {value_text}.")
         }
         (StepCause::Request(Request::Increment), Crdt::GCounter { p }, Crdt::GCounter { p: new_p })
@@ -110,7 +110,7 @@ fn tell_merge(step: &StepView<'_, CrdtCounters>, from: ProcessId, theirs: &Crdt)
 
 fn tell_ignored(step: &StepView<'_, CrdtCounters>, reason: &str) -> Option<String> {
     let (me, value_text) = (step.me, step.after.reads());
-    if reason == "a G-Counter only grows" {
+    if reason == reason::ONLY_GROWS {
         return Some(format!("{me} cannot count down: this counter only grows."));
     }
     let StepCause::Message { from, message } = &step.cause else { return None };

@@ -1,5 +1,6 @@
 //! What the observed-remove set assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -25,12 +26,12 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "S := ∅, T := ∅: pairs (element, tag);  n := 0"),
-        line("add", "add(e):  n := n + 1;  S := S ∪ {(e, (self, n))}"),
-        line("remove", "remove(e), e in the set:  R := {(e, t) ∈ S};  S := S ∖ R;  T := T ∪ R"),
+        line(label::ADD, "add(e):  n := n + 1;  S := S ∪ {(e, (self, n))}"),
+        line(label::REMOVE, "remove(e), e in the set:  R := {(e, t) ∈ S};  S := S ∖ R;  T := T ∪ R"),
         line("", "lookup(e):  whether there is a t with (e, t) ∈ S"),
-        line("send", "every period:  send STATE(S, T) to the next of the others"),
-        line("merge", "upon STATE(S', T'):  T := T ∪ T';  S := (S ∪ S') ∖ T"),
-        line("recover", "upon recovery:  S, T and n are as they were stored"),
+        line(label::SEND, "every period:  send STATE(S, T) to the next of the others"),
+        line(label::MERGE, "upon STATE(S', T'):  T := T ∪ T';  S := (S ∪ S') ∖ T"),
+        line(label::RECOVER, "upon recovery:  S, T and n are as they were stored"),
     ],
     simplified: &[
         "Specification 15 sends operations over links that keep causal order. Here states are sent, which need no order; the \

@@ -10,7 +10,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -136,7 +138,7 @@ impl Algorithm for CrdtOrSet {
         if stable.state.update_counts.is_empty() {
             return Self::on_start(ctx); // Nothing has been stored yet.
         }
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         Self::start_with(stable, ctx)
     }
 
@@ -145,7 +147,7 @@ impl Algorithm for CrdtOrSet {
     }
 
     fn on_timer(&mut self, Timer::SendDue: Timer, ctx: &mut Ctx<'_>) {
-        ctx.step("send");
+        ctx.step(label::SEND);
         ctx.send(self.receivers.next(ctx.me(), ctx.count()), Message { state: self.state.clone() });
         ctx.set_timer(Timer::SendDue, ctx.options().period);
     }
@@ -160,7 +162,7 @@ impl Algorithm for CrdtOrSet {
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
             Request::Add(_) => None,
-            Request::Remove(element) => (!self.state.crdt.lookup(*element)).then_some("it is not in the set"),
+            Request::Remove(element) => (!self.state.crdt.lookup(*element)).then_some(reason::NOT_IN_SET),
         }
     }
 
@@ -182,7 +184,7 @@ impl CrdtOrSet {
     }
 
     fn upon_add(&mut self, element: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("add");
+        ctx.step(label::ADD);
         self.n += 1;
         self.state.crdt.present.insert(Tagged { element, tag: (ctx.me(), self.n) });
         self.commit_update(Indication::Add { element }, ctx);
@@ -192,9 +194,9 @@ impl CrdtOrSet {
         let OrSet { present, removed } = &mut self.state.crdt;
         let observed: Vec<Tagged> = present.iter().filter(|pair| pair.element == element).copied().collect();
         if observed.is_empty() {
-            return ctx.ignore("it is not in the set");
+            return ctx.ignore(reason::NOT_IN_SET);
         }
-        ctx.step("remove");
+        ctx.step(label::REMOVE);
         present.retain(|pair| pair.element != element);
         removed.extend(observed);
         self.commit_update(Indication::Remove { element }, ctx);
@@ -207,7 +209,7 @@ impl CrdtOrSet {
     }
 
     fn upon_state(&mut self, theirs: &State, ctx: &mut Ctx<'_>) {
-        ctx.step("merge");
+        ctx.step(label::MERGE);
         let elements_before = self.state.crdt.elements();
         self.state.crdt.merge(&theirs.crdt, ctx.options());
         merge_entries(&mut self.state.update_counts, &theirs.update_counts);

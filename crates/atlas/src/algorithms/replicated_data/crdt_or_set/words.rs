@@ -8,7 +8,7 @@ pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
     let me = step.me;
     let before = &step.before.unwrap_or(step.after).state.crdt;
     Some(match &step.cause {
-        StepCause::Recovery if step.ran_line("recover") => format!("{me} is back and finds its set on its disk."),
+        StepCause::Recovery if step.ran_line(label::RECOVER) => format!("{me} is back and finds its set on its disk."),
         StepCause::Request(Request::Remove(element)) if step.ignore_reason().is_some() => {
             format!("{element} is not in the set of {me}: there is nothing to remove.")
         }

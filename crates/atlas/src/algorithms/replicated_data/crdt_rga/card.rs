@@ -1,5 +1,6 @@
 //! What the replicated growable array assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -27,18 +28,18 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "list := ⟨⟩; clock := 0; timestamps compare by clock, then by name"),
-        line("insert", "insert(letter, position):  clock := clock + 1; id := (clock, self)"),
-        line("insert", "    anchor := id of the visible letter before position, or none"),
-        line("insert", "    apply INSERT(letter, id, anchor), and send it to all others"),
-        line("delete", "delete(position):  id := that of the visible letter at position"),
-        line("delete", "    apply DELETE(id), and send it to all others"),
-        line("wait", "upon a new edit:  it waits until the letter that it refers to is in list"),
-        line("receive", "    then apply it, and all that waited for it"),
-        line("place", "apply INSERT(letter, id, anchor):  clock := max(clock, id.clock)"),
-        line("place", "    i := the index after anchor, or the first"),
-        line("skip", "    while list[i] exists and list[i].id > id:  i := i + 1"),
-        line("place", "    put (letter, id) into list at i"),
-        line("tombstone", "apply DELETE(id):  mark the letter as a tombstone"),
+        line(label::INSERT, "insert(letter, position):  clock := clock + 1; id := (clock, self)"),
+        line(label::INSERT, "    anchor := id of the visible letter before position, or none"),
+        line(label::INSERT, "    apply INSERT(letter, id, anchor), and send it to all others"),
+        line(label::DELETE, "delete(position):  id := that of the visible letter at position"),
+        line(label::DELETE, "    apply DELETE(id), and send it to all others"),
+        line(label::WAIT, "upon a new edit:  it waits until the letter that it refers to is in list"),
+        line(label::RECEIVE, "    then apply it, and all that waited for it"),
+        line(label::PLACE, "apply INSERT(letter, id, anchor):  clock := max(clock, id.clock)"),
+        line(label::PLACE, "    i := the index after anchor, or the first"),
+        line(label::SKIP, "    while list[i] exists and list[i].id > id:  i := i + 1"),
+        line(label::PLACE, "    put (letter, id) into list at i"),
+        line(label::TOMBSTONE, "apply DELETE(id):  mark the letter as a tombstone"),
     ],
     simplified: &[
         "Roh and others derive timestamps from vector clocks, and deliver edits in causal order. Here timestamps are \

@@ -6,7 +6,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -122,7 +124,7 @@ impl Algorithm for CrdtRga {
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
-        (matches!(request, Request::Delete(_)) && self.visible_at(1).is_none()).then_some("its text is empty")
+        (matches!(request, Request::Delete(_)) && self.visible_at(1).is_none()).then_some(reason::EMPTY_TEXT)
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -136,7 +138,7 @@ impl Algorithm for CrdtRga {
 
 impl CrdtRga {
     fn upon_insert(&mut self, position: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("insert");
+        ctx.step(label::INSERT);
         let word = WORDS[ctx.me().index() % WORDS.len()];
         let letter = Letter(word[self.typed_count as usize % word.len()]);
         self.typed_count += 1;
@@ -150,7 +152,7 @@ impl CrdtRga {
 
     fn upon_delete(&mut self, position: u32, ctx: &mut Ctx<'_>) {
         let Some(&Element { id, letter, .. }) = self.visible_at(position) else { return };
-        ctx.step("delete");
+        ctx.step(label::DELETE);
         self.apply(Edit::Delete { id }, ctx);
         ctx.indicate(Indication::Delete { letter });
         ctx.send_all(ctx.others(), &Edit::Delete { id });
@@ -158,14 +160,14 @@ impl CrdtRga {
 
     fn upon_edit(&mut self, edit: Edit, ctx: &mut Ctx<'_>) {
         if self.applied.contains(&edit) || self.waiting.contains(&edit) {
-            return ctx.ignore("it has this edit already");
+            return ctx.ignore(reason::DUPLICATE_EDIT);
         }
         self.waiting.push(edit);
         if !self.is_ready(&edit) {
-            ctx.step("wait");
+            ctx.step(label::WAIT);
             return ctx.buffer();
         }
-        ctx.step("receive");
+        ctx.step(label::RECEIVE);
         while let Some(index) = self.waiting.iter().position(|edit| self.is_ready(edit)) {
             let edit = self.waiting.remove(index);
             self.apply(edit, ctx);
@@ -182,7 +184,7 @@ impl CrdtRga {
             }
             Edit::Delete { id } if ctx.options().no_tombstone => self.list.retain(|element| element.id != id),
             Edit::Delete { id } => {
-                ctx.step("tombstone");
+                ctx.step(label::TOMBSTONE);
                 if let Some(index) = self.index_of(id) {
                     self.list[index].deleted = true;
                 }
@@ -193,14 +195,14 @@ impl CrdtRga {
     /// Inserts a letter after its anchor, skipping letters with greater timestamps. A timestamp is greater than that of
     /// its anchor, so the descendants of a skipped letter are skipped too.
     fn insert_element(&mut self, new: Element, anchor: Option<LamportTimestamp>, ctx: &mut Ctx<'_>) {
-        ctx.step("place");
+        ctx.step(label::PLACE);
         if !ctx.options().own_counter {
             self.clock = self.clock.max(new.id.clock);
         }
         let mut index = anchor.and_then(|id| self.index_of(id)).map_or(0, |index| index + 1);
         let greater_count = self.list[index..].iter().take_while(|element| element.id > new.id).count();
         if greater_count > 0 && !ctx.options().no_skip {
-            ctx.step("skip");
+            ctx.step(label::SKIP);
             index += greater_count;
         }
         self.list.insert(index, new);

@@ -28,7 +28,7 @@ fn tell_remote_edit(step: &StepView<'_, CrdtRga>, before: &CrdtRga, from: Proces
     let (me, after) = (step.me, step.after);
     let (letter, id, anchor) = match edit {
         Edit::Insert { letter, id, anchor } => (letter, id, anchor),
-        Edit::Delete { id } if step.ran_line("wait") => {
+        Edit::Delete { id } if step.ran_line(label::WAIT) => {
             return format!(
                 "{from} has deleted {}, which {me} does not have: the deletion waits.",
                 letter_name(before, id)
@@ -43,7 +43,7 @@ fn tell_remote_edit(step: &StepView<'_, CrdtRga>, before: &CrdtRga, from: Proces
         }
     };
     let (position_text, new_stamp) = (anchor_text(before, anchor), stamp_text(id));
-    if step.ran_line("wait") {
+    if step.ran_line(label::WAIT) {
         return format!("{letter} belongs {position_text}, which {me} does not have: {letter} must wait.");
     }
     if after.waiting.len() < before.waiting.len() {
@@ -55,7 +55,7 @@ fn tell_remote_edit(step: &StepView<'_, CrdtRga>, before: &CrdtRga, from: Proces
     };
     let next_name = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
     let next_stamp = stamp_text(next.id);
-    match (next.id > id, step.ran_line("skip")) {
+    match (next.id > id, step.ran_line(label::SKIP)) {
         (true, true) => format!(
             "{letter} belongs {position_text}, but {next_stamp} is greater than {new_stamp}: {next_name} stays ahead."
         ),
@@ -86,5 +86,5 @@ fn letter_name(replica: &CrdtRga, id: LamportTimestamp) -> String {
 
 /// What is left of a letter that the step deletes.
 fn tombstone_clause(step: &StepView<'_, CrdtRga>) -> &'static str {
-    if step.ran_line("tombstone") { "keeps a tombstone to mark its place" } else { "forgets where it stood" }
+    if step.ran_line(label::TOMBSTONE) { "keeps a tombstone to mark its place" } else { "forgets where it stood" }
 }

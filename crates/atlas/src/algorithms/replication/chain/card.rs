@@ -1,5 +1,6 @@
 //! What chain replication assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -35,31 +36,37 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client"),
-        line("ask-head", "upon UPDATE-REQUEST:  send REQUEST(n, update) to the head"),
-        line("ask-tail", "upon QUERY-REQUEST:  send REQUEST(n, query) to the tail"),
-        line("ask-again", "upon HEAD or TAIL from s:  send s the update or query that the former one has not answered"),
-        line("end", "upon REPLY(n, value):  the operation ends"),
-        line("", "Server"),
-        line("head", "upon REQUEST(n, update), head, not in Hist:  process it"),
-        line("update", "upon UPDATE(i, u), i not in Hist:  process u"),
+        line(label::ASK_HEAD, "upon UPDATE-REQUEST:  send REQUEST(n, update) to the head"),
+        line(label::ASK_TAIL, "upon QUERY-REQUEST:  send REQUEST(n, query) to the tail"),
         line(
-            "pass-on",
+            label::ASK_AGAIN,
+            "upon HEAD or TAIL from s:  send s the update or query that the former one has not answered",
+        ),
+        line(label::END, "upon REPLY(n, value):  the operation ends"),
+        line("", "Server"),
+        line(label::HEAD, "upon REQUEST(n, update), head, not in Hist:  process it"),
+        line(label::UPDATE, "upon UPDATE(i, u), i not in Hist:  process u"),
+        line(
+            label::PASS_ON,
             "process u:  append u to Hist; not the tail: add it to Sent; send UPDATE(i, u) to the successor",
         ),
-        line("answer", "    the tail: send REPLY(n, value) to the client, and ACK(i) to the predecessor"),
-        line("query", "upon REQUEST(n, query), tail:  send REPLY(n, value)"),
-        line("ack", "upon ACK(i):  take all up to i out of Sent; send ACK(i) to the predecessor"),
-        line("ping", "every so often:  send PING to the master"),
-        line("new-head", "upon PREDECESSOR(nobody):  it is the head; send HEAD to all clients"),
-        line("new-tail", "upon SUCCESSOR(nobody):  it is the tail; answer all in Sent; send TAIL to all clients"),
-        line("new-predecessor", "upon PREDECESSOR(p):  send LAST(length of Hist) to the master, and p the last ACK"),
-        line("new-successor", "upon SUCCESSOR(s, i):  send to s all in Sent after i"),
+        line(label::ANSWER, "    the tail: send REPLY(n, value) to the client, and ACK(i) to the predecessor"),
+        line(label::QUERY, "upon REQUEST(n, query), tail:  send REPLY(n, value)"),
+        line(label::ACK, "upon ACK(i):  take all up to i out of Sent; send ACK(i) to the predecessor"),
+        line(label::PING, "every so often:  send PING to the master"),
+        line(label::NEW_HEAD, "upon PREDECESSOR(nobody):  it is the head; send HEAD to all clients"),
+        line(label::NEW_TAIL, "upon SUCCESSOR(nobody):  it is the tail; answer all in Sent; send TAIL to all clients"),
+        line(
+            label::NEW_PREDECESSOR,
+            "upon PREDECESSOR(p):  send LAST(length of Hist) to the master, and p the last ACK",
+        ),
+        line(label::NEW_SUCCESSOR, "upon SUCCESSOR(s, i):  send to s all in Sent after i"),
         line("", "Master"),
-        line("heard", "upon PING from s:  s is up"),
-        line("head-failed", "when the head is silent for too long:  send PREDECESSOR(nobody) to its successor"),
-        line("tail-failed", "when the tail is silent for too long:  send SUCCESSOR(nobody) to its predecessor"),
-        line("middle-failed", "when another one is silent for too long:  send PREDECESSOR(p) to its successor"),
-        line("mend", "upon LAST(i) from s:  send SUCCESSOR(s, i) to the predecessor of s"),
+        line(label::HEARD, "upon PING from s:  s is up"),
+        line(label::HEAD_FAILED, "when the head is silent for too long:  send PREDECESSOR(nobody) to its successor"),
+        line(label::TAIL_FAILED, "when the tail is silent for too long:  send SUCCESSOR(nobody) to its predecessor"),
+        line(label::MIDDLE_FAILED, "when another one is silent for too long:  send PREDECESSOR(p) to its successor"),
+        line(label::MEND, "upon LAST(i) from s:  send SUCCESSOR(s, i) to the predecessor of s"),
     ],
     simplified: &[
         "The object is one variable; in the paper each server takes part in the chains of many objects.",

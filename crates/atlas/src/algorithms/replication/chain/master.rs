@@ -1,6 +1,6 @@
 //! The master's part: it takes whoever has stopped out of the chain.
 
-use super::{Chain, Indication, Message, Timer};
+use super::{Chain, Indication, Message, Timer, label, reason};
 use crate::sim::prelude::*;
 
 /// The master's variables.
@@ -23,15 +23,15 @@ impl Master {
 
     pub(super) fn upon_ping(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
         if !self.chain.contains(&from) {
-            return ctx.ignore("that server is no longer in the chain");
+            return ctx.ignore(reason::NOT_IN_CHAIN);
         }
-        ctx.step("heard");
+        ctx.step(label::HEARD);
         ctx.set_timer(Timer::Silent(from), ctx.options().timeout);
     }
 
     pub(super) fn upon_silence(&mut self, server: ProcessId, ctx: &mut Ctx<'_>) {
         let Some(index) = self.chain.iter().position(|other| *other == server) else {
-            return ctx.ignore("that server is no longer in the chain");
+            return ctx.ignore(reason::NOT_IN_CHAIN);
         };
         self.chain.remove(index);
         self.change_count += 1;
@@ -39,26 +39,26 @@ impl Master {
         let before = index.checked_sub(1).and_then(|before| self.chain.get(before)).copied();
         match (before, self.chain.get(index).copied()) {
             (None, Some(head)) => {
-                ctx.step("head-failed");
+                ctx.step(label::HEAD_FAILED);
                 ctx.send(head, Message::Predecessor { server: None, change: self.change_count });
             }
             (Some(before), Some(after)) => {
-                ctx.step("middle-failed");
+                ctx.step(label::MIDDLE_FAILED);
                 ctx.send(after, Message::Predecessor { server: Some(before), change: self.change_count });
             }
             (Some(tail), None) => {
-                ctx.step("tail-failed");
+                ctx.step(label::TAIL_FAILED);
                 ctx.send(tail, Message::Successor { server: None, seq: 0, change: self.change_count });
             }
-            (None, None) => ctx.ignore("no server is left"),
+            (None, None) => ctx.ignore(reason::NO_SERVER_LEFT),
         }
     }
 
     pub(super) fn upon_last(&mut self, from: ProcessId, seq: u32, ctx: &mut Ctx<'_>) {
         let index = self.chain.iter().position(|server| *server == from);
         let predecessor = index.and_then(|index| self.chain.get(index.checked_sub(1)?)).copied();
-        let Some(predecessor) = predecessor else { return ctx.ignore("nobody comes before that server any more") };
-        ctx.step("mend");
+        let Some(predecessor) = predecessor else { return ctx.ignore(reason::NO_PREDECESSOR) };
+        ctx.step(label::MEND);
         ctx.send(predecessor, Message::Successor { server: Some(from), seq, change: self.change_count });
     }
 }

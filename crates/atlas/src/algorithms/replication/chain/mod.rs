@@ -11,8 +11,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod master;
 mod properties;
+mod reason;
 mod scenarios;
 mod server;
 mod words;
@@ -174,8 +176,8 @@ impl Algorithm for Chain {
                 );
             }
             (Self::Client { client, .. }, Message::Reply(answer)) => upon_reply(client, answer, ctx),
-            (Self::Gone, _) => ctx.ignore(GONE),
-            _ => ctx.ignore("it is meant for another part"),
+            (Self::Gone, _) => ctx.ignore(reason::GONE),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
@@ -183,7 +185,7 @@ impl Algorithm for Chain {
         match (self, timer) {
             (Self::Server(_), Timer::PingDue) => server::send_ping(ctx),
             (Self::Master(master), Timer::Silent(server)) => master.upon_silence(server, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
@@ -197,11 +199,11 @@ impl Algorithm for Chain {
         let Some(command) = client.command(ctx.me()) else { return };
         let to = match request {
             Request::Write(_) => {
-                ctx.step("ask-head");
+                ctx.step(label::ASK_HEAD);
                 head.server
             }
             Request::Read => {
-                ctx.step("ask-tail");
+                ctx.step(label::ASK_TAIL);
                 if ctx.options().read_anywhere { nearest_server(ctx) } else { tail.server }
             }
         };
@@ -211,8 +213,8 @@ impl Algorithm for Chain {
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Client { client, .. } => client.open.is_some().then_some(BUSY),
-            Self::Server(_) | Self::Master(_) => Some("only clients read and write"),
-            Self::Gone => Some(GONE),
+            Self::Server(_) | Self::Master(_) => Some(reason::ONLY_CLIENTS),
+            Self::Gone => Some(reason::GONE),
         }
     }
 
@@ -236,8 +238,6 @@ impl Algorithm for Chain {
     }
 }
 
-const GONE: &str = "it has crashed, and takes no part any more";
-
 /// Server at which this client reads under the variant `read-anywhere`: clients are assigned round-robin.
 fn nearest_server(ctx: &Context<'_, Chain>) -> ProcessId {
     let roles = ctx.options().parts;
@@ -254,9 +254,9 @@ fn upon_new_end(
     ctx: &mut Context<'_, Chain>,
 ) {
     if new.since <= end.since {
-        return ctx.ignore("it knows a later one");
+        return ctx.ignore(reason::KNOWS_LATER);
     }
-    ctx.step("ask-again");
+    ctx.step(label::ASK_AGAIN);
     let old_end = std::mem::replace(end, new);
     if let Some(command) = client.command(ctx.me())
         && goes_to_end(&command.what)
@@ -268,9 +268,9 @@ fn upon_new_end(
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, Chain>) {
     match client.end(answer) {
-        None => return ctx.ignore("it has that answer already"),
+        None => return ctx.ignore(reason::DUPLICATE_ANSWER),
         Some(Request::Read) => ctx.indicate(Indication::Returns(answer)),
         Some(Request::Write(_)) => ctx.indicate(Indication::Written(answer)),
     }
-    ctx.step("end");
+    ctx.step(label::END);
 }

@@ -1,6 +1,6 @@
 //! A server's part: it stands at the head, in the middle or at the tail.
 
-use super::{Answer, Chain, Command, Message, Request, Timer};
+use super::{Answer, Chain, Command, Message, Request, Timer, label, reason};
 use crate::algorithms::replication::client::CommandLog;
 use crate::sim::prelude::*;
 
@@ -20,7 +20,7 @@ pub struct Server {
 type Ctx<'a> = Context<'a, Chain>;
 
 pub(super) fn send_ping(ctx: &mut Ctx<'_>) {
-    ctx.step("ping");
+    ctx.step(label::PING);
     ctx.send(ctx.options().parts.watcher(), Message::Ping);
     ctx.set_timer(Timer::PingDue, ctx.options().period);
 }
@@ -37,17 +37,17 @@ impl Server {
 
     pub(super) fn upon_request(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         match command.what {
-            Request::Write(_) if self.predecessor.is_some() => ctx.ignore("it is not the head"),
-            Request::Write(_) if self.history.find(&command).is_some() => ctx.ignore("it has that update already"),
+            Request::Write(_) if self.predecessor.is_some() => ctx.ignore(reason::NOT_HEAD),
+            Request::Write(_) if self.history.find(&command).is_some() => ctx.ignore(reason::DUPLICATE_UPDATE),
             Request::Write(_) => {
-                ctx.step("head");
+                ctx.step(label::HEAD);
                 self.process(command, ctx);
             }
             Request::Read if self.successor.is_some() && !ctx.options().read_anywhere => {
-                ctx.ignore("it is not the tail");
+                ctx.ignore(reason::NOT_TAIL);
             }
             Request::Read => {
-                ctx.step("query");
+                ctx.step(label::QUERY);
                 let seq = self.history.len();
                 let answer = Answer { number: command.number, value: self.history.value(seq), place: seq };
                 ctx.send(command.client, Message::Reply(answer));
@@ -57,9 +57,9 @@ impl Server {
 
     pub(super) fn upon_update(&mut self, seq: u32, command: Command, ctx: &mut Ctx<'_>) {
         if seq <= self.history.len() {
-            return ctx.ignore("it has that update already");
+            return ctx.ignore(reason::DUPLICATE_UPDATE);
         }
-        ctx.step("update");
+        ctx.step(label::UPDATE);
         self.process(command, ctx);
     }
 
@@ -67,7 +67,7 @@ impl Server {
         self.history.0.push(command);
         match self.successor {
             Some(successor) => {
-                ctx.step("pass-on");
+                ctx.step(label::PASS_ON);
                 ctx.send(successor, Message::Update { seq: self.history.len(), command });
             }
             None => self.reply_to_unacked(ctx),
@@ -77,7 +77,7 @@ impl Server {
     /// At the tail: replies to the clients of all unacknowledged updates, and acknowledges them.
     fn reply_to_unacked(&mut self, ctx: &mut Ctx<'_>) {
         for seq in self.acked + 1..=self.history.len() {
-            ctx.step("answer");
+            ctx.step(label::ANSWER);
             if let Some((client, answer)) = self.history.answer(seq) {
                 ctx.send(client, Message::Reply(answer));
             }
@@ -94,19 +94,19 @@ impl Server {
 
     pub(super) fn upon_ack(&mut self, seq: u32, ctx: &mut Ctx<'_>) {
         if seq <= self.acked {
-            return ctx.ignore("it knows that already");
+            return ctx.ignore(reason::ALREADY_KNOWN);
         }
-        ctx.step("ack");
+        ctx.step(label::ACK);
         self.acknowledge(seq, ctx);
     }
 
     pub(super) fn upon_predecessor(&mut self, server: Option<ProcessId>, change: u32, ctx: &mut Ctx<'_>) {
         self.predecessor = server;
         if server.is_none() {
-            ctx.step("new-head");
+            ctx.step(label::NEW_HEAD);
             return ctx.send_all(ctx.options().parts.clients(), &Message::Head { change });
         }
-        ctx.step("new-predecessor");
+        ctx.step(label::NEW_PREDECESSOR);
         ctx.send(ctx.options().parts.watcher(), Message::Last { seq: self.history.len() });
         self.acknowledge(self.acked, ctx);
     }
@@ -114,14 +114,14 @@ impl Server {
     pub(super) fn upon_successor(&mut self, server: Option<ProcessId>, seq: u32, change: u32, ctx: &mut Ctx<'_>) {
         self.successor = server;
         let Some(successor) = server else {
-            ctx.step("new-tail");
+            ctx.step(label::NEW_TAIL);
             if ctx.options().forget_sent {
                 self.acked = self.history.len();
             }
             self.reply_to_unacked(ctx);
             return ctx.send_all(ctx.options().parts.clients(), &Message::Tail { change });
         };
-        ctx.step("new-successor");
+        ctx.step(label::NEW_SUCCESSOR);
         if ctx.options().no_resend {
             return;
         }

@@ -30,41 +30,41 @@ fn tell_server(
     let me = step.me;
     let clients: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
-    let has_replied = step.ran_line("answer");
+    let has_replied = step.ran_line(label::ANSWER);
     Some(match step.cause {
-        _ if step.ran_line("head") && has_replied => {
+        _ if step.ran_line(label::HEAD) && has_replied => {
             format!("{me} is the only server left: {me} stores {from}’s write and answers.")
         }
-        _ if step.ran_line("head") => {
+        _ if step.ran_line(label::HEAD) => {
             format!("{from}’s write enters at the head: {me} stores it and passes it on to {}.", state_after.successor?)
         }
-        _ if step.ran_line("update") && has_replied => {
+        _ if step.ran_line(label::UPDATE) && has_replied => {
             format!("{me} is the tail, so now all servers have this write: {me} answers {}.", names(&clients))
         }
-        _ if step.ran_line("update") => {
+        _ if step.ran_line(label::UPDATE) => {
             format!("{from} passes on a write: {me} stores it and passes it on to {}.", state_after.successor?)
         }
-        _ if step.ran_line("new-tail") => match state_before.successor {
+        _ if step.ran_line(label::NEW_TAIL) => match state_before.successor {
             Some(gone) if has_replied => {
                 format!("{from} makes {me} the tail: {me} answers what {gone} may not have answered.")
             }
             _ => format!("{from} makes {me} the tail: {me} tells the clients to read here."),
         },
-        _ if step.ran_line("ack") => match state_after.predecessor {
+        _ if step.ran_line(label::ACK) => match state_after.predecessor {
             Some(predecessor) => {
                 format!("{from} says that the write has reached the tail: {me} tells {predecessor} so.")
             }
             None => format!("{from} says that the write has reached the tail: {me} need not send it again."),
         },
-        _ if step.ran_line("query") && state_after.successor.is_none() => {
+        _ if step.ran_line(label::QUERY) && state_after.successor.is_none() => {
             format!("{me} is the tail, as far as {me} knows: {me} answers {from} from its own log.")
         }
-        _ if step.ran_line("query") => format!("{me} asks nobody and answers {from} from its own log."),
-        _ if step.ran_line("ping") => format!("{me} is up and tells {} so.", step.sent().next()?.0),
-        _ if step.ran_line("new-head") => {
+        _ if step.ran_line(label::QUERY) => format!("{me} asks nobody and answers {from} from its own log."),
+        _ if step.ran_line(label::PING) => format!("{me} is up and tells {} so.", step.sent().next()?.0),
+        _ if step.ran_line(label::NEW_HEAD) => {
             format!("{from} makes {me} the head: {me} tells the clients to send their writes here.")
         }
-        _ if step.ran_line("new-predecessor") => {
+        _ if step.ran_line(label::NEW_PREDECESSOR) => {
             format!("{} now comes before {me}: {me} tells {from} how many writes {me} has.", state_after.predecessor?)
         }
         StepCause::Message { message: Message::Successor { server: Some(successor), seq, .. }, .. } => {
@@ -103,8 +103,8 @@ fn tell_master(
                 (None, None) => return None,
             }
         }
-        _ if step.ran_line("heard") => format!("{from} is up: {me} starts to wait for its next sign."),
-        _ if step.ran_line("mend") => {
+        _ if step.ran_line(label::HEARD) => format!("{from} is up: {me} starts to wait for its next sign."),
+        _ if step.ran_line(label::MEND) => {
             let before = step.sent().next()?.0;
             format!("{from} has said which writes it has: {me} asks {before} to send the rest.")
         }
@@ -123,7 +123,7 @@ fn tell_client(step: &StepView<'_, Chain>, from: ProcessId, state_before: &Clien
             format!("{me} wants to read: {me} asks {}, the tail of the chain.", to?)
         }
         StepCause::Request(Request::Read) => format!("{me} wants to read: {me} asks {}.", to?),
-        _ if step.ran_line("ask-again") => match to {
+        _ if step.ran_line(label::ASK_AGAIN) => match to {
             Some(_) => format!("{from} has a new place in the chain: {me} asks {from} again."),
             None => format!("{from} has a new place in the chain: {me} will ask {from} from now on."),
         },
@@ -138,29 +138,29 @@ fn tell_client(step: &StepView<'_, Chain>, from: ProcessId, state_before: &Clien
 fn tell_ignored(step: &StepView<'_, Chain>) -> Option<String> {
     let (me, reason) = (step.me, step.ignore_reason()?);
     if let StepCause::Timer { timer: Timer::Silent(gone), .. } = step.cause
-        && reason == "no server is left"
+        && reason == reason::NO_SERVER_LEFT
     {
         return Some(format!("No sign of {gone} for {}, and no server is left.", timer_duration(step)));
     }
     let from = step.sender()?;
     Some(match reason {
-        "it has that update already" => format!("{me} has this write already: it does not count twice."),
-        "it is not the head" | "it is not the tail" => {
+        reason::DUPLICATE_UPDATE => format!("{me} has this write already: it does not count twice."),
+        reason::NOT_HEAD | reason::NOT_TAIL => {
             format!("{me} has another place in the chain: {me} does not answer {from}.")
         }
-        "it knows that already" => {
+        reason::ALREADY_KNOWN => {
             format!("{from} repeats that the write has reached the tail: {me} knows it.")
         }
-        "that server is no longer in the chain" => {
+        reason::NOT_IN_CHAIN => {
             format!("{from} is up, but {me} has taken {from} out of the chain.")
         }
-        "it has that answer already" => {
+        reason::DUPLICATE_ANSWER => {
             format!("{from}’s answer comes a second time: {me} has its answer already.")
         }
-        "it knows a later one" => {
+        reason::KNOWS_LATER => {
             format!("{from} names its place in the chain, but {me} knows a newer chain.")
         }
-        "nobody comes before that server any more" => {
+        reason::NO_PREDECESSOR => {
             format!("{from} is the head by now: nobody need send the rest.")
         }
         _ => return None,

@@ -1,5 +1,6 @@
 //! What CRAQ assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -30,19 +31,19 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client"),
-        line("ask head", "upon UPDATE-REQUEST:  send REQUEST(n, update) to the head"),
-        line("ask nearest", "upon QUERY-REQUEST:  send REQUEST(n, query) to any server"),
-        line("end", "upon REPLY(n, value):  the operation ends"),
+        line(label::ASK_HEAD, "upon UPDATE-REQUEST:  send REQUEST(n, update) to the head"),
+        line(label::ASK_NEAREST, "upon QUERY-REQUEST:  send REQUEST(n, query) to any server"),
+        line(label::END, "upon REPLY(n, value):  the operation ends"),
         line("", "Server"),
-        line("head", "upon REQUEST(n, u), at the head:  v := newest + 1; process u"),
-        line("update", "upon UPDATE(v, u):  process u"),
-        line("update", "    process u:  keep version v, dirty; send UPDATE(v, u) to the next server"),
-        line("commit", "    the tail:  v is clean; send REPLY to the client, and ACK(v) to the server before"),
-        line("clean", "upon ACK(v):  v is clean; forget older versions; send ACK(v) to the server before"),
-        line("answer", "upon REQUEST(n, query), newest version clean:  send REPLY(n, its value)"),
-        line("ask tail", "upon REQUEST(n, query), newest version dirty:  send WHICH to the tail"),
-        line("which", "upon WHICH from s, at the tail:  send VERSION(newest) to s"),
-        line("answer", "upon VERSION(v):  send REPLY(n, value of version v, or of a newer clean one)"),
+        line(label::HEAD, "upon REQUEST(n, u), at the head:  v := newest + 1; process u"),
+        line(label::UPDATE, "upon UPDATE(v, u):  process u"),
+        line(label::UPDATE, "    process u:  keep version v, dirty; send UPDATE(v, u) to the next server"),
+        line(label::COMMIT, "    the tail:  v is clean; send REPLY to the client, and ACK(v) to the server before"),
+        line(label::CLEAN, "upon ACK(v):  v is clean; forget older versions; send ACK(v) to the server before"),
+        line(label::ANSWER, "upon REQUEST(n, query), newest version clean:  send REPLY(n, its value)"),
+        line(label::ASK_TAIL, "upon REQUEST(n, query), newest version dirty:  send WHICH to the tail"),
+        line(label::WHICH, "upon WHICH from s, at the tail:  send VERSION(newest) to s"),
+        line(label::ANSWER, "upon VERSION(v):  send REPLY(n, value of version v, or of a newer clean one)"),
     ],
     simplified: &[
         "The object is one variable; in the paper there are many, each with versions of its own.",

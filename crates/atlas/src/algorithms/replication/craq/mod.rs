@@ -12,7 +12,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod server;
 mod words;
@@ -126,7 +128,7 @@ impl Algorithm for Craq {
             (Self::Server(server), Message::Which(command)) => server.upon_which(from, command, ctx),
             (Self::Server(server), Message::Version { version, command }) => server.upon_version(version, command, ctx),
             (Self::Client(client), Message::Reply(answer)) => upon_reply(client, answer, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
@@ -140,11 +142,11 @@ impl Algorithm for Craq {
         let Some(command) = client.command(ctx.me()) else { return };
         let to = match request {
             Request::Write(_) => {
-                ctx.step("ask head");
+                ctx.step(label::ASK_HEAD);
                 HEAD
             }
             Request::Read => {
-                ctx.step("ask nearest");
+                ctx.step(label::ASK_NEAREST);
                 ctx.options().nearest_server(ctx.me())
             }
         };
@@ -154,7 +156,7 @@ impl Algorithm for Craq {
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Client(client) => client.open.is_some().then_some(BUSY),
-            Self::Server(_) => Some("only clients read and write"),
+            Self::Server(_) => Some(reason::ONLY_CLIENTS),
         }
     }
 
@@ -168,7 +170,7 @@ impl Algorithm for Craq {
 }
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, Craq>) {
-    let Some(request) = client.end(answer) else { return ctx.ignore("it has that answer already") };
-    ctx.step("end");
+    let Some(request) = client.end(answer) else { return ctx.ignore(reason::DUPLICATE_ANSWER) };
+    ctx.step(label::END);
     ctx.indicate(if request == Request::Read { Indication::Returns(answer) } else { Indication::Written(answer) });
 }

@@ -1,6 +1,6 @@
 //! A server's part: it passes updates on, and answers whoever reads here.
 
-use super::{Answer, Command, Craq, Message, Options, Request};
+use super::{Answer, Command, Craq, Message, Options, Request, label, reason};
 use crate::sim::prelude::*;
 
 /// A server's variables.
@@ -36,7 +36,7 @@ impl Server {
     pub(super) fn upon_request(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         match command.what {
             Request::Write(_) => {
-                ctx.step("head");
+                ctx.step(label::HEAD);
                 self.process(self.newest() + 1, command, ctx);
             }
             Request::Read => self.serve_read(command, ctx),
@@ -44,12 +44,12 @@ impl Server {
     }
 
     pub(super) fn upon_update(&mut self, version: u32, command: Command, ctx: &mut Ctx<'_>) {
-        ctx.step("update");
+        ctx.step(label::UPDATE);
         self.process(version, command, ctx);
     }
 
     fn process(&mut self, number: u32, command: Command, ctx: &mut Ctx<'_>) {
-        let Request::Write(value) = command.what else { return ctx.ignore("it writes nothing") };
+        let Request::Write(value) = command.what else { return ctx.ignore(reason::NO_WRITES) };
         if ctx.options().keep_newest_only {
             self.versions.clear();
         }
@@ -57,13 +57,13 @@ impl Server {
         if ctx.me() != ctx.options().tail() {
             return ctx.send(ProcessId(ctx.me().0 + 1), Message::Update { version: number, command });
         }
-        ctx.step("commit");
+        ctx.step(label::COMMIT);
         self.make_clean(number, ctx);
         ctx.send(command.client, Message::Reply(Answer { number: command.number, value, place: number }));
     }
 
     pub(super) fn upon_ack(&mut self, version: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("clean");
+        ctx.step(label::CLEAN);
         self.make_clean(version, ctx);
     }
 
@@ -79,21 +79,21 @@ impl Server {
     fn serve_read(&self, command: Command, ctx: &mut Ctx<'_>) {
         let Options { answer_dirty, answer_last_clean, .. } = *ctx.options();
         if self.newest() == self.clean || answer_dirty || answer_last_clean {
-            ctx.step("answer");
+            ctx.step(label::ANSWER);
             return self.reply_with_version(if answer_dirty { self.newest() } else { self.clean }, command, ctx);
         }
-        ctx.step("ask tail");
+        ctx.step(label::ASK_TAIL);
         ctx.send(ctx.options().tail(), Message::Which(command));
     }
 
     pub(super) fn upon_which(&self, from: ProcessId, command: Command, ctx: &mut Ctx<'_>) {
-        ctx.step("which");
+        ctx.step(label::WHICH);
         ctx.send(from, Message::Version { version: self.clean, command });
     }
 
     /// Answers with the version that the tail names, or with a newer clean one whose ACK has come first.
     pub(super) fn upon_version(&self, version: u32, command: Command, ctx: &mut Ctx<'_>) {
-        ctx.step("answer");
+        ctx.step(label::ANSWER);
         self.reply_with_version(version.max(self.clean), command, ctx);
     }
 
@@ -110,7 +110,7 @@ impl Server {
                     Message::Reply(Answer { number: command_number, value: version.value, place: number }),
                 );
             }
-            None => ctx.ignore("it does not have that version any more"),
+            None => ctx.ignore(reason::VERSION_GONE),
         }
     }
 }

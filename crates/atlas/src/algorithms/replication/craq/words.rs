@@ -30,7 +30,7 @@ fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, before: &Server, afte
             format!("{me} is the tail, so now all servers have {value}: it is clean, and {me} answers {client}.")
         }
         (Message::Update { .. }, None) => format!("{me} passes the write on. Until the tail has it, it is dirty here."),
-        (Message::Request(_), None) if step.ran_line("head") => {
+        (Message::Request(_), None) if step.ran_line(label::HEAD) => {
             format!("{from}’s write enters at the head: {me} passes it on. It is dirty for now.")
         }
         (Message::Request(_), None) => {

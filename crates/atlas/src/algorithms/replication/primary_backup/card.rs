@@ -1,5 +1,6 @@
 //! What primary-backup replication assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -39,34 +40,46 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client"),
-        line("ask", "upon READ or WRITE:  n := n + 1; send REQUEST(n, command) to the primary, if known, else to all"),
-        line("ask-again", "upon VIEW(v), v newer than the view it knows:  send the open REQUEST to the primary of v"),
-        line("end", "upon REPLY(n, value):  the operation ends"),
+        line(
+            label::ASK,
+            "upon READ or WRITE:  n := n + 1; send REQUEST(n, command) to the primary, if known, else to all",
+        ),
+        line(
+            label::ASK_AGAIN,
+            "upon VIEW(v), v newer than the view it knows:  send the open REQUEST to the primary of v",
+        ),
+        line(label::END, "upon REPLY(n, value):  the operation ends"),
         line("", "Primary"),
-        line("request", "upon REQUEST(n, command):  append it to the log, unless it is there"),
-        line("request", "    send UPDATE(view, log) to all backups"),
-        line("ack", "upon ACK(view, length) from b, view current:  acked[b] := length"),
-        line("reply", "when all backups have a command that a client waits for:  send REPLY(n, value)"),
-        line("acknowledge-view", "when all backups have answered in this view:  send PING(view) to the view service"),
+        line(label::REQUEST, "upon REQUEST(n, command):  append it to the log, unless it is there"),
+        line(label::REQUEST, "    send UPDATE(view, log) to all backups"),
+        line(label::ACK, "upon ACK(view, length) from b, view current:  acked[b] := length"),
+        line(label::REPLY, "when all backups have a command that a client waits for:  send REPLY(n, value)"),
+        line(
+            label::ACKNOWLEDGE_VIEW,
+            "when all backups have answered in this view:  send PING(view) to the view service",
+        ),
         line("", "Backup"),
-        line("update", "upon UPDATE(v, l), v not older than view:  view := v; log := l; send ACK(v, length of l)"),
-        line("refuse", "upon UPDATE(v, l), v older than view:  do nothing"),
+        line(label::UPDATE, "upon UPDATE(v, l), v not older than view:  view := v; log := l; send ACK(v, length of l)"),
+        line(label::REFUSE, "upon UPDATE(v, l), v older than view:  do nothing"),
         line("", "Any server"),
         line(
-            "join",
+            label::JOIN,
             "upon start without a view, and upon recovery:  log := ⟨⟩; until it is in a view, send JOIN every so often",
         ),
-        line("ping", "in a view, every so often:  send PING(latest view in which it has the whole state)"),
-        line("view", "upon VIEW(v), v newer than view:  view := v, unless it would lead and has no state"),
-        line("lead", "    if it is the primary of v:  send VIEW(v) to all clients, UPDATE(v, log) to all backups"),
+        line(label::PING, "in a view, every so often:  send PING(latest view in which it has the whole state)"),
+        line(label::VIEW, "upon VIEW(v), v newer than view:  view := v, unless it would lead and has no state"),
+        line(label::LEAD, "    if it is the primary of v:  send VIEW(v) to all clients, UPDATE(v, log) to all backups"),
         line("", "View service"),
-        line("joined", "upon JOIN from s:  s is up, and has no state"),
-        line("heard", "upon PING(v) from s:  s is up"),
-        line("acknowledged", "    if s is the primary and v the current view:  all servers of the view are complete"),
-        line("silent", "when s has been silent for too long:  s is not up"),
-        line("change-view", "when other servers are up than are in the view, or one has lost its state:"),
-        line("change-view", "    the primary stays, or the first backup that is up and complete takes over"),
-        line("change-view", "    all others that are up are backups; send VIEW(view + 1) to all of them"),
+        line(label::JOINED, "upon JOIN from s:  s is up, and has no state"),
+        line(label::HEARD, "upon PING(v) from s:  s is up"),
+        line(
+            label::ACKNOWLEDGED,
+            "    if s is the primary and v the current view:  all servers of the view are complete",
+        ),
+        line(label::SILENT, "when s has been silent for too long:  s is not up"),
+        line(label::CHANGE_VIEW, "when other servers are up than are in the view, or one has lost its state:"),
+        line(label::CHANGE_VIEW, "    the primary stays, or the first backup that is up and complete takes over"),
+        line(label::CHANGE_VIEW, "    all others that are up are backups; send VIEW(view + 1) to all of them"),
     ],
     simplified: &[
         "The object is one variable. Its log is kept as a whole, and an UPDATE carries all of it, where real systems send \

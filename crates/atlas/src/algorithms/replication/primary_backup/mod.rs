@@ -12,7 +12,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod server;
 mod view_service;
@@ -173,7 +175,7 @@ impl Algorithm for PrimaryBackup {
             (Self::Server(server), Message::Ack { view, length }) => server.upon_ack(from, view, length, ctx),
             (Self::Client { client, view }, Message::View(new)) => upon_new_primary(client, view, new, ctx),
             (Self::Client { client, .. }, Message::Reply(answer)) => upon_reply(client, answer, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
@@ -181,28 +183,28 @@ impl Algorithm for PrimaryBackup {
         match (self, timer) {
             (Self::Server(server), Timer::PingDue) => server.upon_ping_due(ctx),
             (Self::ViewService(service), Timer::Silent(server)) => service.upon_silence(server, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match self {
             Self::Client { client, view } if client.open.is_none() => {
-                ctx.step("ask");
+                ctx.step(label::ASK);
                 client.begin(request);
                 ctx.store(Stable { command_number: client.number, ..Stable::default() });
                 ctx.indicate(Indication::Begins(request));
                 send_pending_command(client, view.as_ref(), ctx);
             }
             Self::Client { .. } => ctx.ignore(BUSY),
-            Self::Server(_) | Self::ViewService(_) => ctx.ignore(ONLY_CLIENTS),
+            Self::Server(_) | Self::ViewService(_) => ctx.ignore(reason::ONLY_CLIENTS),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
             Self::Client { client, .. } => client.open.is_some().then_some(BUSY),
-            Self::Server(_) | Self::ViewService(_) => Some(ONLY_CLIENTS),
+            Self::Server(_) | Self::ViewService(_) => Some(reason::ONLY_CLIENTS),
         }
     }
 
@@ -220,8 +222,6 @@ impl Algorithm for PrimaryBackup {
     }
 }
 
-const ONLY_CLIENTS: &str = "only clients read and write";
-
 /// Sends the command that has not been answered to the primary, or to all servers where the client knows no view. Only
 /// the primary takes it.
 fn send_pending_command(client: &Client, view: Option<&View>, ctx: &mut Context<'_, PrimaryBackup>) {
@@ -234,20 +234,20 @@ fn send_pending_command(client: &Client, view: Option<&View>, ctx: &mut Context<
 
 fn upon_new_primary(client: &Client, view: &mut Option<View>, new: View, ctx: &mut Context<'_, PrimaryBackup>) {
     if view.as_ref().is_some_and(|view| view.number >= new.number) {
-        return ctx.ignore("it knows a later view");
+        return ctx.ignore(reason::KNOWS_LATER_VIEW);
     }
-    ctx.step("ask-again");
+    ctx.step(label::ASK_AGAIN);
     *view = Some(new);
     send_pending_command(client, view.as_ref(), ctx);
 }
 
 fn upon_reply(client: &mut Client, answer: Answer, ctx: &mut Context<'_, PrimaryBackup>) {
     match client.end(answer) {
-        None => return ctx.ignore("it has that answer already"),
+        None => return ctx.ignore(reason::DUPLICATE_ANSWER),
         Some(Request::Read) => ctx.indicate(Indication::Returns(answer)),
         Some(Request::Write(_)) => ctx.indicate(Indication::Written(answer)),
     }
-    ctx.step("end");
+    ctx.step(label::END);
 }
 
 impl View {

@@ -1,6 +1,6 @@
 //! A server's part: primary in one view, backup in another.
 
-use super::{Command, CommandLog, Indication, Message, PrimaryBackup, Request, Stable, Timer, View};
+use super::{Command, CommandLog, Indication, Message, PrimaryBackup, Request, Stable, Timer, View, label, reason};
 use crate::sim::prelude::*;
 
 /// A server's variables. Only `latest_view` survives a crash.
@@ -40,7 +40,7 @@ impl Server {
     /// Sends PING, or JOIN while the server is in no view: the view service may have missed the last JOIN.
     pub(super) fn upon_ping_due(&self, ctx: &mut Ctx<'_>) {
         let is_in_view = self.view.is_some();
-        ctx.step(if is_in_view { "ping" } else { "join" });
+        ctx.step(if is_in_view { label::PING } else { label::JOIN });
         let message = if is_in_view { Message::Ping(self.synced_view) } else { Message::Join };
         ctx.send(ctx.options().parts.watcher(), message);
         ctx.set_timer(Timer::PingDue, ctx.options().period);
@@ -48,16 +48,16 @@ impl Server {
 
     pub(super) fn upon_view(&mut self, view: View, ctx: &mut Ctx<'_>) {
         if view.number <= self.latest_view {
-            return ctx.ignore("it knows that view");
+            return ctx.ignore(reason::VIEW_ALREADY_KNOWN);
         }
         let is_primary = view.primary == ctx.me();
         if is_primary && view.number > 1 && self.synced_view == 0 && !ctx.options().promote_unsynced {
-            return ctx.ignore("it has lost its state, so it cannot lead");
+            return ctx.ignore(reason::STATE_LOST);
         }
-        ctx.step("view");
+        ctx.step(label::VIEW);
         self.adopt_view(view.clone(), is_primary, ctx);
         if is_primary {
-            ctx.step("lead");
+            ctx.step(label::LEAD);
             ctx.indicate(Indication::Primary(view.number));
             ctx.send_all(ctx.options().parts.clients(), &Message::View(view));
             self.update_backups(ctx);
@@ -86,15 +86,15 @@ impl Server {
 
     pub(super) fn upon_request(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         if !self.is_primary {
-            return ctx.ignore("it is not the primary");
+            return ctx.ignore(reason::NOT_PRIMARY);
         }
         if ctx.options().local_reads && command.what == Request::Read {
-            ctx.step("reply");
+            ctx.step(label::REPLY);
             let seq = self.log.len();
             let answer = super::Answer { number: command.number, value: self.log.value(seq), place: seq };
             return ctx.send(command.client, Message::Reply(answer));
         }
-        ctx.step("request");
+        ctx.step(label::REQUEST);
         let logged_seq = self.log.find(&command);
         if logged_seq.is_none() {
             self.log.0.push(command);
@@ -111,10 +111,10 @@ impl Server {
 
     pub(super) fn upon_update(&mut self, from: ProcessId, view: View, log: CommandLog, ctx: &mut Ctx<'_>) {
         if view.number < self.latest_view && !ctx.options().no_fencing {
-            ctx.step("refuse");
-            return ctx.ignore("it comes from an earlier view");
+            ctx.step(label::REFUSE);
+            return ctx.ignore(reason::FROM_OLD_VIEW);
         }
-        ctx.step("update");
+        ctx.step(label::UPDATE);
         let (number, length) = (view.number, log.len());
         if number > self.view_number() {
             self.adopt_view(view, false, ctx);
@@ -126,9 +126,9 @@ impl Server {
 
     pub(super) fn upon_ack(&mut self, from: ProcessId, view: u32, length: u32, ctx: &mut Ctx<'_>) {
         if view != self.view_number() || !self.is_primary {
-            return ctx.ignore("it belongs to an earlier view");
+            return ctx.ignore(reason::OLD_VIEW);
         }
-        ctx.step("ack");
+        ctx.step(label::ACK);
         let acked = self.acked.get_or_insert_with(from, || length);
         *acked = length.max(*acked);
         self.commit_replicated(ctx);
@@ -138,7 +138,7 @@ impl Server {
     fn commit_replicated(&mut self, ctx: &mut Ctx<'_>) {
         let (Some(view), Some(replicated)) = (&self.view, self.replicated_len()) else { return };
         if self.synced_view < view.number {
-            ctx.step("acknowledge-view");
+            ctx.step(label::ACKNOWLEDGE_VIEW);
             self.synced_view = view.number;
             ctx.send(ctx.options().parts.watcher(), Message::Ping(self.synced_view));
         }
@@ -149,7 +149,7 @@ impl Server {
     fn reply_up_to(&mut self, until: u32, ctx: &mut Ctx<'_>) {
         let due: Vec<u32> = self.unanswered.iter().copied().filter(|seq| *seq <= until).collect();
         for seq in due {
-            ctx.step("reply");
+            ctx.step(label::REPLY);
             self.unanswered.remove(&seq);
             if let Some((client, answer)) = self.log.answer(seq) {
                 ctx.send(client, Message::Reply(answer));

@@ -1,6 +1,6 @@
 //! The view service's part: it decides who is the primary.
 
-use super::{Indication, Message, PrimaryBackup, Stable, Timer, View};
+use super::{Indication, Message, PrimaryBackup, Stable, Timer, View, label};
 use crate::sim::prelude::*;
 
 /// The view service's variables.
@@ -46,7 +46,7 @@ impl ViewService {
     }
 
     pub(super) fn upon_join(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("joined");
+        ctx.step(label::JOINED);
         self.note_alive(from, ctx);
         if self.complete.remove(&from) {
             self.store(ctx);
@@ -56,11 +56,11 @@ impl ViewService {
     }
 
     pub(super) fn upon_ping(&mut self, from: ProcessId, view_number: u32, ctx: &mut Ctx<'_>) {
-        ctx.step("heard");
+        ctx.step(label::HEARD);
         self.note_alive(from, ctx);
         let acknowledges = |view: &&View| (view.primary, view.number) == (from, view_number);
         if let Some(view) = self.view.as_ref().filter(acknowledges).filter(|_| !self.acknowledged) {
-            ctx.step("acknowledged");
+            ctx.step(label::ACKNOWLEDGED);
             self.acknowledged = true;
             self.complete = view.servers().collect();
             self.store(ctx);
@@ -69,7 +69,7 @@ impl ViewService {
     }
 
     pub(super) fn upon_silence(&mut self, server: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("silent");
+        ctx.step(label::SILENT);
         self.up.remove(&server);
         self.change_view(ctx);
     }
@@ -89,7 +89,7 @@ impl ViewService {
         {
             return;
         }
-        ctx.step("change-view");
+        ctx.step(label::CHANGE_VIEW);
         let view = View { number: number + 1, primary, backups };
         self.acknowledged = false;
         self.member_restarted = false;

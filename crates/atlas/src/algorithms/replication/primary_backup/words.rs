@@ -30,28 +30,32 @@ fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, before: &Ser
         |predicate: fn(&Message) -> bool| step.sent().find(|(_, message)| predicate(message)).map(|(to, _)| to);
     let watcher = receiver_of(|message| matches!(message, Message::Ping(_) | Message::Join));
     Some(match step.cause {
-        _ if step.ran_line("acknowledge-view") && step.ran_line("lead") => {
+        _ if step.ran_line(label::ACKNOWLEDGE_VIEW) && step.ran_line(label::LEAD) => {
             format!("{from} makes {me} the primary, and there is no backup.")
         }
-        _ if step.ran_line("acknowledge-view") && step.ran_line("reply") => {
+        _ if step.ran_line(label::ACKNOWLEDGE_VIEW) && step.ran_line(label::REPLY) => {
             format!("All backups have {me}’s whole log: {me} tells {} and answers {clients}.", watcher?)
         }
-        _ if step.ran_line("acknowledge-view") => {
+        _ if step.ran_line(label::ACKNOWLEDGE_VIEW) => {
             format!("All backups have {me}’s whole log: {me} tells {} so.", watcher?)
         }
-        _ if step.ran_line("request") => match backups.count() {
+        _ if step.ran_line(label::REQUEST) => match backups.count() {
             _ if after.log.len() == before.log.len() => {
                 format!("{from}’s request is in {me}’s log already: {me} does not carry it out twice.")
             }
             0 => format!("{me} has no backup to wait for: {me} answers {from} at once."),
-            _ if step.ran_line("reply") => format!("{me} answers {from} at once, before any backup has the request."),
+            _ if step.ran_line(label::REPLY) => {
+                format!("{me} answers {from} at once, before any backup has the request.")
+            }
             _ => format!("The backups must have {from}’s request first: {me} sends them its log."),
         },
         StepCause::Message { message: Message::Request(_), .. } => {
             format!("{me} asks nobody and answers {from} from its own log.")
         }
-        _ if step.ran_line("reply") => format!("All backups have {clients}’s request now: {me} answers {clients}."),
-        _ if step.ran_line("ack") => {
+        _ if step.ran_line(label::REPLY) => {
+            format!("All backups have {clients}’s request now: {me} answers {clients}.")
+        }
+        _ if step.ran_line(label::ACK) => {
             let is_lagging =
                 |backup: &&ProcessId| after.acked.get(*backup).is_none_or(|length| *length < after.log.len());
             let missing: Vec<&ProcessId> = backups.filter(is_lagging).collect();
@@ -67,15 +71,15 @@ fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, before: &Ser
             true => format!("{from} is no longer the primary, but {me} takes over its log anyway."),
             false => format!("{from} is the primary: {me} takes over its log and says so."),
         },
-        _ if step.ran_line("ping") => format!("{me} is up and tells {} so.", watcher?),
-        _ if step.ran_line("join") => format!("{me} is up, but has no data: {me} tells {} so.", watcher?),
-        _ if step.ran_line("lead") && before.is_primary => {
+        _ if step.ran_line(label::PING) => format!("{me} is up and tells {} so.", watcher?),
+        _ if step.ran_line(label::JOIN) => format!("{me} is up, but has no data: {me} tells {} so.", watcher?),
+        _ if step.ran_line(label::LEAD) && before.is_primary => {
             format!("{from} has changed the group: {me} stays the primary and sends its log to all backups.")
         }
-        _ if step.ran_line("lead") => {
+        _ if step.ran_line(label::LEAD) => {
             format!("{from} makes {me} the primary: {me} tells the clients and sends its log to the backups.")
         }
-        _ if step.ran_line("view") => {
+        _ if step.ran_line(label::VIEW) => {
             format!("{from} says that {} is the primary: {me} is a backup.", after.view.as_ref()?.primary)
         }
         _ => return None,
@@ -91,7 +95,7 @@ fn tell_view_service(
     let (me, waited) = (step.me, timer_duration(step));
     let view = after.view.as_ref();
     let primary = view.map(|view| view.primary);
-    let changes_view = step.ran_line("change-view");
+    let changes_view = step.ran_line(label::CHANGE_VIEW);
     if let StepCause::Timer { timer: Timer::Silent(silent), .. } = step.cause {
         let silence = format!("No sign of {silent} for {waited}");
         let can_lead = |server| after.up.contains(&server) && after.complete.contains(&server);
@@ -115,12 +119,12 @@ fn tell_view_service(
             true => format!("{from} is up: {me} makes {from} a backup of {primary}."),
             false => format!("{from} is up: {me} makes a new group, with {primary} as the primary."),
         },
-        Some(view) if step.ran_line("acknowledged") => match view.backups.is_empty() {
+        Some(view) if step.ran_line(label::ACKNOWLEDGED) => match view.backups.is_empty() {
             true => format!("{from} is alone in the group: only {from} has all data."),
             false => format!("{from} and all its backups have the same log: now each of them may take over."),
         },
-        _ if step.ran_line("joined") => format!("{from} is up, but has no data: {me} notes it."),
-        _ if step.ran_line("heard") => format!("{from} is up: {me} starts to wait for its next sign."),
+        _ if step.ran_line(label::JOINED) => format!("{from} is up, but has no data: {me} notes it."),
+        _ if step.ran_line(label::HEARD) => format!("{from} is up: {me} starts to wait for its next sign."),
         _ => return None,
     })
 }
@@ -139,10 +143,10 @@ fn tell_client(
         (StepCause::Request(request), Some(View { primary, .. })) => {
             format!("{me} wants to {}: {me} asks {primary}, the primary.", request.text())
         }
-        _ if step.ran_line("ask-again") && after.open.is_some() => {
+        _ if step.ran_line(label::ASK_AGAIN) && after.open.is_some() => {
             format!("{from} says that {from} is the primary: {me} asks {from} again.")
         }
-        _ if step.ran_line("ask-again") => {
+        _ if step.ran_line(label::ASK_AGAIN) => {
             format!("{from} says that {from} is the primary: {me} will ask {from} from now on.")
         }
         (StepCause::Message { message: Message::Reply(answer), .. }, _) => match before.open? {
@@ -156,19 +160,19 @@ fn tell_client(
 fn tell_ignored(step: &StepView<'_, PrimaryBackup>, from: ProcessId) -> Option<String> {
     let me = step.me;
     Some(match step.ignore_reason()? {
-        _ if step.ran_line("refuse") => format!("{from} is no longer the primary: {me} refuses its log."),
-        "it belongs to an earlier view" => {
+        _ if step.ran_line(label::REFUSE) => format!("{from} is no longer the primary: {me} refuses its log."),
+        reason::OLD_VIEW => {
             format!("{from}’s answer comes too late: the group has changed since.")
         }
-        "it is not the primary" => format!("{me} is not the primary: {me} does not answer {from}."),
-        "it knows that view" => format!("{from} repeats who is the primary: {me} knows that already."),
-        "it has lost its state, so it cannot lead" => {
+        reason::NOT_PRIMARY => format!("{me} is not the primary: {me} does not answer {from}."),
+        reason::VIEW_ALREADY_KNOWN => format!("{from} repeats who is the primary: {me} knows that already."),
+        reason::STATE_LOST => {
             format!("{from} wants {me} to lead, but {me} has lost its data and cannot.")
         }
-        "it has that answer already" => {
+        reason::DUPLICATE_ANSWER => {
             format!("{from}’s answer comes a second time: {me} has its answer already.")
         }
-        "it knows a later view" => {
+        reason::KNOWS_LATER_VIEW => {
             format!("{from} says that {from} is the primary, but {me} knows a later one.")
         }
         _ => return None,

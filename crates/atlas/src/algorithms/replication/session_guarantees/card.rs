@@ -1,5 +1,6 @@
 //! What session guarantees assume, cost and say, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -27,17 +28,17 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client, with read and written"),
-        line("read", "upon READ-REQUEST:  send READ(read ⊔ written) to the server"),
-        line("write", "upon WRITE-REQUEST:  send WRITE(read ⊔ written) to the server"),
-        line("move", "upon MOVE:  use the next server from now on"),
-        line("value", "upon VALUE(v):  read := read ⊔ v"),
-        line("done", "upon DONE(n) from s:  written := written ⊔ (s: n)"),
+        line(label::READ, "upon READ-REQUEST:  send READ(read ⊔ written) to the server"),
+        line(label::WRITE, "upon WRITE-REQUEST:  send WRITE(read ⊔ written) to the server"),
+        line(label::MOVE, "upon MOVE:  use the next server from now on"),
+        line(label::VALUE, "upon VALUE(v):  read := read ⊔ v"),
+        line(label::DONE, "upon DONE(n) from s:  written := written ⊔ (s: n)"),
         line("", "Server s, with has"),
-        line("serve", "upon READ(needs), needs ≤ has:  send VALUE(has)"),
-        line("serve", "upon WRITE(needs), needs ≤ has:  has[s] := has[s] + 1; send DONE(has[s])"),
-        line("wait", "upon READ(needs) or WRITE(needs), otherwise:  keep it until needs ≤ has"),
-        line("sync", "every so often:  send SYNC(has) to all other servers"),
-        line("merge", "upon SYNC(h):  has := has ⊔ h"),
+        line(label::SERVE, "upon READ(needs), needs ≤ has:  send VALUE(has)"),
+        line(label::SERVE, "upon WRITE(needs), needs ≤ has:  has[s] := has[s] + 1; send DONE(has[s])"),
+        line(label::WAIT, "upon READ(needs) or WRITE(needs), otherwise:  keep it until needs ≤ has"),
+        line(label::SYNC, "every so often:  send SYNC(has) to all other servers"),
+        line(label::MERGE, "upon SYNC(h):  has := has ⊔ h"),
     ],
     simplified: &[
         "Writes have no content: what a read finds is a set of writes, and the guarantees are about that.",

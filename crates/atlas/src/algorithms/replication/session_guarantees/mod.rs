@@ -9,7 +9,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -171,13 +173,13 @@ impl Algorithm for SessionGuarantees {
             (Self::Server(server), Message::Sync { has }) => server.upon_sync(&has, ctx),
             (Self::Client(client), Message::Value { has }) => client.upon_value(&has, ctx),
             (Self::Client(client), Message::Done { number }) => client.upon_done(from, number, ctx),
-            _ => ctx.ignore("it is meant for another part"),
+            _ => ctx.ignore(reason::WRONG_ROLE),
         }
     }
 
     fn on_timer(&mut self, Timer::SyncDue: Timer, ctx: &mut Context<'_, Self>) {
-        let Self::Server(server) = self else { return ctx.ignore("it is meant for another part") };
-        ctx.step("sync");
+        let Self::Server(server) = self else { return ctx.ignore(reason::WRONG_ROLE) };
+        ctx.step(label::SYNC);
         let others = ProcessId::all(ctx.options().servers);
         ctx.send_all(others, &Message::Sync { has: server.has.clone() });
         ctx.set_timer(Timer::SyncDue, ctx.options().sync);
@@ -186,14 +188,14 @@ impl Algorithm for SessionGuarantees {
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match (self.refusal(&request), self) {
             (None, Self::Client(client)) => client.upon_request(request, ctx),
-            (reason, _) => ctx.ignore(reason.unwrap_or(ONLY_CLIENTS)),
+            (reason, _) => ctx.ignore(reason.unwrap_or(reason::ONLY_CLIENTS)),
         }
     }
 
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match self {
-            Self::Client(client) => client.pending_operation.is_some().then_some("its last operation has not ended"),
-            Self::Server(_) => Some(ONLY_CLIENTS),
+            Self::Client(client) => client.pending_operation.is_some().then_some(reason::BUSY),
+            Self::Server(_) => Some(reason::ONLY_CLIENTS),
         }
     }
 
@@ -212,23 +214,21 @@ impl Algorithm for SessionGuarantees {
     }
 }
 
-const ONLY_CLIENTS: &str = "only clients read and write";
-
 impl Client {
     fn upon_request(&mut self, request: Request, ctx: &mut Context<'_, SessionGuarantees>) {
         match request {
             Request::Read => {
-                ctx.step("read");
+                ctx.step(label::READ);
                 self.pending_operation = Some(Operation::Read);
                 ctx.send(self.server, Message::Read { needs: self.needs(Operation::Read, ctx.options()) });
             }
             Request::Write => {
-                ctx.step("write");
+                ctx.step(label::WRITE);
                 self.pending_operation = Some(Operation::Write);
                 ctx.send(self.server, Message::Write { needs: self.needs(Operation::Write, ctx.options()) });
             }
             Request::Move => {
-                ctx.step("move");
+                ctx.step(label::MOVE);
                 self.server = ProcessId((self.server.0 + 1) % ctx.options().servers);
             }
         }
@@ -251,14 +251,14 @@ impl Client {
     }
 
     fn upon_value(&mut self, server_writes: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
-        ctx.step("value");
+        ctx.step(label::VALUE);
         self.read.merge(server_writes);
         self.pending_operation = None;
         ctx.indicate(Indication::Read);
     }
 
     fn upon_done(&mut self, from: ProcessId, number: u32, ctx: &mut Context<'_, SessionGuarantees>) {
-        ctx.step("done");
+        ctx.step(label::DONE);
         self.written.merge(&writes_up_to(from, number, ctx.options().servers));
         self.pending_operation = None;
         ctx.indicate(Indication::Written);
@@ -286,12 +286,12 @@ impl Server {
         if covers(&self.has, &needs) {
             return self.serve(client, operation, ctx);
         }
-        ctx.step("wait");
+        ctx.step(label::WAIT);
         self.waiting.push(WaitingOperation { client, operation, needs });
     }
 
     fn serve(&mut self, client: ProcessId, operation: Operation, ctx: &mut Context<'_, SessionGuarantees>) {
-        ctx.step("serve");
+        ctx.step(label::SERVE);
         let message = match operation {
             Operation::Read => Message::Value { has: self.has.clone() },
             Operation::Write => {
@@ -304,7 +304,7 @@ impl Server {
     }
 
     fn upon_sync(&mut self, their_writes: &Writes, ctx: &mut Context<'_, SessionGuarantees>) {
-        ctx.step("merge");
+        ctx.step(label::MERGE);
         self.has.merge(their_writes);
         for WaitingOperation { client, operation, needs } in std::mem::take(&mut self.waiting) {
             self.upon_operation(client, operation, needs, ctx);

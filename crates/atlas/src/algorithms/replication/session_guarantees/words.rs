@@ -30,10 +30,10 @@ fn tell_server(
             format!("{me} gets what it lacked from {from}, and can now answer {}.", names(&served))
         }
         StepCause::Message { message: Message::Sync { .. }, .. } => format!("{me} gets what it lacked from {from}."),
-        StepCause::Message { message: Message::Read { .. }, .. } if step.ran_line("wait") => {
+        StepCause::Message { message: Message::Read { .. }, .. } if step.ran_line(label::WAIT) => {
             format!("{from} knows of writes that {me} does not have yet: {from} must wait for its answer.")
         }
-        StepCause::Message { message: Message::Write { .. }, .. } if step.ran_line("wait") => {
+        StepCause::Message { message: Message::Write { .. }, .. } if step.ran_line(label::WAIT) => {
             format!("{from} knows of writes that {me} does not have yet: {from}’s write must wait for them.")
         }
         StepCause::Message { message: Message::Read { .. }, .. } => {

@@ -1,5 +1,6 @@
 //! What Chandy and Lamport's snapshot assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -30,20 +31,20 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  recorded := ⊥"),
-        line("pay", "upon PAY(amount, q), balance ≥ amount:"),
-        line("pay", "    balance := balance − amount; send PAYMENT(amount) to q"),
-        line("initiate", "upon SNAPSHOT:  record"),
-        line("record", "record, recorded = ⊥:"),
-        line("record", "    recorded := balance; open := incoming channels"),
-        line("record", "    channel[c] := [] for every incoming channel c"),
-        line("record", "    send MARKER on every outgoing channel, before anything else"),
-        line("marker", "upon MARKER on channel c:  record"),
-        line("marker", "    open := open ∖ {c}"),
-        line("receive", "upon PAYMENT(amount) on channel c:"),
-        line("in-transit", "    recorded ≠ ⊥, c ∈ open:  append amount to channel[c]"),
-        line("receive", "    balance := balance + amount"),
-        line("complete", "when recorded ≠ ⊥, open = ∅:"),
-        line("complete", "    indicate SNAPSHOT(recorded, channel)"),
+        line(label::PAY, "upon PAY(amount, q), balance ≥ amount:"),
+        line(label::PAY, "    balance := balance − amount; send PAYMENT(amount) to q"),
+        line(label::INITIATE, "upon SNAPSHOT:  record"),
+        line(label::RECORD, "record, recorded = ⊥:"),
+        line(label::RECORD, "    recorded := balance; open := incoming channels"),
+        line(label::RECORD, "    channel[c] := [] for every incoming channel c"),
+        line(label::RECORD, "    send MARKER on every outgoing channel, before anything else"),
+        line(label::MARKER, "upon MARKER on channel c:  record"),
+        line(label::MARKER, "    open := open ∖ {c}"),
+        line(label::RECEIVE, "upon PAYMENT(amount) on channel c:"),
+        line(label::IN_TRANSIT, "    recorded ≠ ⊥, c ∈ open:  append amount to channel[c]"),
+        line(label::RECEIVE, "    balance := balance + amount"),
+        line(label::COMPLETE, "when recorded ≠ ⊥, open = ∅:"),
+        line(label::COMPLETE, "    indicate SNAPSHOT(recorded, channel)"),
     ],
     simplified: &[
         "The computation underneath is money that is paid to and fro; the algorithm works for any.",

@@ -10,8 +10,10 @@
 
 mod appearance;
 mod card;
+mod label;
 mod money;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -129,14 +131,15 @@ impl Algorithm for ChandyLamport {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match *request {
-            Request::Snapshot => {
-                self.latest_snapshot().is_some_and(|(_, part)| !part.open.is_empty()).then_some("it is recording one")
-            }
+            Request::Snapshot => self
+                .latest_snapshot()
+                .is_some_and(|(_, part)| !part.open.is_empty())
+                .then_some(reason::ALREADY_RECORDING),
             Request::PayPrevious(_) if self.outgoing.last().is_some_and(|last| !self.incoming.contains(last)) => {
-                Some("the ring has no channel to it")
+                Some(reason::NO_CHANNEL)
             }
             Request::PayNext(amount) | Request::PayPrevious(amount) => {
-                (amount > self.balance).then_some("it has less money than that")
+                (amount > self.balance).then_some(reason::NOT_ENOUGH_MONEY)
             }
         }
     }
@@ -160,19 +163,19 @@ impl ChandyLamport {
     }
 
     fn pay(&mut self, to: ProcessId, amount: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("pay");
+        ctx.step(label::PAY);
         self.balance -= amount;
         self.paid += 1;
         ctx.send(to, Message::Payment { number: self.paid, amount });
     }
 
     fn upon_snapshot(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("initiate");
+        ctx.step(label::INITIATE);
         self.record(self.latest_snapshot().map_or(0, |(number, _)| number) + 1, ctx);
     }
 
     fn record(&mut self, snapshot: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("record");
+        ctx.step(label::RECORD);
         let part = Snapshot { recorded: self.balance, channels: Map::new(), open: self.incoming.clone() };
         self.snapshots.insert(snapshot, part);
         ctx.indicate(Indication::Recorded { snapshot, paid: self.paid });
@@ -184,16 +187,16 @@ impl ChandyLamport {
 
     fn upon_marker(&mut self, from: ProcessId, snapshot: u32, ctx: &mut Context<'_, Self>) {
         if self.snapshots.get(&snapshot).is_some_and(|part| !part.open.contains(&from)) {
-            return ctx.ignore("the marker of this channel has come already");
+            return ctx.ignore(reason::DUPLICATE_MARKER);
         }
-        ctx.step("marker");
+        ctx.step(label::MARKER);
         if !self.snapshots.contains_key(&snapshot) {
             self.record(snapshot, ctx);
         }
         let Some(part) = self.snapshots.get_mut(&snapshot) else { return };
         part.open.remove(&from);
         if part.open.is_empty() {
-            ctx.step("complete");
+            ctx.step(label::COMPLETE);
             if ctx.options().late_recording {
                 part.recorded = self.balance;
             }
@@ -203,13 +206,13 @@ impl ChandyLamport {
     }
 
     fn upon_payment(&mut self, from: ProcessId, number: u32, amount: u32, ctx: &mut Context<'_, Self>) {
-        ctx.step("receive");
+        ctx.step(label::RECEIVE);
         let is_recording = |part: &Snapshot| part.open.contains(&from) && !ctx.options().no_channel_recording;
         let recording = self.snapshots.iter_mut().map(|(_, part)| part).filter(|part| is_recording(part));
         let in_transit =
             recording.map(|part| part.channels.get_or_insert_with(from, Vec::new).push(amount)).count() > 0;
         if in_transit {
-            ctx.step("in-transit");
+            ctx.step(label::IN_TRANSIT);
         }
         self.balance = self.balance.saturating_add(amount);
         ctx.indicate(Indication::Received { from, number, amount });
@@ -218,7 +221,7 @@ impl ChandyLamport {
     fn upon_payment_due(&mut self, ctx: &mut Context<'_, Self>) {
         self.planned -= 1;
         if self.balance == 0 {
-            ctx.ignore("it has no money to pay with");
+            ctx.ignore(reason::NO_MONEY);
         } else {
             let to = self.outgoing[ctx.random_below(self.outgoing.len() as u64) as usize];
             let amount = 1 + ctx.random_below(u64::from(self.balance.div_ceil(2))) as u32;

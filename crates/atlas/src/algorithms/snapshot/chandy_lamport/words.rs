@@ -13,7 +13,7 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
         Message::Marker(_) => None,
     });
     Some(match &step.cause {
-        StepCause::Request(Request::Snapshot) if step.ran_line("record") => match payment {
+        StepCause::Request(Request::Snapshot) if step.ran_line(label::RECORD) => match payment {
             Some((next, _)) => {
                 let noted = after.latest_snapshot()?.1.recorded;
                 format!("{me} notes its balance, {noted}, but pays {next} 1 before it tells anybody.")
@@ -28,17 +28,17 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
             let noted = format!("{from} has noted its balance, so {me} notes its own");
             match payment {
                 Some((next, _)) => format!("{noted}, but pays {next} 1 before it tells anybody."),
-                None if step.ran_line("record") && step.ran_line("complete") => {
+                None if step.ran_line(label::RECORD) && step.ran_line(label::COMPLETE) => {
                     format!("{noted}, {balance}, and tells {outgoing}. {me}’s part is complete.")
                 }
-                None if step.ran_line("record") => format!("{noted}, {balance}, and tells {outgoing}."),
+                None if step.ran_line(label::RECORD) => format!("{noted}, {balance}, and tells {outgoing}."),
                 None => tell_later_marker(step, *from, *snapshot, part)?,
             }
         }
         StepCause::Message { from, message: Message::Payment { amount, .. } } => {
             let part = after.latest_snapshot().map(|(_, part)| part).filter(|part| !part.open.is_empty());
             match part {
-                _ if step.ran_line("in-transit") => {
+                _ if step.ran_line(label::IN_TRANSIT) => {
                     format!("{me} has not heard yet that {from} noted its balance: {amount} count as on the way.")
                 }
                 Some(part) if part.open.contains(from) => {
@@ -50,7 +50,7 @@ pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
                 None => format!("{me} receives {amount} from {from}, and now has {balance}."),
             }
         }
-        _ if step.ran_line("pay") => {
+        _ if step.ran_line(label::PAY) => {
             let (to, amount) = payment?;
             format!("{me} pays {to} {amount}, and has {balance} left.")
         }

@@ -1,5 +1,6 @@
 //! What Chandy, Misra and Haas's detection of deadlocks assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -25,14 +26,14 @@ pub const CARD: Card = Card {
         ("until a circle of N is found", "N message delays after the probe is sent out"),
     ],
     pseudocode: &[
-        line("wait", "upon NEED q:  waits-for := waits-for ∪ {q}; send REQUEST to q"),
-        line("request", "upon REQUEST from q:  owes := owes ∪ {q}"),
-        line("grant", "after a while, if waits-for = ∅:  send GRANT to all in owes; owes := ∅"),
-        line("granted", "upon GRANT from q:  waits-for := waits-for ∖ {q}"),
-        line("probe", "when it has waited for long:  n := n + 1; send PROBE(self, n) to all in waits-for"),
-        line("pass-on", "upon PROBE(i, n) from q, with waits-for ≠ ∅, q ∈ owes and n > seen[i]:"),
-        line("pass-on", "    seen[i] := n; send PROBE(i, n) to all in waits-for"),
-        line("deadlock", "    but if i = self:  DEADLOCK"),
+        line(label::WAIT, "upon NEED q:  waits-for := waits-for ∪ {q}; send REQUEST to q"),
+        line(label::REQUEST, "upon REQUEST from q:  owes := owes ∪ {q}"),
+        line(label::GRANT, "after a while, if waits-for = ∅:  send GRANT to all in owes; owes := ∅"),
+        line(label::GRANTED, "upon GRANT from q:  waits-for := waits-for ∖ {q}"),
+        line(label::PROBE, "when it has waited for long:  n := n + 1; send PROBE(self, n) to all in waits-for"),
+        line(label::PASS_ON, "upon PROBE(i, n) from q, with waits-for ≠ ∅, q ∈ owes and n > seen[i]:"),
+        line(label::PASS_ON, "    seen[i] := n; send PROBE(i, n) to all in waits-for"),
+        line(label::DEADLOCK, "    but if i = self:  DEADLOCK"),
     ],
     simplified: &[
         "In the paper processes stand for transactions, and controllers of sites handle the probes of all that run there. Here \

@@ -9,7 +9,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod requests;
 mod scenarios;
 mod words;
@@ -129,7 +131,7 @@ impl Algorithm for ChandyMisraHaas {
         }
         match request {
             Request::Need(holder) if holder == ctx.me() || holder.0 >= ctx.count() => {
-                ctx.ignore("that is not another process")
+                ctx.ignore(reason::NOT_ANOTHER_PROCESS)
             }
             Request::Need(holder) => self.wait_for(holder, ctx),
             Request::Probe => self.send_probe(ctx),
@@ -138,8 +140,8 @@ impl Algorithm for ChandyMisraHaas {
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Need(holder) => self.waits_for.contains(holder).then_some("it waits for that process already"),
-            Request::Probe => self.waits_for.is_empty().then_some("it waits for nobody"),
+            Request::Need(holder) => self.waits_for.contains(holder).then_some(reason::ALREADY_WAITING),
+            Request::Probe => self.waits_for.is_empty().then_some(reason::NOT_WAITING),
         }
     }
 
@@ -160,7 +162,7 @@ impl Algorithm for ChandyMisraHaas {
 /// The application: a process gives away what it has after a while, but not while it waits itself.
 impl ChandyMisraHaas {
     fn wait_for(&mut self, holder: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("wait");
+        ctx.step(label::WAIT);
         self.waits_for.insert(holder);
         ctx.indicate(Indication::Waits(holder));
         ctx.send(holder, Message::Request);
@@ -171,7 +173,7 @@ impl ChandyMisraHaas {
     }
 
     fn upon_request(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("request");
+        ctx.step(label::REQUEST);
         self.owes.insert(from);
         if self.waits_for.is_empty() && self.owes.len() == 1 {
             ctx.set_timer(Timer::GrantDue, ctx.options().hold);
@@ -180,14 +182,14 @@ impl ChandyMisraHaas {
 
     fn upon_grant_due(&mut self, ctx: &mut Ctx<'_>) {
         if !self.waits_for.is_empty() {
-            return ctx.ignore("it waits itself");
+            return ctx.ignore(reason::IS_WAITING);
         }
-        ctx.step("grant");
+        ctx.step(label::GRANT);
         ctx.send_all(std::mem::take(&mut self.owes).iter().copied(), &Message::Grant);
     }
 
     fn upon_grant(&mut self, from: ProcessId, ctx: &mut Ctx<'_>) {
-        ctx.step("granted");
+        ctx.step(label::GRANTED);
         self.waits_for.remove(&from);
         if !self.waits_for.is_empty() {
             return;
@@ -205,9 +207,9 @@ impl ChandyMisraHaas {
 impl ChandyMisraHaas {
     fn send_probe(&mut self, ctx: &mut Ctx<'_>) {
         if self.waits_for.is_empty() {
-            return ctx.ignore("it waits for nobody");
+            return ctx.ignore(reason::NOT_WAITING);
         }
-        ctx.step("probe");
+        ctx.step(label::PROBE);
         self.probes += 1;
         ctx.indicate(Indication::Probes(self.probes));
         ctx.send_all(self.waits_for.iter().copied(), &Message::Probe { initiator: ctx.me(), number: self.probes });
@@ -216,26 +218,26 @@ impl ChandyMisraHaas {
     fn upon_probe(&mut self, from: ProcessId, initiator: ProcessId, number: u32, ctx: &mut Ctx<'_>) {
         let Options { no_owes_check, flag_only, pass_on_again, .. } = *ctx.options();
         if self.waits_for.is_empty() {
-            return ctx.ignore("it does not wait, so there is no deadlock here");
+            return ctx.ignore(reason::NOT_BLOCKED);
         }
         if !self.owes.contains(&from) && !no_owes_check {
-            return ctx.ignore("the sender does not wait for it any more");
+            return ctx.ignore(reason::SENDER_NOT_WAITING);
         }
         let newest = self.seen.get(&initiator).copied();
         let is_duplicate = newest.is_some_and(|newest| newest >= number || flag_only);
         if is_duplicate && !pass_on_again {
-            return ctx.ignore("it has passed that probe on already");
+            return ctx.ignore(reason::PROBE_ALREADY_FORWARDED);
         }
         if newest == Some(number) {
             self.repeated_probe = Unhashed(Some((initiator, number)));
         }
         self.seen.insert(initiator, number);
         if initiator == ctx.me() {
-            ctx.step("deadlock");
+            ctx.step(label::DEADLOCK);
             self.deadlocked = true;
             return ctx.indicate(Indication::Deadlock);
         }
-        ctx.step("pass-on");
+        ctx.step(label::PASS_ON);
         ctx.send_all(self.waits_for.iter().copied(), &Message::Probe { initiator, number });
     }
 }

@@ -8,13 +8,13 @@ pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     let awaited = names(&after.waits_for);
     Some(match &step.cause {
-        StepCause::Request(Request::Need(holder)) if step.ran_line("wait") => {
+        StepCause::Request(Request::Need(holder)) if step.ran_line(label::WAIT) => {
             format!("{me} needs something that {holder} has: {me} asks {holder}, and waits.")
         }
-        StepCause::Request(Request::Probe) if step.ran_line("probe") => {
+        StepCause::Request(Request::Probe) if step.ran_line(label::PROBE) => {
             format!("{me} wants to know whether it is in a circle: {me} sends {awaited} a probe.")
         }
-        StepCause::Timer { .. } if step.ran_line("probe") => {
+        StepCause::Timer { .. } if step.ran_line(label::PROBE) => {
             let waited = timer_duration(step);
             format!("{me} has waited for {waited}: {me} sends {awaited} a probe, to see whether it comes back.")
         }
@@ -40,17 +40,17 @@ pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
         StepCause::Message { from, message: Message::Probe { initiator: i, number } } => {
             let seen = step.before?.seen.get(i).copied();
             match step.ignore_reason() {
-                Some("it does not wait, so there is no deadlock here") => {
+                Some(reason::NOT_BLOCKED) => {
                     format!("{me} waits for nobody: {i}’s probe ends here, and no circle is found on this way.")
                 }
-                Some("the sender does not wait for it any more") => {
+                Some(reason::SENDER_NOT_WAITING) => {
                     format!("{from} no longer waits for {me}: {i}’s probe comes too late, and {me} drops it.")
                 }
                 Some(_) if seen.is_some_and(|seen| seen < *number) => {
                     format!("{me} has passed on a probe of {i} before, and takes no second one: {me} drops it.")
                 }
                 Some(_) => format!("{me} has passed this probe of {i} on already: {me} drops it."),
-                None if step.ran_line("deadlock") => {
+                None if step.ran_line(label::DEADLOCK) => {
                     format!("{me}’s probe has come back, so the circle is closed: {me} knows that it is in a deadlock.")
                 }
                 None if seen == Some(*number) => {

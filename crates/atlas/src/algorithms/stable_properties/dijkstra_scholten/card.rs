@@ -1,5 +1,6 @@
 //! What Dijkstra and Scholten's detection of termination assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -25,13 +26,16 @@ pub const CARD: Card = Card {
         ("from the end to its announcement", "as many message delays as the tree is deep then"),
     ],
     pseudocode: &[
-        line("begin", "A, upon BEGIN:  engaged := true; work"),
-        line("work", "while at work:  send TASK to others; D := D + 1 for each"),
-        line("engage", "upon TASK from q, not engaged:  engaged := true; parent := q; work"),
-        line("signal", "upon TASK from q, engaged:  send SIGNAL to q; work"),
-        line("count", "upon SIGNAL:  D := D − 1"),
-        line("leave", "when engaged, without work and D = 0, with a parent:  engaged := false; send SIGNAL to parent"),
-        line("announce", "when engaged, without work and D = 0, at A:  engaged := false; announce the end"),
+        line(label::BEGIN, "A, upon BEGIN:  engaged := true; work"),
+        line(label::WORK, "while at work:  send TASK to others; D := D + 1 for each"),
+        line(label::ENGAGE, "upon TASK from q, not engaged:  engaged := true; parent := q; work"),
+        line(label::SIGNAL, "upon TASK from q, engaged:  send SIGNAL to q; work"),
+        line(label::COUNT, "upon SIGNAL:  D := D − 1"),
+        line(
+            label::LEAVE,
+            "when engaged, without work and D = 0, with a parent:  engaged := false; send SIGNAL to parent",
+        ),
+        line(label::ANNOUNCE, "when engaged, without work and D = 0, at A:  engaged := false; announce the end"),
     ],
     simplified: &[
         "The computation does nothing but spread: a task of size n takes some time and leads to tasks of n − 1 in all, which go \

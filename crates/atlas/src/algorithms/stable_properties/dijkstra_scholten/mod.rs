@@ -7,7 +7,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -107,7 +109,7 @@ impl Algorithm for DijkstraScholten {
         match message {
             Message::Task(size) => self.upon_task(from, size, ctx),
             Message::Signal => {
-                ctx.step("count");
+                ctx.step(label::COUNT);
                 self.deficit = self.deficit.saturating_sub(1);
                 self.leave_if_idle(ctx);
             }
@@ -121,12 +123,12 @@ impl Algorithm for DijkstraScholten {
     fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
         let Request::Begin(task_count) = request;
         if ctx.me() != ROOT {
-            return ctx.ignore("only A begins a computation");
+            return ctx.ignore(reason::ONLY_A_BEGINS);
         }
         if self.engaged {
-            return ctx.ignore("a computation is under way");
+            return ctx.ignore(reason::COMPUTATION_IN_PROGRESS);
         }
-        ctx.step("begin");
+        ctx.step(label::BEGIN);
         ctx.indicate(Indication::Begun);
         (self.engaged, self.announced) = (true, false);
         self.enqueue_task(task_count, ctx);
@@ -148,10 +150,10 @@ impl DijkstraScholten {
     fn upon_task(&mut self, from: ProcessId, size: u32, ctx: &mut Ctx<'_>) {
         self.received_count.0 += 1;
         if self.engaged || ctx.options().signal_at_once {
-            ctx.step("signal");
+            ctx.step(label::SIGNAL);
             ctx.send(from, Message::Signal);
         } else {
-            ctx.step("engage");
+            ctx.step(label::ENGAGE);
             self.parent = Some(from);
             ctx.indicate(Indication::Engaged(from));
         }
@@ -162,9 +164,9 @@ impl DijkstraScholten {
     /// Does the first of its tasks, and passes on what is left of it.
     fn upon_work_due(&mut self, ctx: &mut Ctx<'_>) {
         if self.tasks.is_empty() {
-            return ctx.ignore("it has no task");
+            return ctx.ignore(reason::NO_TASK);
         }
-        ctx.step("work");
+        ctx.step(label::WORK);
         let remaining_size = self.tasks.remove(0) - 1;
         let part_count = ctx.options().spread.min(remaining_size).min(u32::from(ctx.count()) - 1);
         for part in 0..part_count {
@@ -187,12 +189,12 @@ impl DijkstraScholten {
         self.engaged = false;
         match self.parent.take() {
             Some(parent) => {
-                ctx.step("leave");
+                ctx.step(label::LEAVE);
                 ctx.indicate(Indication::Left);
                 ctx.send(parent, Message::Signal);
             }
             None if ctx.me() == ROOT => {
-                ctx.step("announce");
+                ctx.step(label::ANNOUNCE);
                 self.announced = true;
                 ctx.indicate(Indication::Terminated);
             }

@@ -16,20 +16,20 @@ pub fn tell(step: &StepView<'_, DijkstraScholten>) -> Option<String> {
         }
         StepCause::Request(Request::Begin(1)) => format!("{me} has one task, and begins with it."),
         StepCause::Request(Request::Begin(tasks)) => format!("{me} has {tasks} tasks, and begins with the first."),
-        _ if step.ran_line("announce") && after.deficit > 0 => {
+        _ if step.ran_line(label::ANNOUNCE) && after.deficit > 0 => {
             let missing = after.deficit;
             format!("{me} has no task left: {me} says that all is done, although {missing} answers are missing.")
         }
-        _ if step.ran_line("announce") => {
+        _ if step.ran_line(label::ANNOUNCE) => {
             format!("{me} has no task left, and all answers are here: {me} says that all is done.")
         }
-        _ if step.ran_line("leave") && step.ran_line("work") => {
+        _ if step.ran_line(label::LEAVE) && step.ran_line(label::WORK) => {
             format!("{me} has done its last task and waits for no answer: {me} answers {}.", before.parent?)
         }
-        _ if step.ran_line("leave") => {
+        _ if step.ran_line(label::LEAVE) => {
             format!("{from} has answered, and {me} has nothing left to wait for: {me} answers {}.", before.parent?)
         }
-        _ if step.ran_line("work") => match &to[..] {
+        _ if step.ran_line(label::WORK) => match &to[..] {
             [to] => format!("{me} has done one task: {me} gives the rest to {to}, and waits for an answer."),
             [_, ..] => {
                 format!("{me} has done one task: {me} gives the rest to {}, and waits for their answers.", names(to))
@@ -38,16 +38,16 @@ pub fn tell(step: &StepView<'_, DijkstraScholten>) -> Option<String> {
             [] if after.deficit > 0 => format!("{me} has done all its tasks, and still waits for answers."),
             [] => format!("{me} has done its last task, and has answered for it before."),
         },
-        _ if step.ran_line("engage") => {
+        _ if step.ran_line(label::ENGAGE) => {
             format!("{me} had no work, and gets some from {from}: {me} answers only when all of it is done.")
         }
-        _ if step.ran_line("signal") && !before.engaged => {
+        _ if step.ran_line(label::SIGNAL) && !before.engaged => {
             format!("{me} gets work from {from}, and answers before the work is done.")
         }
-        _ if step.ran_line("signal") => {
+        _ if step.ran_line(label::SIGNAL) => {
             format!("{me} takes part already: {me} answers {from} at once, and does this work as well.")
         }
-        _ if step.ran_line("count") => match (after.deficit, has_tasks) {
+        _ if step.ran_line(label::COUNT) => match (after.deficit, has_tasks) {
             (1.., _) => format!("{from} has answered {me}: {me} still waits for other answers."),
             (0, true) => format!("{from} has answered {me}: {me} waits for no answer now, but still has work."),
             (0, false) => format!("{from} has answered {me}, which has nothing left to do: nothing changes."),

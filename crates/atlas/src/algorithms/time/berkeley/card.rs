@@ -1,5 +1,6 @@
 //! What the Berkeley algorithm assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -27,18 +28,18 @@ pub const CARD: Card = Card {
         ("two clocks after a round", "differ by at most the sum of their RTT/2 − d_min"),
     ],
     pseudocode: &[
-        line("poll", "master, every period, or when asked to:"),
-        line("poll", "    r := r + 1; P := clock; ahead[self] := 0; send POLL(r) to all clients"),
-        line("answer", "client, upon POLL(r):  send TIME(r, clock) to the master"),
-        line("estimate", "master, upon TIME(r, C) from q:"),
-        line("estimate", "    RTT := clock − P;  ahead[q] := C + RTT/2 − clock"),
-        line("adjust", "when all have answered, or after its patience:"),
-        line("adjust", "    S := largest set of clocks that differ pairwise by at most γ"),
-        line("adjust", "    mean := mean of ahead[q] over S"),
-        line("adjust", "    send ADJUST(r, mean − ahead[q]) to every q that answered"),
-        line("adjust", "    clock := clock + mean"),
-        line("late", "        (those that are too late are left out of the round)"),
-        line("obey", "client, upon ADJUST(r, δ):  clock := clock + δ"),
+        line(label::POLL, "master, every period, or when asked to:"),
+        line(label::POLL, "    r := r + 1; P := clock; ahead[self] := 0; send POLL(r) to all clients"),
+        line(label::ANSWER, "client, upon POLL(r):  send TIME(r, clock) to the master"),
+        line(label::ESTIMATE, "master, upon TIME(r, C) from q:"),
+        line(label::ESTIMATE, "    RTT := clock − P;  ahead[q] := C + RTT/2 − clock"),
+        line(label::ADJUST, "when all have answered, or after its patience:"),
+        line(label::ADJUST, "    S := largest set of clocks that differ pairwise by at most γ"),
+        line(label::ADJUST, "    mean := mean of ahead[q] over S"),
+        line(label::ADJUST, "    send ADJUST(r, mean − ahead[q]) to every q that answered"),
+        line(label::ADJUST, "    clock := clock + mean"),
+        line(label::LATE, "        (those that are too late are left out of the round)"),
+        line(label::OBEY, "client, upon ADJUST(r, δ):  clock := clock + δ"),
     ],
     simplified: &[
         "A clock is changed in one step, so that the effect of a round can be seen; the original lets it run faster or \

@@ -6,7 +6,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -151,7 +153,7 @@ impl Algorithm for Berkeley {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         match message {
             Message::Poll { round } => {
-                ctx.step("answer");
+                ctx.step(label::ANSWER);
                 self.round = round;
                 ctx.send(from, Message::Time { round, clock: ctx.now() });
             }
@@ -170,7 +172,7 @@ impl Algorithm for Berkeley {
                 self.schedule_round(ctx);
             }
             Timer::AnswersLate => {
-                ctx.step("late");
+                ctx.step(label::LATE);
                 self.finish_round(ctx);
             }
         }
@@ -179,14 +181,14 @@ impl Algorithm for Berkeley {
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
             Request::Poll if self.is_master => self.poll(ctx),
-            Request::Poll => ctx.ignore("only the master begins a round"),
+            Request::Poll => ctx.ignore(reason::ONLY_MASTER),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Poll if !self.is_master => Some("only the master begins a round"),
-            Request::Poll if self.polled_at.is_some() => Some("a round is under way"),
+            Request::Poll if !self.is_master => Some(reason::ONLY_MASTER),
+            Request::Poll if self.polled_at.is_some() => Some(reason::ROUND_IN_PROGRESS),
             Request::Poll => None,
         }
     }
@@ -205,7 +207,7 @@ impl Berkeley {
     }
 
     fn poll(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("poll");
+        ctx.step(label::POLL);
         self.round += 1;
         self.polled_at = Some(ctx.now());
         self.estimates.clear();
@@ -216,9 +218,9 @@ impl Berkeley {
 
     fn upon_time(&mut self, from: ProcessId, round: u32, clock: Time, ctx: &mut Context<'_, Self>) {
         let Some(polled_at) = self.polled_at.filter(|_| round == self.round) else {
-            return ctx.ignore("the answer belongs to an earlier round");
+            return ctx.ignore(reason::ANSWER_FROM_OLD_ROUND);
         };
-        ctx.step("estimate");
+        ctx.step(label::ESTIMATE);
         let Options { min_delay, no_rtt, .. } = *ctx.options();
         let one_way_delay = ctx.now().since(polled_at) / 2;
         let remote_now = if no_rtt { clock } else { clock.after(one_way_delay) };
@@ -231,7 +233,7 @@ impl Berkeley {
 
     /// Ends a round when all have answered or time is up: computes the mean, and sends each process its adjustment.
     fn finish_round(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("adjust");
+        ctx.step(label::ADJUST);
         self.polled_at = None;
         ctx.cancel_timer(Timer::AnswersLate);
         let Options { tolerance, mean_of_all, send_absolute, .. } = *ctx.options();
@@ -252,9 +254,9 @@ impl Berkeley {
 
     fn upon_adjust(&mut self, round: u32, delta_micros: i64, ctx: &mut Context<'_, Self>) {
         if round != self.round {
-            return ctx.ignore("it belongs to an earlier round");
+            return ctx.ignore(reason::OLD_ROUND);
         }
-        ctx.step("obey");
+        ctx.step(label::OBEY);
         self.adjust(delta_micros, ctx);
     }
 

@@ -12,10 +12,10 @@ pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
     let missing = names(ProcessId::all(step.process_count).filter(|other| !after.estimates.contains_key(other)));
     Some(match &step.cause {
         _ if step.ignore_reason().is_some() => match step.ignore_reason()? {
-            "the answer belongs to an earlier round" => {
+            reason::ANSWER_FROM_OLD_ROUND => {
                 format!("{from}’s reply belongs to an earlier round: {me} does not use it.")
             }
-            "it belongs to an earlier round" => {
+            reason::OLD_ROUND => {
                 format!("{from} says this about an earlier round: {me} leaves its clock as it is.")
             }
             _ => format!("Only the master asks for all clocks: {me} does nothing."),
@@ -34,7 +34,7 @@ pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
             });
             format!("{me}’s clock says {}: {me} tells {from}.", clock?)
         }
-        StepCause::Message { message: Message::Time { .. }, .. } if step.ran_line("adjust") => {
+        StepCause::Message { message: Message::Time { .. }, .. } if step.ran_line(label::ADJUST) => {
             let (mean, agreeing) = (after.last_adjustment?.by, names(&after.agreeing));
             match after.agreeing.len() {
                 1 => format!("All have replied, but no two clocks agree: {me} corrects all clocks to {agreeing}’s."),

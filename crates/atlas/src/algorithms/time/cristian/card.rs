@@ -1,5 +1,6 @@
 //! What Cristian's synchronisation assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -28,17 +29,17 @@ pub const CARD: Card = Card {
         ("error of one reading", "at most RTT/2 − d_min, and 2ρ·RTT for drift"),
     ],
     pseudocode: &[
-        line("ask", "every period, or when asked to:"),
-        line("ask", "    rid := rid + 1; T0 := clock; send TIME-REQ(rid) to the server"),
-        line("serve", "server, upon TIME-REQ(r) from q:  send TIME-RESP(r, clock) to q"),
-        line("retry", "when no answer has come after max-rtt:  ask anew"),
-        line("discard", "upon TIME-RESP(r, T), r ≠ rid:  drop it"),
-        line("accept", "upon TIME-RESP(rid, T):"),
-        line("accept", "    T1 := clock; RTT := T1 − T0; target := T + RTT/2"),
-        line("accept", "    err := RTT/2 − d_min + 2ρ·RTT"),
-        line("forward", "    if target ≥ T1:  clock := target"),
-        line("slew", "    else:  let the clock run slower until it has lost T1 − target"),
-        line("slewed", "when it has, or before it asks again:  let it run at its own rate"),
+        line(label::ASK, "every period, or when asked to:"),
+        line(label::ASK, "    rid := rid + 1; T0 := clock; send TIME-REQ(rid) to the server"),
+        line(label::SERVE, "server, upon TIME-REQ(r) from q:  send TIME-RESP(r, clock) to q"),
+        line(label::RETRY, "when no answer has come after max-rtt:  ask anew"),
+        line(label::DISCARD, "upon TIME-RESP(r, T), r ≠ rid:  drop it"),
+        line(label::ACCEPT, "upon TIME-RESP(rid, T):"),
+        line(label::ACCEPT, "    T1 := clock; RTT := T1 − T0; target := T + RTT/2"),
+        line(label::ACCEPT, "    err := RTT/2 − d_min + 2ρ·RTT"),
+        line(label::FORWARD, "    if target ≥ T1:  clock := target"),
+        line(label::SLEW, "    else:  let the clock run slower until it has lost T1 − target"),
+        line(label::SLEWED, "when it has, or before it asks again:  let it run at its own rate"),
     ],
     simplified: &[
         "A clock that is behind is set forward in one step; the paper also spreads such a correction over time. One that \

@@ -7,7 +7,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -150,7 +152,7 @@ impl Algorithm for Cristian {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         match message {
             Message::TimeReq { rid } => {
-                ctx.step("serve");
+                ctx.step(label::SERVE);
                 ctx.send(from, Message::TimeResp { rid, time: ctx.now() });
             }
             Message::TimeResp { rid, time } => self.upon_answer(rid, time, ctx),
@@ -164,11 +166,11 @@ impl Algorithm for Cristian {
                 self.schedule_poll(ctx);
             }
             Timer::AnswerLate => {
-                ctx.step("retry");
+                ctx.step(label::RETRY);
                 self.ask(ctx);
             }
             Timer::SlewDone => {
-                ctx.step("slewed");
+                ctx.step(label::SLEWED);
                 self.stop_slewing(ctx);
             }
         }
@@ -176,15 +178,15 @@ impl Algorithm for Cristian {
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
-            Request::Ask if self.is_server => ctx.ignore("it is the server"),
+            Request::Ask if self.is_server => ctx.ignore(reason::IS_SERVER),
             Request::Ask => self.ask(ctx),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Ask if self.is_server => Some("it is the server"),
-            Request::Ask if self.t0.is_some() => Some("it has asked and waits for the answer"),
+            Request::Ask if self.is_server => Some(reason::IS_SERVER),
+            Request::Ask if self.t0.is_some() => Some(reason::AWAITING_ANSWER),
             Request::Ask => None,
         }
     }
@@ -203,7 +205,7 @@ impl Cristian {
     }
 
     fn ask(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("ask");
+        ctx.step(label::ASK);
         // RTT is measured at the clock's own rate.
         self.stop_slewing(ctx);
         self.rid += 1;
@@ -215,10 +217,10 @@ impl Cristian {
     fn upon_answer(&mut self, rid: u32, time: Time, ctx: &mut Context<'_, Self>) {
         let Options { min_delay, drift, use_server_time, step_back, accept_old, .. } = *ctx.options();
         let Some(t0) = self.t0.filter(|_| rid == self.rid || accept_old) else {
-            ctx.step("discard");
-            return ctx.ignore("it answers an earlier request");
+            ctx.step(label::DISCARD);
+            return ctx.ignore(reason::OLD_REQUEST);
         };
-        ctx.step("accept");
+        ctx.step(label::ACCEPT);
         self.t0 = None;
         ctx.cancel_timer(Timer::AnswerLate);
         let t1 = ctx.now();
@@ -228,11 +230,11 @@ impl Cristian {
         let mut reading = Reading { t1, rtt, target, err, stepped: 0 };
         let gap = reading.gap();
         if gap >= 0 || step_back {
-            ctx.step("forward");
+            ctx.step(label::FORWARD);
             reading.stepped = gap;
             ctx.adjust_clock(gap);
         } else {
-            ctx.step("slew");
+            ctx.step(label::SLEW);
             self.slewing = true;
             ctx.slew_clock(-SLEW_PPM);
             ctx.set_timer(Timer::SlewDone, slew_duration(gap.unsigned_abs()));

@@ -28,14 +28,14 @@ pub fn tell(step: &StepView<'_, Cristian>) -> Option<String> {
             });
             format!("{me}’s clock says {}: {me} sends this time to {from}.", clock?)
         }
-        StepCause::Message { message: Message::TimeResp { .. }, .. } if step.ran_line("discard") => {
+        StepCause::Message { message: Message::TimeResp { .. }, .. } if step.ran_line(label::DISCARD) => {
             format!("{me} is not waiting for this reply any more: {me} does not use it.")
         }
         StepCause::Message { from, message: Message::TimeResp { rid, time } } => {
             let reading = after.reading?;
             let (gap, rtt) = (reading.gap(), Time(reading.rtt));
             let (ahead, is_old) = (magnitude_text(gap), *rid != step.before?.rid);
-            match step.ran_line("slew") {
+            match step.ran_line(label::SLEW) {
                 true if is_old => {
                     format!("This reply of {from} is old, but {me} counts it as new, and lets its clock run slower.")
                 }

@@ -1,5 +1,6 @@
 //! What the hybrid logical clock assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -27,18 +28,18 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  l := 0; c := 0"),
-        line("local", "upon a local event, or before sending m:"),
-        line("local", "    l′ := l;  l := max(l′, pt)"),
-        line("local", "    c := c + 1 if l = l′, else 0"),
-        line("send", "    send (m, l, c)"),
-        line("reject", "upon (m, l.m, c.m), l.m > pt + ε:  drop m"),
-        line("receive", "upon (m, l.m, c.m), otherwise:"),
-        line("receive", "    l′ := l;  l := max(l′, l.m, pt)"),
-        line("receive", "    if l = l′ = l.m:  c := max(c, c.m) + 1"),
-        line("receive", "    else if l = l′:   c := c + 1"),
-        line("receive", "    else if l = l.m:  c := c.m + 1"),
-        line("receive", "    else:             c := 0"),
-        line("recover", "upon recovery:  l, c := what is on stable storage"),
+        line(label::LOCAL, "upon a local event, or before sending m:"),
+        line(label::LOCAL, "    l′ := l;  l := max(l′, pt)"),
+        line(label::LOCAL, "    c := c + 1 if l = l′, else 0"),
+        line(label::SEND, "    send (m, l, c)"),
+        line(label::REJECT, "upon (m, l.m, c.m), l.m > pt + ε:  drop m"),
+        line(label::RECEIVE, "upon (m, l.m, c.m), otherwise:"),
+        line(label::RECEIVE, "    l′ := l;  l := max(l′, l.m, pt)"),
+        line(label::RECEIVE, "    if l = l′ = l.m:  c := max(c, c.m) + 1"),
+        line(label::RECEIVE, "    else if l = l′:   c := c + 1"),
+        line(label::RECEIVE, "    else if l = l.m:  c := c.m + 1"),
+        line(label::RECEIVE, "    else:             c := 0"),
+        line(label::RECOVER, "upon recovery:  l, c := what is on stable storage"),
     ],
     simplified: &[
         "Every event writes l and c to stable storage; the paper has no crash.",

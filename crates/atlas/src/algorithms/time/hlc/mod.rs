@@ -6,7 +6,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -85,7 +87,7 @@ impl Algorithm for HybridClock {
     }
 
     fn on_recover(Stable { stamp, sent }: Stable, ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         HybridClock { stamp, pt: None, sent, others: ctx.others().collect() }
     }
 
@@ -93,10 +95,10 @@ impl Algorithm for HybridClock {
         let theirs = message.stamp;
         let latest_possible = ctx.now().after(ctx.options().max_offset);
         if theirs.l > latest_possible && !ctx.options().accept_any {
-            ctx.step("reject");
-            return ctx.ignore("its time is further ahead than clocks can differ");
+            ctx.step(label::REJECT);
+            return ctx.ignore(reason::TOO_FAR_AHEAD);
         }
-        ctx.step("receive");
+        ctx.step(label::RECEIVE);
         let Stamp { l: old_l, c } = self.stamp;
         let l = old_l.max(theirs.l).max(ctx.now());
         let c = match (l == old_l, l == theirs.l) {
@@ -111,17 +113,17 @@ impl Algorithm for HybridClock {
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
             Request::Local => {
-                ctx.step("local");
+                ctx.step(label::LOCAL);
                 self.advance(ClockEvent::Local, ctx);
             }
             Request::Send(to) if self.others.contains(&to) => {
-                ctx.step("local");
+                ctx.step(label::LOCAL);
                 self.sent += 1;
                 self.advance(ClockEvent::Sent(self.sent), ctx);
-                ctx.step("send");
+                ctx.step(label::SEND);
                 ctx.send(to, Message { number: self.sent, stamp: self.stamp });
             }
-            Request::Send(_) => ctx.ignore("there is no link to that process"),
+            Request::Send(_) => ctx.ignore(reason::NO_LINK),
         }
     }
 

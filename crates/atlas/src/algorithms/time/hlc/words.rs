@@ -11,7 +11,7 @@ pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
     }
     let Stamp { l: old_l, c: old_c } = step.before?.stamp;
     Some(match step.cause {
-        StepCause::Message { from, message } if step.ran_line("reject") => {
+        StepCause::Message { from, message } if step.ran_line(label::REJECT) => {
             let theirs = message.stamp.l;
             format!("{from}’s message says {theirs}, further ahead than right clocks can differ: {me} drops it.")
         }

@@ -1,5 +1,6 @@
 //! What Lamport's clock assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -29,16 +30,16 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  L := 0"),
-        line("local", "upon a local event e:"),
-        line("local", "    L := L + d;  C(e) := L"),
-        line("send", "upon sending m to q, event e:"),
-        line("send", "    L := L + d;  C(e) := L;  send (m, ts = L) to q"),
-        line("receive", "upon receiving (m, ts) from q, event e:"),
-        line("receive", "    L := L + d"),
-        line("jump", "    if L ≤ ts:  L := ts + 1"),
-        line("receive", "    C(e) := L"),
+        line(label::LOCAL, "upon a local event e:"),
+        line(label::LOCAL, "    L := L + d;  C(e) := L"),
+        line(label::SEND, "upon sending m to q, event e:"),
+        line(label::SEND, "    L := L + d;  C(e) := L;  send (m, ts = L) to q"),
+        line(label::RECEIVE, "upon receiving (m, ts) from q, event e:"),
+        line(label::RECEIVE, "    L := L + d"),
+        line(label::JUMP, "    if L ≤ ts:  L := ts + 1"),
+        line(label::RECEIVE, "    C(e) := L"),
         line("", "total order:  e before f  if  (C(e), process of e) < (C(f), process of f)"),
-        line("recover", "upon recovery:  L := what is on stable storage"),
+        line(label::RECOVER, "upon recovery:  L := what is on stable storage"),
     ],
     simplified: &[
         "The step d is 1 unless the parameters say otherwise; with d = 1 a receipt sets L to max(L, ts) + 1. The paper \

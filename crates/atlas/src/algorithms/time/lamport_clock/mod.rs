@@ -6,7 +6,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -80,18 +82,18 @@ impl Algorithm for LamportClock {
     }
 
     fn on_recover(stable: Stable, ctx: &mut Context<'_, Self>) -> Self {
-        ctx.step("recover");
+        ctx.step(label::RECOVER);
         let Stable { clock, sent } = stable;
         let clock = if ctx.options().volatile_clock { 0 } else { clock };
         LamportClock { clock, sent, overruled: None, others: ctx.others().collect() }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
-        ctx.step("receive");
+        ctx.step(label::RECEIVE);
         self.tick(ctx);
         let Options { no_max, no_plus_one, .. } = *ctx.options();
         if self.clock <= message.stamp && !no_max {
-            ctx.step("jump");
+            ctx.step(label::JUMP);
             self.overruled = Some(self.clock);
             self.clock = if no_plus_one { message.stamp } else { message.stamp + 1 };
         }
@@ -102,7 +104,7 @@ impl Algorithm for LamportClock {
         match request {
             Request::Local => self.upon_local(ctx),
             Request::Send(to) if self.others.contains(&to) => self.upon_send(to, ctx),
-            Request::Send(_) => ctx.ignore("there is no link to that process"),
+            Request::Send(_) => ctx.ignore(reason::NO_LINK),
         }
     }
 
@@ -121,13 +123,13 @@ impl Algorithm for LamportClock {
 
 impl LamportClock {
     fn upon_local(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("local");
+        ctx.step(label::LOCAL);
         self.tick(ctx);
         self.stamp_event(ClockEvent::Local, ctx);
     }
 
     fn upon_send(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("send");
+        ctx.step(label::SEND);
         self.tick(ctx);
         self.sent += 1;
         self.stamp_event(ClockEvent::Sent(self.sent), ctx);

@@ -1,5 +1,6 @@
 //! What NTP's offset assumes, costs and says, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -28,20 +29,20 @@ pub const CARD: Card = Card {
         ("error of one sample", "at most δ/2, and 2ρ for the time that it took"),
     ],
     pseudocode: &[
-        line("poll", "client, every period, or when asked to:"),
-        line("poll", "    T1 := clock; send NTP(T1) to every server"),
-        line("question", "server, upon NTP(T1) from q:  T2 := clock"),
-        line("answer", "    when it is ready:  T3 := clock; send NTP-R(T1, T2, T3) to q"),
-        line("discard", "client, upon NTP-R that answers no open question:  drop it"),
-        line("sample", "client, upon NTP-R(T1, T2, T3) from s:  T4 := clock"),
-        line("sample", "    θ := ((T2 − T1) + (T3 − T4)) / 2"),
-        line("sample", "    δ := (T4 − T1) − (T3 − T2)"),
-        line("sample", "    keep (θ, δ) as one of the last 8 of s"),
-        line("select", "    of each server:  the sample with the smallest δ"),
-        line("select", "        its interval:  θ ± (δ/2 + 2ρ · its age)"),
-        line("select", "    offset := from the lowest to the highest point"),
-        line("select", "        that lies in more than half of the intervals"),
-        line("no-majority", "    no such point:  no offset"),
+        line(label::POLL, "client, every period, or when asked to:"),
+        line(label::POLL, "    T1 := clock; send NTP(T1) to every server"),
+        line(label::QUESTION, "server, upon NTP(T1) from q:  T2 := clock"),
+        line(label::ANSWER, "    when it is ready:  T3 := clock; send NTP-R(T1, T2, T3) to q"),
+        line(label::DISCARD, "client, upon NTP-R that answers no open question:  drop it"),
+        line(label::SAMPLE, "client, upon NTP-R(T1, T2, T3) from s:  T4 := clock"),
+        line(label::SAMPLE, "    θ := ((T2 − T1) + (T3 − T4)) / 2"),
+        line(label::SAMPLE, "    δ := (T4 − T1) − (T3 − T2)"),
+        line(label::SAMPLE, "    keep (θ, δ) as one of the last 8 of s"),
+        line(label::SELECT, "    of each server:  the sample with the smallest δ"),
+        line(label::SELECT, "        its interval:  θ ± (δ/2 + 2ρ · its age)"),
+        line(label::SELECT, "    offset := from the lowest to the highest point"),
+        line(label::SELECT, "        that lies in more than half of the intervals"),
+        line(label::NO_MAJORITY, "    no such point:  no offset"),
     ],
     simplified: &[
         "The offset stays a number beside the clock. NTP steers the clock with it, by at most 500 parts per million, and \

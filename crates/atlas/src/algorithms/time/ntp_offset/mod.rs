@@ -7,7 +7,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod select;
 mod words;
@@ -145,7 +147,7 @@ impl Algorithm for NtpOffset {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         match message {
             Message::Ntp { t1 } => {
-                ctx.step("question");
+                ctx.step(label::QUESTION);
                 self.waiting.push((from, t1, ctx.now()));
                 match ctx.options().turnaround {
                     0 => self.send_replies(ctx),
@@ -169,13 +171,13 @@ impl Algorithm for NtpOffset {
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         match request {
             Request::Poll if self.is_client => self.poll(ctx),
-            Request::Poll => ctx.ignore("it is a server"),
+            Request::Poll => ctx.ignore(reason::IS_SERVER),
         }
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
         match request {
-            Request::Poll => (!self.is_client).then_some("it is a server"),
+            Request::Poll => (!self.is_client).then_some(reason::IS_SERVER),
         }
     }
 
@@ -197,7 +199,7 @@ impl NtpOffset {
     }
 
     fn poll(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("poll");
+        ctx.step(label::POLL);
         let t1 = ctx.now();
         for (_, server) in self.servers.iter_mut() {
             server.asked_at = Some(t1);
@@ -206,7 +208,7 @@ impl NtpOffset {
     }
 
     fn send_replies(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("answer");
+        ctx.step(label::ANSWER);
         for (client, t1, t2) in std::mem::take(&mut self.waiting) {
             ctx.send(client, Message::NtpReply { t1, t2, t3: ctx.now() });
         }
@@ -214,10 +216,10 @@ impl NtpOffset {
 
     fn upon_answer(&mut self, from: ProcessId, [t1, t2, t3, t4]: [Time; 4], ctx: &mut Context<'_, Self>) {
         let Some(server) = self.servers.get_mut(&from).filter(|server| server.asked_at == Some(t1)) else {
-            ctx.step("discard");
-            return ctx.ignore("it answers an earlier question, or was answered already");
+            ctx.step(label::DISCARD);
+            return ctx.ignore(reason::OLD_OR_ANSWERED);
         };
-        ctx.step("sample");
+        ctx.step(label::SAMPLE);
         server.asked_at = None;
         let offset = (lead_micros(t2, t1) + lead_micros(t3, t4)).div_euclid(2);
         let delay = t4.since(t1).saturating_sub(t3.since(t2));
@@ -236,7 +238,7 @@ impl NtpOffset {
         let intervals: Vec<Interval> =
             self.servers.values().filter_map(|server| server.offset_interval(ctx.now(), options)).collect();
         self.offset = if options.no_selection { Interval::mean(&intervals) } else { majority_interval(&intervals) };
-        ctx.step(if self.offset.is_some() { "select" } else { "no-majority" });
+        ctx.step(if self.offset.is_some() { label::SELECT } else { label::NO_MAJORITY });
     }
 
     /// Offset from the client's clock on which most servers agree.

@@ -30,11 +30,11 @@ pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
             let (t2, t3) = reply_times?;
             format!("{me} is ready, and replies with both times: question at {t2}, reply at {t3}.")
         }
-        StepCause::Message { .. } if step.ran_line("discard") => {
+        StepCause::Message { .. } if step.ran_line(label::DISCARD) => {
             format!("{me} is not waiting for this reply any more: {me} does not use it.")
         }
         StepCause::Message { from, .. } => tell_sample(step, *from)?,
-        _ if step.ran_line("poll") => {
+        _ if step.ran_line(label::POLL) => {
             let servers = names_or(step.sent().map(|(to, _)| to), "all others");
             let sent_at = step.sent().find_map(|(_, message)| match message {
                 Message::Ntp { t1 } => Some(*t1),

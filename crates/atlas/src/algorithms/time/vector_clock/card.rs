@@ -1,5 +1,6 @@
 //! What vector clocks assume, cost and say, line by line.
 
+use super::label;
 use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
@@ -32,13 +33,13 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start, at process i:  V[1..N] := 0"),
-        line("local", "upon a local event e:"),
-        line("local", "    V[i] := V[i] + 1;  V(e) := V"),
-        line("send", "upon sending m to q, event e:"),
-        line("send", "    V[i] := V[i] + 1;  V(e) := V;  send (m, vt = V) to q"),
-        line("receive", "upon receiving (m, vt), event e:"),
-        line("receive", "    for every k:  V[k] := max(V[k], vt[k])"),
-        line("receive", "    V[i] := V[i] + 1;  V(e) := V"),
+        line(label::LOCAL, "upon a local event e:"),
+        line(label::LOCAL, "    V[i] := V[i] + 1;  V(e) := V"),
+        line(label::SEND, "upon sending m to q, event e:"),
+        line(label::SEND, "    V[i] := V[i] + 1;  V(e) := V;  send (m, vt = V) to q"),
+        line(label::RECEIVE, "upon receiving (m, vt), event e:"),
+        line(label::RECEIVE, "    for every k:  V[k] := max(V[k], vt[k])"),
+        line(label::RECEIVE, "    V[i] := V[i] + 1;  V(e) := V"),
         line("", "u ≤ w  iff  u[k] ≤ w[k] for every k;   u < w  iff  u ≤ w and u ≠ w"),
         line("", "e and f are concurrent  iff  neither V(e) < V(f) nor V(f) < V(e)"),
     ],

@@ -6,7 +6,9 @@
 
 mod appearance;
 mod card;
+mod label;
 mod properties;
+mod reason;
 mod scenarios;
 mod words;
 
@@ -75,7 +77,7 @@ impl Algorithm for VectorClocks {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
-        ctx.step("receive");
+        ctx.step(label::RECEIVE);
         let Options { merge_only, overwrite, wrong_index } = *ctx.options();
         let theirs = &message.vector.0;
         self.raised_entries = ctx.all().filter(|q| theirs.0[q.index()] > self.vector.0.0[q.index()]).collect();
@@ -94,7 +96,7 @@ impl Algorithm for VectorClocks {
         match request {
             Request::Local => self.upon_local(ctx),
             Request::Send(to) if self.others.contains(&to) => self.upon_send(to, ctx),
-            Request::Send(_) => ctx.ignore("there is no link to that process"),
+            Request::Send(_) => ctx.ignore(reason::NO_LINK),
         }
     }
 
@@ -118,13 +120,13 @@ impl VectorClocks {
     }
 
     fn upon_local(&mut self, ctx: &mut Context<'_, Self>) {
-        ctx.step("local");
+        ctx.step(label::LOCAL);
         self.tick(ctx);
         self.stamp_event(ClockEvent::Local, ctx);
     }
 
     fn upon_send(&mut self, to: ProcessId, ctx: &mut Context<'_, Self>) {
-        ctx.step("send");
+        ctx.step(label::SEND);
         self.tick(ctx);
         self.sent += 1;
         self.stamp_event(ClockEvent::Sent(self.sent), ctx);

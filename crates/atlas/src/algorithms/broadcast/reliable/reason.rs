@@ -1,0 +1,4 @@
+//! The reasons why a process ignores an event or refuses a request.
+
+pub const DUPLICATE: &str = "it has arrived before";
+pub const NO_DETECTOR: &str = "there is no detector in this mode";

@@ -1,0 +1,7 @@
+//! The reasons why a process ignores an event or refuses a request.
+
+pub const IS_COUNTER: &str = "it is a counter";
+pub const IS_REGISTER: &str = "it is a register";
+pub const NO_LATER_ASSIGNMENT: &str = "no later assignment has arrived";
+pub const ONLY_GROWS: &str = "a G-Counter only grows";
+pub const WRONG_TYPE: &str = "it is the state of another type";

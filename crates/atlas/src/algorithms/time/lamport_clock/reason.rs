@@ -1,0 +1,3 @@
+//! The reasons why a process ignores an event or refuses a request.
+
+pub use crate::algorithms::time::reason::NO_LINK;

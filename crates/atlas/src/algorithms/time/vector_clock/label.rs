@@ -1,0 +1,5 @@
+//! The labels that connect the lines of the pseudocode with the handlers and their narration.
+
+pub const LOCAL: &str = "local";
+pub const SEND: &str = "send";
+pub const RECEIVE: &str = "receive";
