@@ -1,9 +1,8 @@
 //! Tests across layers, one folder a layer or subject. They are one program, because each program compiles and links the
-//! whole library again.
+//! whole library again. The algorithms' tests are a package of their own, in `algorithms/`.
 
 mod support;
 
-mod algorithms;
 mod checker;
 mod documents;
 mod histories;

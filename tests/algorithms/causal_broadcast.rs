@@ -6,9 +6,7 @@ use crate::support::Run;
 use crashes::{any, broadcast, none, play};
 use orrery::catalog::CatalogEntry;
 use orrery::model::{IndicationKind, MILLISECOND, Time};
-use orrery::scene::words::sentence;
-use orrery::session::{PlaybackMessage, Session};
-use orrery::sim::{Plan, PropertyStatus, flags};
+use orrery::sim::{Plan, PropertyStatus};
 
 const FIFO: u8 = 0;
 const CAUSAL: u8 = 1;
@@ -89,21 +87,4 @@ fn outside_what_they_promise_they_fail() {
         matches!(statuses[NOTHING_WAITS], PropertyStatus::Broken { .. })
     });
     assert!(waits, "over best-effort, a message whose past was lost in a crash waits for ever");
-}
-
-/// Received, held back and delivered are three things, in words and in the picture.
-#[test]
-fn what_is_held_back_is_not_called_delivered() {
-    let mut session = Session::shipped(entry(), entry().scenario("question-answer").expect("it ships"));
-    session.record_to(9);
-    let arrives = (0..9).find(|event| session.recording().row(*event).is_some_and(|row| row.has(flags::BUFFERED)));
-    let arrives = arrives.expect("the answer comes first");
-    assert!(sentence::event(session.recording(), arrives).contains("receives and holds back DATA"));
-    let serial = session.recording().row(arrives).expect("it happened").message;
-    let at = |session: &mut Session, event: u32| {
-        session.update(PlaybackMessage::Seek(event));
-        sentence::message(&session.scene_input(event as f32, None, 1.0), serial)
-    };
-    assert!(at(&mut session, arrives).ends_with("received and held back: not delivered yet."));
-    assert!(at(&mut session, 7).ends_with("received."));
 }

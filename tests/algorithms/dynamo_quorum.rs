@@ -6,8 +6,6 @@ use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
-use orrery::scene::words::telling::narrate;
-use orrery::session::{HistoryMessage, JudgementStatus, Session, SessionMessage};
 use orrery::sim::{Action, Effect, Plan, PropertyStatus, Step};
 
 const SCHEDULES: u64 = 500;
@@ -302,24 +300,6 @@ fn a_replica_that_restarts_still_collects_its_tombstone() {
     assert_eq!(collected, 3);
 }
 
-/// The judge of histories knows nothing of tombstones: to it a delete is a write of nothing.
-#[test]
-fn only_a_resurrected_value_spoils_the_history_of_a_delete() {
-    use JudgementStatus::{Fails, Fits};
-    for (id, expected) in [
-        ("delete", Fits),
-        ("missed-delete", Fits),
-        ("delete-beside-write", Fits),
-        ("away-too-long", Fails),
-        ("no-tombstone", Fails),
-    ] {
-        let mut session = Session::shipped(entry(), entry().scenario(id).expect("it is listed"));
-        session.update(SessionMessage::History(HistoryMessage::Show));
-        let (status, said) = session.workspace.histories.judged().expect("a history").verdict();
-        assert_eq!(status, expected, "{id}: {said}");
-    }
-}
-
 /// The write of 8 brings the tombstone to A and C again, and C restarts when it has dropped it.
 #[test]
 fn a_tombstone_is_dropped_once_and_a_grace_period_after_it_first_came() {
@@ -339,12 +319,4 @@ fn a_stand_in_gets_the_tombstone_that_the_coordinator_has_dropped() {
     let mut run = Run::new(entry(), &plan.at(6 * DELAY).crash(ProcessId(2)).at(15 * DELAY).recover(ProcessId(2)));
     while run.advance() {}
     assert_eq!(ask(&mut run, &request(2, READ, 0))[1], "has read nothing");
-}
-
-#[test]
-fn the_only_replica_tells_of_no_other_copies_when_it_deletes() {
-    let mut scenario = entry().scenario("delete").expect("it is listed");
-    scenario.plan = scenario.plan.set("replicas", 1);
-    let session = Session::shipped(entry(), scenario);
-    assert_eq!(narrate(session.recording(), 3), "A stores a tombstone (×) for 7, and one copy is enough here.");
 }

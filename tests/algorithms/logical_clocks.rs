@@ -10,10 +10,7 @@ use orrery::clocks::Timestamp;
 use orrery::faults::{Fault, When};
 use orrery::links::Network;
 use orrery::model::{MILLISECOND, ProcessId, SECOND, Time};
-use orrery::scene::draw::display_list::DrawItem;
-use orrery::scene::draw::theme::Theme;
-use orrery::scene::input::timestamps::{TimestampKind, own_timestamp};
-use orrery::session::{DiagramMessage, PlaybackMessage, RunMessage, Session, SessionMessage, ViewMessage, outside};
+use orrery::scene::input::timestamps::own_timestamp;
 use orrery::sim::{Action, BuiltinScenario, EventKind, EventRow, PropertyStatus, World, flags};
 use orrery::trace::Recording;
 
@@ -181,64 +178,6 @@ fn the_clocks_of_a_run_agree_with_the_algorithms_that_are_clocks() {
     let lamport = ["six-eight-ten", "no-max", "no-plus-one", "volatile-clock"];
     let (vector, hybrid) = (["merge-only", "overwrite", "wrong-index"], ["wild-clock", "pt-only", "no-reset"]);
     assert_eq!(others, [&lamport[..], &vector, &hybrid].concat());
-}
-
-/// The same figures, as every run says them: the first thing that a process does is its event 1.
-#[test]
-fn six_events_have_the_published_stamps_in_every_account_of_the_run() {
-    let scenario = entry("lamport-clock").scenario("six-events").expect("it ships");
-    let session = Session::shipped(entry("lamport-clock"), scenario);
-    let records = outside::events(&session, 1, 6);
-    let of = |process: &'static str| records.iter().filter(move |record| record.process.as_deref() == Some(process));
-    let lamport = ["A", "B", "C"].map(|process| of(process).map(|record| record.lamport).collect::<Vec<_>>());
-    assert_eq!(lamport, [[1, 2], [3, 4], [1, 5]]);
-    let vectors =
-        ["A", "B", "C"].map(|process| of(process).filter_map(|of| outside::vector(&session, of.n)).collect::<Vec<_>>());
-    assert_eq!(vectors, [[[1, 0, 0], [2, 0, 0]], [[2, 1, 0], [2, 2, 0]], [[0, 0, 1], [2, 2, 2]]]);
-}
-
-/// What stands at the events when a scenario opens.
-#[test]
-fn scenarios_about_clocks_open_with_their_stamps() {
-    let opened = |id: &str, scenario: &str| {
-        let mut session = Session::landing();
-        session.update(RunMessage::Load { algorithm: id.to_owned(), scenario: Some(scenario.to_owned()) });
-        session.update(PlaybackMessage::Newest);
-        session.update(DiagramMessage::Fit);
-        session
-    };
-    let written = |session: &Session| {
-        let list = outside::picture(session, "space-time", Theme::Light, (2400.0, 600.0)).expect("a picture");
-        let text = |item: &DrawItem| if let DrawItem::Text(text) = item { Some(text.text.clone()) } else { None };
-        list.items.iter().filter_map(text).collect::<Vec<_>>()
-    };
-    let count = |texts: &[String], text: &str| texts.iter().filter(|other| *other == text).count();
-    let session = opened("lamport-clock", "six-eight-ten");
-    let texts = written(&session);
-    for published in ["L6", "L61", "L69", "L70"] {
-        assert!(count(&texts, published) >= 1, "{published} is not among {texts:?}");
-    }
-    assert_eq!(count(&texts, "L1"), 0);
-    // The broken rule is shown as it is: a sending and its receipt with one stamp.
-    let texts = written(&opened("lamport-clock", "no-plus-one"));
-    assert!(count(&texts, "L3") >= 2 && count(&texts, "L4") == 0, "{texts:?}");
-    for (id, stamp) in [
-        ("vector-clock", TimestampKind::Vector),
-        ("hlc", TimestampKind::Hybrid),
-        ("cristian", TimestampKind::Physical),
-        ("berkeley", TimestampKind::Physical),
-        ("ntp-offset", TimestampKind::Physical),
-    ] {
-        let mut session = opened(id, (entry(id).scenarios)()[0].id);
-        assert_eq!(session.view.looks.stamp, stamp, "{id}");
-        let load =
-            |algorithm: &str| SessionMessage::Run(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: None });
-        session.update(load("raft"));
-        assert_eq!(session.view.looks.stamp, TimestampKind::None, "{id}: they go with it");
-        session.update(ViewMessage::SetTimestamps(TimestampKind::Lamport));
-        session.update(load("paxos"));
-        assert_eq!(session.view.looks.stamp, TimestampKind::Lamport, "what a person has chosen stays");
-    }
 }
 
 fn networks() -> [Network; 3] {

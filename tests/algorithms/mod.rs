@@ -1,5 +1,11 @@
 //! Tests of each algorithm against its source, and of the catalogue of all.
 
+// The support code is shared with the tests of the app, so it names everything by its path in `orrery`.
+extern crate orrery_algorithm_tests as orrery;
+
+#[path = "../support/runs.rs"]
+mod support;
+
 mod abd;
 mod appearance;
 mod assumptions;

@@ -6,7 +6,6 @@ use orrery::model::{FailureModel, MILLISECOND, ProcessId};
 use orrery::sim::{Plan, PropertyStatus, World, read_script_entry};
 
 use crate::support::Run;
-use crate::support::shell::{json, orrery};
 use crate::support::steps::{sentences, variable};
 
 fn plan(id: &str) -> Plan {
@@ -105,12 +104,6 @@ fn bracha_takes_three_delays_only_from_four_processes_on() {
 }
 
 #[test]
-fn the_default_search_finds_a_disagreement_that_the_clock_would_not() {
-    let output = orrery(&["check", "chandra-toueg", "--variant", "own-estimate", "--property", "agreement"]);
-    assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stdout));
-}
-
-#[test]
 fn percolator_judges_what_a_transfer_reads() {
     // The transfer of 1 goes ahead, and the transfer of 5 is refused.
     for amount in [1, 5] {
@@ -146,15 +139,6 @@ fn dynamo_tells_two_writes_with_the_same_dot_apart() {
     assert!(violation(&world, "fresh reads").starts_with("B has read neither 7"));
     let converge = status(&world, "replicas converge");
     assert!(matches!(&converge, PropertyStatus::Blocked(why) if why.contains("two different writes")), "{converge:?}");
-}
-
-#[test]
-fn a_hint_is_deleted_even_if_handoffs_repeat_faster_than_a_round_trip() {
-    let words =
-        ["run", "dynamo-quorum", "--scenario", "hinted-handoff", "--set", "handoff=15", "--events", "9999", "--json"];
-    let lines = json(&words, 0);
-    let summary = &lines.last().expect("a summary")["summary"];
-    assert!(summary["at_us"].as_u64().expect("a time") < 1_000 * MILLISECOND, "{summary}");
 }
 
 #[test]

@@ -6,3 +6,4 @@ mod fuzz_documents;
 mod options;
 mod released;
 mod taken;
+mod verdicts;

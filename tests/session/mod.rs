@@ -1,5 +1,6 @@
 //! Tests of the session: what a person does, without a browser.
 
+mod algorithms;
 mod asked;
 mod back;
 mod causality;

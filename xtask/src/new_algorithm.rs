@@ -41,7 +41,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     write(&root(), &name, &folder)?;
     println!(
         "crates/atlas/src/algorithms/{folder}/{file}/ is written, and the page lists it: `cargo xtask serve` shows it.\n\
-         `cargo test --test all catalog::` names what is missing until it is complete; docs/adding-an-algorithm.md explains it.\n\
+         `cargo test --package orrery-algorithm-tests catalog::` names what is missing until it is complete; docs/adding-an-algorithm.md explains it.\n\
          When its runs are as you want them, `UPDATE_GOLDEN=1 cargo test --test all simulator::digests` keeps them so.",
         file = name.file
     );
