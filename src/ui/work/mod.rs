@@ -6,4 +6,3 @@ mod tab;
 
 pub use list::{item_list, section, warning};
 pub use saving::{Saving, connect, on_closing};
-
