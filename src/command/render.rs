@@ -11,6 +11,7 @@ use crate::scene::input::arrangement::ArenaArrangement;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
+use crate::session::view::export::{figure_frame_height, figure_with};
 use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, outside};
 
 use super::arguments::{RenderArguments, TimeDirection};
@@ -40,7 +41,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
             let (session, export_options) = lay_out_views(session, views, options)?;
             let upwards = options.time == TimeDirection::Up;
             let orient = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
-            (session.figure_with(&export_options, event as f32, orient), export_options)
+            (figure_with(&session, &export_options, event as f32, orient), export_options)
         }
     };
     let colours = match export_options.ink {
@@ -160,8 +161,8 @@ fn lay_out_views(
         (export_options.width as f32, if views == ExportViews::Both { height * DIAGRAM_HEIGHT_SHARE } else { height })
     };
     session.lay_out(options.from.map(|from| (from, event)), diagram_size(height), scale);
-    export_options.height = options.height.unwrap_or(side(height + session.figure_frame_height(&export_options)));
-    let available_height = export_options.height as f32 - session.figure_frame_height(&export_options);
+    export_options.height = options.height.unwrap_or(side(height + figure_frame_height(&session, &export_options)));
+    let available_height = export_options.height as f32 - figure_frame_height(&session, &export_options);
     session.lay_out(options.from.map(|from| (from, event)), diagram_size(available_height.max(1.0)), scale);
     Ok((session, export_options))
 }

@@ -2,76 +2,9 @@
 //!
 //! Every form is a list of fields that the session fills and reads; `ui/widgets/fields.rs` draws any such list.
 
+use crate::links::CutPolicy;
 use crate::model::ProcessId;
-use crate::session::view::export::ExportField;
-use crate::session::view::inspector::QuickActionView;
-
-/// Setting that a field changes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FieldId {
-    /// A setting of links: of a single one, or of all with `None`.
-    Links(Option<(ProcessId, ProcessId)>, LinkField),
-    /// The ends of the single link that is looked at.
-    LinkFrom,
-    LinkTo,
-    /// Link abstraction that the algorithm runs over, and the interval of its retransmissions.
-    Stack,
-    Resend,
-    Timing,
-    /// Global stabilisation time.
-    Gst,
-    Bound,
-    Stretch,
-    Offset(ProcessId),
-    Drift(ProcessId),
-    SyncEvery,
-    /// The process that is interfered with.
-    Process,
-    /// Number of omitted messages, of 1000.
-    Share,
-    /// Byzantine processes that collude: a click adds a process or removes it.
-    Liar,
-    Strategy,
-    /// Receivers of the Byzantine messages: a click adds a process or removes it.
-    To,
-    Receiver(ProcessId),
-    Kind,
-    /// Size of a clock step.
-    Jump,
-    Rate,
-    /// Kind of effect that a crash point counts.
-    Point,
-    Count,
-    /// The other end of the link.
-    Peer,
-    InTransit,
-    OneWay,
-    Side(ProcessId),
-    /// A setting of an exported picture.
-    Figure(ExportField),
-}
-
-/// Setting of a link.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LinkField {
-    Preset,
-    /// Distribution of delays.
-    Law,
-    Least,
-    Spread,
-    Shape,
-    Loss,
-    Duplicate,
-    Corrupt,
-    Bandwidth,
-    Order,
-    Senders,
-    Flap,
-    Period,
-    Down,
-    Phase,
-    InTransit,
-}
+use crate::session::message::{FieldId, SessionMessage};
 
 /// Control of a field, with its value.
 #[derive(Clone, Debug, PartialEq)]
@@ -178,6 +111,22 @@ pub(in crate::session) fn parse_decimal(text: &str, decimals: u32) -> Option<i64
     let digit_bytes = whole.bytes().chain(rest.bytes()).chain(std::iter::repeat_n(b'0', decimals - rest.len()));
     let value = digit_bytes.map(|byte| byte.is_ascii_digit().then(|| i64::from(byte - b'0')));
     value.into_iter().try_fold(0i64, |sum, digit| Some(sum * 10 + digit?)).map(|value| sign * value)
+}
+
+/// Button for an action on the selection.
+#[derive(Clone, Debug, PartialEq)]
+pub struct QuickActionView {
+    pub name: String,
+    pub key: &'static str,
+    pub message: SessionMessage,
+    /// Reason of a refusal. `None`: the action is possible.
+    pub refused: Option<String>,
+}
+
+pub(in crate::session) const CUT_POLICY_LABELS: [&str; 3] = ["is lost", "still arrives", "waits until it heals"];
+
+pub(in crate::session) fn cut_policy_at(index: i64) -> Option<CutPolicy> {
+    [CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait].get(usize::try_from(index).ok()?).copied()
 }
 
 #[cfg(test)]

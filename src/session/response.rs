@@ -1,21 +1,23 @@
-//! Responses: what a tool asks the session to do after handling a message.
+//! Responses: what a feature asks the session to do after handling a message.
 //!
-//! A tool, such as the search for bugs or the drawing of a run, sees what is shown and changes nothing but itself.
-//! Whatever else is to happen it returns.
+//! A feature, such as the search for bugs or the drawing of a run, sees what is shown and changes itself. Whatever else
+//! is to happen it returns.
 
-use crate::document::Density;
+use crate::document::{Density, Exercise, OpenedDocument};
+use crate::explore::Glossary;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::timestamps::TimestampKind;
-use crate::session::Panel;
-use crate::session::run::playback::PlaybackMessage;
-use crate::session::session::{Notice, Session, Workspace};
+use crate::session::message::{Input, Panel, SessionMessage};
 use crate::session::shown::Shown;
+use crate::sim::Plan;
 
 /// Response of a tool to a message: changes that the session makes in their order, then a notice.
 #[derive(Default)]
 pub(super) struct Response {
     pub changes: Vec<SessionChange>,
     pub notice: Option<Notice>,
+    /// Messages that are handled last, in their order.
+    pub follow_ups: Vec<FollowUp>,
 }
 
 /// Change of the session that a tool asks for, because it changes only itself.
@@ -33,63 +35,61 @@ pub(super) enum SessionChange {
     OpenDocument(String),
     /// Shows these timestamps at the events of the recorded run that was opened.
     SetTimestamps(TimestampKind),
+    /// Shows a panel over the run, which goes on playing.
+    SetPanel(Panel),
+    /// Begins to replay a document that has been read already.
+    BeginDocument(Box<(OpenedDocument, Exercise)>),
+    /// Runs this plan in place of the shown one.
+    Restart(Box<Plan>),
+    LeaveQuestion,
+    SetGlossary(Glossary),
     SetDensity(Density),
 }
 
 impl Response {
     pub fn with_changes(changes: impl Into<Vec<SessionChange>>) -> Response {
-        Response { changes: changes.into(), notice: None }
+        Response { changes: changes.into(), ..Response::default() }
     }
 
     /// Tells the person something.
     pub fn notify(text: String) -> Response {
-        Response { changes: Vec::new(), notice: Some(Notice { text, bad: false }) }
+        Response { notice: Some(Notice { text, bad: false }), ..Response::default() }
     }
 
     /// Tells the person why something was not done.
     pub fn refuse(text: String) -> Response {
-        Response { changes: Vec::new(), notice: Some(Notice { text, bad: true }) }
+        Response { notice: Some(Notice { text, bad: true }), ..Response::default() }
+    }
+
+    /// Adds a message that is forwarded after the changes.
+    pub fn then(mut self, message: impl Into<SessionMessage>) -> Response {
+        self.follow_ups.push(FollowUp::Forward(message.into()));
+        self
+    }
+
+    pub fn apply(message: SessionMessage) -> Response {
+        Response { follow_ups: vec![FollowUp::Apply(message)], ..Response::default() }
+    }
+
+    pub fn send(input: impl Into<Input>) -> Response {
+        Response { follow_ups: vec![FollowUp::Send(input.into())], ..Response::default() }
     }
 }
 
-impl Session {
-    /// Updates a tool, and applies its response.
-    pub(super) fn update_tool(&mut self, tool: impl FnOnce(&mut Workspace) -> Response) {
-        let response = tool(&mut self.workspace);
-        self.apply_response(response);
-    }
+/// A sentence for the person.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    pub text: String,
+    /// Whether something was refused or went wrong, rather than merely being told.
+    pub bad: bool,
+}
 
-    pub(super) fn apply_response(&mut self, Response { changes, notice }: Response) {
-        changes.into_iter().for_each(|change| self.apply_change(change));
-        if notice.is_some() {
-            self.feedback.notice = notice;
-        }
-    }
-
-    fn apply_change(&mut self, change: SessionChange) {
-        match change {
-            SessionChange::ShowPanel(panel) => {
-                self.view.panel = panel;
-                self.playback.playing &= panel == Panel::None;
-            }
-            SessionChange::Seek(event) => self.update_playback(PlaybackMessage::Seek(event)),
-            SessionChange::ShowCauses => {
-                self.selection.selection = Selection::Event(self.playback.event);
-                self.view.looks.cone = true;
-            }
-            SessionChange::Select(selection) => self.selection.selection = selection,
-            SessionChange::OpenRun(run) => self.open_run(*run),
-            SessionChange::OpenDocument(text) => {
-                self.open_text(&text);
-                self.record_ahead();
-                self.view.panel = Panel::None;
-            }
-            SessionChange::SetTimestamps(stamp) => {
-                if self.run.opening.is_none() && self.recording().plan().recorded.is_some() {
-                    self.view.looks.stamp = stamp;
-                }
-            }
-            SessionChange::SetDensity(density) => self.view.density = density,
-        }
-    }
+/// A message that a feature sends in response to another one. This is how it reaches a feature that it may not use.
+pub(super) enum FollowUp {
+    /// Goes straight to its feature, as part of the message that caused it.
+    Forward(SessionMessage),
+    /// Also clears the notice, and announces where the playhead has moved.
+    Apply(SessionMessage),
+    /// Goes through every step, as if the user had sent it.
+    Send(Input),
 }

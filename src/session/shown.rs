@@ -6,36 +6,35 @@ use std::rc::Rc;
 use crate::catalog::{self, CatalogEntry};
 use crate::document::Density;
 use crate::explore::Glossary;
-use crate::model::{CardOf, ProcessId};
+use crate::model::CardOf;
 use crate::question::Questions;
-use crate::scene::draw::display_list::HitTarget;
-use crate::scene::draw::text::FontTable;
 use crate::scene::input::causal_overlay::CausalOverlay;
-use crate::scene::input::scene_input::{SceneInput, Selection};
-use crate::scene::input::time_scale::TimeAxis;
-use crate::scene::words::sentence;
-use crate::session::analysis::causality::{CausalityState, StatesCache};
-use crate::session::analysis::compare::{ComparisonCache, ComparisonState};
-use crate::session::analysis::explanation::EvidenceCache;
+use crate::session::ViewingHistory;
 use crate::session::cache::Cache;
 use crate::session::commands::keymap::Keymap;
+use crate::session::events::causality::{CausalityState, EvidenceCache, StatesCache};
+use crate::session::events::timestamps::DiagramCache;
 use crate::session::interfere::selection::SelectionState;
-use crate::session::questions::asked::{QuestionState, shipped_questions};
+use crate::session::lecture::presentation::Presentation;
+use crate::session::message::Panel;
+use crate::session::questions::asked::QuestionState;
+use crate::session::run::other_fork::{ComparisonCache, ComparisonState};
 use crate::session::run::playback::Playback;
+use crate::session::run::policy::{Guide, Waiting};
 use crate::session::run::run::Run;
-use crate::session::session::{DEFAULT_SPEED_INDEX, RECORDED_AHEAD, SPEEDS};
+use crate::session::state::lens::Lens;
+use crate::session::state::looks::ViewOptions;
 use crate::session::view::charts::ChartCache;
 use crate::session::view::export::ExportOptions;
-use crate::session::view::lens::Lens;
-use crate::session::view::options::ViewOptions;
-use crate::session::view::presentation::Presentation;
-use crate::session::view::timestamps::DiagramCache;
 use crate::session::view::zoom::DiagramState;
 use crate::session::watch::ending::EndingCache;
 use crate::session::write::lines::LineCache;
-use crate::session::{Panel, ViewingHistory};
 use crate::sim::{BuiltinScenario, Plan, World};
-use crate::trace::{BranchTree, KnownRun, Recording};
+use crate::trace::{BranchTree, Recording};
+
+pub(super) const DEFAULT_SPEED_INDEX: usize = 2;
+/// Number of events that are recorded ahead after an act, so that the diagram shows its consequences.
+pub(super) const RECORDED_AHEAD: u32 = 24;
 
 /// A run, its playhead, and the settings with which it is viewed.
 ///
@@ -51,6 +50,8 @@ pub struct Shown {
     pub lens: Lens,
     pub questions: QuestionState,
     pub view: View,
+    pub(super) guide: Guide,
+    pub(super) waiting: Waiting,
     pub(super) caches: Caches,
 }
 
@@ -155,6 +156,8 @@ impl Shown {
             lens: Lens::default(),
             questions: QuestionState::default(),
             view: View::default(),
+            guide: Guide::Nobody,
+            waiting: Waiting::default(),
             caches: Caches::default(),
         };
         shown.playback.event = event.min(shown.recording().last());
@@ -176,68 +179,6 @@ impl Shown {
         Shown::with_plan(entry, Plan::new(entry.card), RECORDED_AHEAD, 0)
     }
 
-    /// The same run as it was after this event, without anything that came later.
-    pub(super) fn up_to(&self, event: u32) -> Shown {
-        let mut shown = self.with_recording(self.recording().past(event), event);
-        shown.questions.is_past_only = true;
-        shown.selection.selection = self.selection.selection;
-        shown.causality.pinned = self.causality.pinned.filter(|pinned| *pinned <= event);
-        shown.causality.explained = self.causality.explained;
-        shown
-    }
-
-    /// The same run as far as a process can know it.
-    pub(super) fn known_to(&self, process: ProcessId, known: &KnownRun) -> Shown {
-        let last = known.recording.last();
-        let mut shown = self.with_recording(known.recording.clone(), last);
-        shown.run.title = format!("what {process} can know");
-        shown.view.looks.tracks = false;
-        if let Some(active) = &mut shown.questions.active {
-            active.renumber_events(|event| known.known_event_number(event), last);
-        }
-        // A process has no clock but its own.
-        if shown.view.looks.axis == TimeAxis::Real {
-            shown.view.looks.axis = TimeAxis::Local;
-        }
-        shown.selection.selection = match self.selection.selection {
-            Selection::Event(event) => known.known_event_number(event).map_or(Selection::Nothing, Selection::Event),
-            Selection::Message(serial) => {
-                known.serial_of(self.recording(), serial).map_or(Selection::Nothing, Selection::Message)
-            }
-            other => other,
-        };
-        shown.causality.pinned = self.causality.pinned.and_then(|pinned| known.known_event_number(pinned));
-        // Several events may become known at once, so the step counts as a jump and is not animated.
-        shown.playback.jumps = self.playback.jumps.wrapping_add(self.playback.event);
-        shown.lens = Lens { process: Some(process), eyes: Some(known.viewpoint().clone()) };
-        shown
-    }
-
-    /// The same view on a shorter recording derived from this one. State that names events or messages is left out:
-    /// they have other numbers there, or do not exist.
-    fn with_recording(&self, recording: Recording, event: u32) -> Shown {
-        let mut run = Run::new(self.run.entry, BranchTree::new(recording), 0);
-        run.title.clone_from(&self.run.title);
-        run.opened = self.run.opened;
-        Shown {
-            run,
-            playback: Playback {
-                event,
-                playing: self.playback.playing,
-                jumps: self.playback.jumps,
-                ..Playback::default()
-            },
-            selection: SelectionState { selection: Selection::Nothing, ..self.selection.clone() },
-            diagram: self.diagram.clone(),
-            causality: CausalityState::default(),
-            comparison: ComparisonState::default(),
-            lens: Lens::default(),
-            questions: self.questions_so_far(),
-            view: self.view.clone(),
-            caches: Caches::default(),
-        }
-    }
-
     pub fn recording(&self) -> &Recording {
         &self.run.branches.get(self.run.branch).recording
     }
@@ -256,50 +197,20 @@ impl Shown {
         self.recording().world_at(self.playback.event)
     }
 
-    /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of
-    /// it. `scale`: how much larger than on a laptop everything is drawn.
-    pub fn scene_input(&self, moment: f32, hover: Option<HitTarget>, scale: f32) -> SceneInput<'_> {
-        let mut input = SceneInput::between(self.recording(), moment, &FontTable);
-        input.hover = hover;
-        input.selection = match self.selection.selection {
-            Selection::Nothing if moment == self.playback.event as f32 => Selection::Event(self.playback.event),
-            chosen => chosen,
-        };
-        input.scale = scale;
-        input.folded = self.view.looks.folded;
-        // At more than two events a second nobody could read the changes of state.
-        input.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
-        input.order = self.view.looks.lanes.clone();
-        input.stamps = self.stamps();
-        *input.time_scale_mut() = self.time_scale();
-        input.arrangement = self.view.looks.arrangement.clone();
-        input.causal = self.causal_overlay_for(hover);
-        input.ghost = self.abandoned_future();
-        input.eyes = self.lens.eyes.clone();
-        input
-    }
-
-    /// Sentence about a mark in the picture of the playhead.
-    pub fn sentence_of(&self, hit: HitTarget) -> String {
-        match hit {
-            HitTarget::Other(event) => self.other_run_sentence(event),
-            hit => sentence::hit(&self.scene_input(self.playback.event as f32, None, 1.0), hit),
-        }
-    }
-
-    /// Sentence about the event at the playhead, for screen readers.
-    pub(super) fn playhead_sentence(&self) -> String {
-        let mut spoken =
-            format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));
-        if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process()) {
-            spoken.push_str(&sentence::with_full_stop(format!(" {}", self.process_sentence(&self.world(), process))));
-        }
-        spoken.extend(self.other_run_announcement());
-        spoken
-    }
-
     /// Clears the caches of the shown branch after it has changed.
     pub(super) fn clear_caches(&mut self) {
         self.caches = Caches::default();
     }
 }
+
+thread_local! {
+    /// The built-in questions, parsed once and shared by all runs.
+    static SHIPPED: Rc<Questions> = Rc::new(Questions::shipped());
+}
+
+pub(in crate::session) fn shipped_questions() -> Rc<Questions> {
+    SHIPPED.with(Rc::clone)
+}
+
+/// Events a second while playing.
+pub const SPEEDS: [f32; 9] = [0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0, 250.0, 1000.0];

@@ -1,18 +1,29 @@
 //! Tools of a session: all code that a first visit does not need.
 //!
 //! Native builds always have this code. The page loads it after its first picture, so that the first download stays
-//! small; until then [`SessionMessage::needs_tools`] says which messages have to wait.
+//! small; until then the table in `message/handling.rs` says which messages have to wait.
 
 use std::cell::Cell;
 
-use super::input::Input;
-use super::message::SessionMessage;
-use super::questions::asked::QuestionMessage;
-use super::session::Session;
-use super::view::panel::PanelMessage;
-use super::work::autosave;
-use super::work::message::update_work;
+use crate::session::analysis::compare::update_comparison;
+use crate::session::analysis::explanation::{explain_next_violation, toggle_explanation};
+use crate::session::events::causality::update_causality;
+use crate::session::interfere::split::update_split;
+use crate::session::message::{CausalityMessage, Input, LabMessage, LessonMessage, SessionMessage};
+use crate::session::questions::draft::set_draft_ending;
+use crate::session::questions::exercise::update_exercise;
+use crate::session::session::Session;
+use crate::session::setup::plan::set_field;
+use crate::session::setup::script::edit_script;
+use crate::session::view::arena::update_arena;
+use crate::session::view::lens::update_lens;
+use crate::session::view::options::update_view;
+use crate::session::watch::changed::notify_change_outcome;
+use crate::session::work::actions::update_work;
+use crate::session::work::autosave::follow_message;
 use crate::{catalog, document, explore};
+
+const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, handle: dispatch_input, after_message: refresh_tools };
 
 /// Entry points into the code of the tools.
 #[derive(Clone, Copy)]
@@ -23,8 +34,6 @@ struct Tools {
     /// After any message: lessons and challenges judge what was done.
     after_message: fn(&mut Session, &SessionMessage),
 }
-
-const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, handle: dispatch_input, after_message: refresh_tools };
 
 thread_local! {
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
@@ -47,7 +56,7 @@ pub fn has_algorithm(id: &str) -> bool {
 pub(super) fn apply(session: &mut Session, message: SessionMessage) {
     match TOOLS.get() {
         Some(tools) => (tools.apply)(session, message),
-        None => session.refuse("This part of the page has not arrived yet: try again in a moment.".to_owned()),
+        None => refuse_until_loaded(session),
     }
 }
 
@@ -55,17 +64,12 @@ pub(super) fn apply(session: &mut Session, message: SessionMessage) {
 pub(super) fn handle(session: &mut Session, input: Input) {
     match TOOLS.get() {
         Some(tools) => (tools.handle)(session, input),
-        None => session.refuse("This part of the page has not arrived yet: try again in a moment.".to_owned()),
+        None => refuse_until_loaded(session),
     }
 }
 
-fn dispatch_input(session: &mut Session, input: Input) {
-    match input {
-        Input::Released(message) => session.update(message),
-        Input::Work(message) => update_work(session, message),
-        Input::Speaker(message) => session.update_speaker(message),
-        Input::PlayOnTo(text) => session.set_draft_ending(text),
-    }
+fn refuse_until_loaded(session: &mut Session) {
+    session.stage().refuse("This part of the page has not arrived yet: try again in a moment.".to_owned());
 }
 
 /// Lets the tools react to any message. Does nothing before they are loaded, when no lesson or challenge can be open.
@@ -76,82 +80,87 @@ pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
 }
 
 fn refresh_tools(session: &mut Session, message: &SessionMessage) {
-    autosave::follow_message(session, message);
-    session.notify_change_outcome(message);
-    session.continue_lecture_after(message);
-    session.regrade_lesson(message);
-    session.rejudge_challenge(message);
-    session.refresh_too_late();
-    session.drop_stale_lab_moves();
+    follow_message(session, message);
+    let (stage, features) = &mut session.parts();
+    notify_change_outcome(stage, message);
+    features.lectures.continue_lecture_after(message, stage, features.learning);
+    features.learning.regrade_lesson(message, stage);
+    features.challenges.rejudge_challenge(message, stage, features.learning);
+    features.labs.refresh_too_late(stage);
+    features.explore.drop_stale_lab_moves(stage);
+    session.pass_on_run_changes();
+}
+
+fn dispatch_input(session: &mut Session, input: Input) {
+    let (stage, features) = &mut session.parts();
+    let response = match input {
+        Input::Released(message) => return session.update(message),
+        Input::PlayOnTo(text) => {
+            set_draft_ending(stage, text);
+            return features.work.questions.save(None, stage);
+        }
+        Input::Speaker(message) => features.lectures.update_speaker(message, stage, features.learning),
+        Input::Work(message) => update_work(session, message),
+    };
+    session.respond(response);
 }
 
 fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
-    match message {
-        SessionMessage::Split(message) => session.update_split(message),
-        SessionMessage::Field(field, text) => session.set_field(field, &text),
-        SessionMessage::Run(message) => session.update_run(message),
-        SessionMessage::Script(message) => session.edit_script(message),
-        SessionMessage::Diagram(message) => session.update_diagram(message),
-        SessionMessage::View(message) => session.update_view(message),
-        SessionMessage::Arena(message) => session.update_arena(message),
-        SessionMessage::Causality(message) => session.update_causality(message),
-        SessionMessage::Compare(message) => session.update_comparison(message),
-        SessionMessage::Lens(message) => session.update_lens(message),
-        SessionMessage::Lesson(message) => session.update_lesson(message),
-        SessionMessage::Lecture(message) => session.update_lecture(message),
-        SessionMessage::Challenge(message) => session.update_challenge(message),
-        SessionMessage::Lab(message) => session.update_lab(message),
-        SessionMessage::Exercise(message) => session.update_exercise(message),
-        SessionMessage::Present(message) => session.update_presentation(message),
-        SessionMessage::Keymap(message) => {
-            let response = session.view.keymap.update(message);
-            session.apply_response(response);
+    let (stage, features) = &mut session.parts();
+    let response = match message {
+        // These have no state but the run and its view.
+        SessionMessage::Split(message) => return update_split(stage, message),
+        SessionMessage::Field(field, text) => return set_field(stage, field, &text),
+        SessionMessage::Script(message) => return edit_script(stage, message),
+        SessionMessage::Diagram(message) => return stage.update_diagram(message),
+        SessionMessage::View(message) => return update_view(stage, message),
+        SessionMessage::Arena(message) => return update_arena(stage, message),
+        SessionMessage::Causality(CausalityMessage::Explain(property)) => return toggle_explanation(stage, property),
+        SessionMessage::Causality(CausalityMessage::ExplainNext) => return explain_next_violation(stage),
+        SessionMessage::Causality(message) => return update_causality(stage, message),
+        SessionMessage::Compare(message) => return update_comparison(stage, message),
+        SessionMessage::Lens(message) => return update_lens(stage, message),
+        SessionMessage::Exercise(message) => return update_exercise(stage, message),
+
+        // These may be for any of several features.
+        SessionMessage::Run(message) => return session.update_run(message),
+        SessionMessage::Lesson(LessonMessage::Loaded(id, text)) => {
+            return session.on_lesson_loaded(&id, text.as_deref());
         }
-        SessionMessage::Explore(message) => session.update_explore(message),
+
+        // These features drive the run, step by step.
+        SessionMessage::Lesson(message) => return features.learning.update(message, stage),
+        SessionMessage::Challenge(message) => return features.challenges.update(message, stage, features.learning),
+        SessionMessage::Lecture(message) => {
+            return features.lectures.update(message, stage, features.learning, features.drawing);
+        }
+        SessionMessage::Present(message) => features.lectures.update_presentation(message, stage, features.learning),
+        SessionMessage::Write(message) => features.writing.update(message, stage, features.learning, features.checks),
+
+        // These only read the run, and return what should happen.
+        SessionMessage::Keymap(message) => stage.view.keymap.update(message),
+        SessionMessage::Explore(message) => features.explore.update(message, stage),
+        SessionMessage::Lab(LabMessage::Search(moves)) => features.explore.open_lab_search(moves),
+        SessionMessage::Lab(message) => features.labs.update(message, stage),
+        SessionMessage::Sweep(message) => features.sweeps.update(message, stage),
+        SessionMessage::History(message) => features.histories.update(message, stage),
+        SessionMessage::Events(message) => features.events.update(message, stage),
+        SessionMessage::Draw(message) => features.drawing.update_and_save(message, stage, &mut features.work.drawings),
+        SessionMessage::Read(message) => features.reading.update(message),
         SessionMessage::Check(message) => {
-            session.update_tool(|workspace| workspace.checks.update(message, &workspace.shown));
-            session.open_found_bug();
+            let response = features.checks.update(message, stage);
+            session.respond(response);
+            // The search may be one that the editor has started.
+            let (stage, features) = &mut session.parts();
+            return features.writing.open_found_bug(stage, features.checks);
         }
-        SessionMessage::Sweep(message) => {
-            session.update_tool(|workspace| workspace.sweeps.update(message, &workspace.shown))
-        }
-        SessionMessage::History(message) => {
-            session.update_tool(|workspace| workspace.histories.update(message, &workspace.shown))
-        }
-        SessionMessage::Events(message) => {
-            session.update_tool(|workspace| workspace.events.update(message, &workspace.shown))
-        }
-        SessionMessage::Draw(message) => session.update_tool(|workspace| {
-            workspace.drawing.update_and_save(message, &workspace.shown, &mut workspace.work.drawings)
-        }),
-        SessionMessage::Read(message) => session.update_reading(message),
-        SessionMessage::Write(message) => session.update_writing(message),
+
         SessionMessage::Playback(_)
         | SessionMessage::Select(_)
         | SessionMessage::Act(_)
         | SessionMessage::Branch(_)
         | SessionMessage::Question(_)
         | SessionMessage::Panel(_) => unreachable!("applied by every session"),
-    }
-}
-
-impl SessionMessage {
-    /// Whether the page must have its tools before it can do this, or show what came of it.
-    pub fn needs_tools(&self) -> bool {
-        match self {
-            SessionMessage::Playback(_)
-            | SessionMessage::Select(_)
-            | SessionMessage::Act(_)
-            | SessionMessage::Branch(_) => false,
-            SessionMessage::Panel(message) => matches!(message, PanelMessage::Show(_)),
-            SessionMessage::Question(message) => matches!(
-                message,
-                QuestionMessage::Open(_)
-                    | QuestionMessage::Next
-                    | QuestionMessage::SetDensity(_)
-                    | QuestionMessage::ToggleDensity
-            ),
-            _ => true,
-        }
-    }
+    };
+    session.respond(response);
 }

@@ -25,16 +25,15 @@ use super::input::pull::TimeDrag;
 use super::layout::embed::Embed;
 use super::layout::header;
 pub use super::message::AppMessage;
-use super::widgets::{memo, tooltip};
+use super::widgets::memo;
 use super::workers::jobs::BackgroundJobs;
 use super::{audience, learn, tools};
 use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::{
-    CheckMessage, Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PlaybackMessage,
-    PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, SweepMessage, ViewMessage, WriteMessage,
-    has_algorithm,
+    Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage,
+    QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage, has_algorithm,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -403,10 +402,11 @@ impl App {
 
     /// Applies a message to the session, then updates the stored preferences, the address and the background jobs.
     pub(super) fn perform(&mut self, ctx: &Context<Self>, input: Input) {
-        if self.embed.is_some_and(|embed| input.released().is_none_or(|message| !embed.allows(message))) {
+        let handling = input.handling();
+        if self.embed.is_some() && handling.is_ignored_when_embedded {
             return;
         }
-        if input.released().is_none_or(SessionMessage::needs_tools) && tools::loaded().is_none() {
+        if handling.needs_tools && tools::loaded().is_none() {
             if !matches!(input.released(), Some(SessionMessage::Explore(ExploreMessage::Type(_)))) {
                 self.waiting_for_tools.clear();
             }
@@ -421,30 +421,14 @@ impl App {
             other => other,
         };
         let message = input.released();
-        self.text_version = self.text_version.wrapping_add(u32::from(!message.is_some_and(memo::is_diagram_only)));
+        self.text_version = self.text_version.wrapping_add(u32::from(!handling.is_diagram_only));
         let preferences = PreferenceChanges::before(message, &self.session.borrow());
         // Beside a question there is no space for the pseudocode.
         let wants_code = matches!(message, Some(SessionMessage::View(ViewMessage::ToggleCode)));
-        let needs_workbench =
-            message.is_some_and(calm::needs_workbench) || wants_code && !self.session.borrow().is_watched();
+        let needs_workbench = handling.needs_workbench || wants_code && !self.session.borrow().is_watched();
         if self.is_calm() && needs_workbench {
             self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
-        // Progress of sweeps and searches, and files that have loaded, do not change the address.
-        let changes_address = !matches!(
-            message,
-            Some(
-                SessionMessage::Sweep(SweepMessage::Came { .. })
-                    | SessionMessage::Check(CheckMessage::News(..))
-                    | SessionMessage::Question(QuestionMessage::Loaded(..))
-                    | SessionMessage::Explore(ExploreMessage::Learn(_))
-            )
-        );
-        let keeps_tooltip = message.is_some_and(tooltip::stays_after);
-        let edits_program = matches!(
-            message,
-            Some(SessionMessage::Write(WriteMessage::SetText(_) | WriteMessage::ApplyCorrection | WriteMessage::Undo))
-        );
         let was_code_docked = self.session.borrow().view.looks.code;
         self.focus.remember_focused();
         self.session.borrow_mut().handle(input);
@@ -452,12 +436,12 @@ impl App {
         if self.session.borrow().view.looks.code != was_code_docked {
             browser::set_code_docked(!was_code_docked);
         }
-        if !keeps_tooltip {
+        if !handling.keeps_tooltip {
             // The hovered mark may have moved or be hidden now.
             self.set_hover(None, None);
         }
-        self.follow_session(ctx, changes_address);
-        if edits_program {
+        self.follow_session(ctx, handling.changes_address);
+        if handling.edits_program {
             // A reload recognizes the saved program by the text in the address, so the address must not lag behind.
             ctx.link().send_message(AppMessage::WriteAddress);
         }

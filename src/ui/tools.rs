@@ -137,7 +137,7 @@ fn install() -> &'static Tools {
         program_editor: write::program_editor,
         watch_parts: challenge::watch_parts,
         sentence_heading: watch::sentence_heading,
-        step_sentence: Shown::step_sentence,
+        step_sentence: session::watch::view::step_sentence,
         set_watch_options: write::set_picture_options,
         watch_button_rects: write::button_rects,
         update: workbench::update,

@@ -19,6 +19,7 @@ use super::work;
 use crate::document::full_title;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
+use crate::session::view::arena::arena_label;
 use crate::session::{ActMessage, Input, PanelMessage, SelectionMessage, Shown};
 
 /// Time between two updates of a film's progress bar, ms.
@@ -72,7 +73,7 @@ pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Html {
             }
             <main class={compare::stage_class(session)} onwheel={link.callback(AppMessage::Wheel)}>
                 <h1 class="unseen">{ full_title(session.card().name, &session.run.title) }</h1>
-                { pane(CanvasId::Arena, &app.arena, "arena", session.arena_label()) }
+                { pane(CanvasId::Arena, &app.arena, "arena", arena_label(session)) }
                 { pane(CanvasId::Diagram, &app.diagram, "diagram", diagram_label) }
                 if !pictures_only {
                     { memoised(split::split_controls) }

@@ -1,6 +1,8 @@
 //! Keeps ARCHITECTURE.md true: its table of layers against every path in the source, and the few rules that hold everywhere.
 
+mod calls;
 mod paths;
+mod session;
 mod table;
 
 use paths::{Place, browser_crates, crate_paths, inner_paths, is_browser_crate};
@@ -44,14 +46,19 @@ fn every_folder_uses_only_what_its_row_allows() {
     assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
 }
 
-/// Tools of the session, each with its own state.
-const TOOLS: [&str; 6] = [
+/// Features of the session that only read the run, each with its own state.
+const TOOLS: [&str; 11] = [
     "analysis/check.rs",
     "analysis/history.rs",
     "analysis/sweep.rs",
+    "commands/keymap.rs",
     "drawing/draw.rs",
     "drawing/marking.rs",
-    "view/event_filter.rs",
+    "events/event_filter.rs",
+    "explore/page.rs",
+    "lab/late.rs",
+    "lab/mod.rs",
+    "opening/reading.rs",
 ];
 
 #[test]
@@ -60,6 +67,7 @@ fn tools_of_the_session_see_what_is_shown_and_change_nothing_but_themselves() {
         let text = read(&format!("src/session/{tool}"));
         let (code, _) = text.split_once("#[cfg(test)]\nmod").unwrap_or((&text, ""));
         assert!(!code.contains("&mut Session") && !code.contains("impl Session"), "{tool} changes the whole session");
+        assert!(!code.contains("Stage<") && !code.contains("&mut Shown"), "{tool} changes the run");
     }
 }
 

@@ -12,6 +12,7 @@ use crate::document::{self, Document};
 use crate::faults::When;
 use crate::model::Time;
 use crate::scene::words::sentence;
+use crate::session::message::{CheckMessage, CheckProgress, CoverageReply, PropertyReply};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World};
@@ -39,34 +40,6 @@ const DEFAULT_MAX_STATES: u32 = 500_000;
 const MAX_BYTES: usize = 1 << 30;
 /// Most steps of a searched run.
 const MAX_DEPTH: u32 = 1_000;
-
-/// Messages to the checker.
-#[derive(Clone, Debug, PartialEq)]
-pub enum CheckMessage {
-    /// Index of the property to check. `None`: all of them.
-    Property(Option<u8>),
-    /// Whether the search begins at the playhead instead of at the start.
-    Here(bool),
-    /// Scheduling mode. `None`: the one that each property needs.
-    Pace(Option<SchedulingMode>),
-    /// Budget as text: which faults may happen, and how often. Empty: the usual budget.
-    Budget(String),
-    /// Limit on the number of states, as text.
-    States(String),
-    /// States that differ only by renaming processes that are alike count once.
-    Symmetry(bool),
-    Start,
-    /// Stops the search and keeps its results.
-    Cancel,
-    /// Progress of the search with this number.
-    News(u32, CheckProgress),
-    /// The search with this number cannot go on.
-    Failed(u32),
-    /// Opens the counterexample of this goal as a fork, at its last event.
-    Open(usize),
-    /// Opens the counterexample with all rules kept, as a run of its own.
-    Restore(usize),
-}
 
 /// The checker of a session: the options of the next search, and the last search.
 #[derive(Clone)]
@@ -152,79 +125,6 @@ pub struct CheckTask {
     symmetry: bool,
 }
 
-/// Progress of a search, sent as JSON.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CheckProgress {
-    pub round: usize,
-    pub rounds: usize,
-    pub states: u64,
-    pub transitions: u64,
-    pub depth: u32,
-    /// Number of states that are still to be expanded.
-    pub waiting: usize,
-    pub bytes: usize,
-    /// Time spent on the search, ms.
-    pub millis: u64,
-    /// Whether the search has ended.
-    pub over: bool,
-    /// Whether the current round orders events freely instead of by the clock.
-    pub free: bool,
-    pub budget: String,
-    /// Interchangeable processes: states that differ only by their names counted once.
-    pub alike: Vec<String>,
-    /// Limit that ended the search.
-    pub limit: Option<String>,
-    /// Result for each goal.
-    pub answers: Vec<PropertyReply>,
-}
-
-/// Result for one property.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PropertyReply {
-    Found {
-        /// Event after which the counterexample begins.
-        from: u32,
-        /// Acts, each with the number of events before it.
-        acts: Vec<(u32, Action)>,
-        events: u32,
-        steps: usize,
-        faults: usize,
-        /// No run within this budget has fewer steps.
-        shortest: Option<String>,
-        /// None of its steps can be left out.
-        minimal: bool,
-        free: bool,
-        /// Number of events before the cycle that repeats for ever.
-        round: Option<u32>,
-        /// Assumptions without which the property is not promised, and which the run or what was found does not meet.
-        #[serde(default, skip_serializing_if = "Vec::is_empty")]
-        not_promised: Vec<String>,
-    },
-    /// Whole budget searched, no violation found.
-    Nothing(CoverageReply),
-    /// The search ended before the whole budget was searched; with `None`, before it reached this property.
-    Unknown(Option<CoverageReply>),
-}
-
-/// Extent of the last round that searched for one property.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CoverageReply {
-    pub free: bool,
-    pub budget: String,
-    pub states: u32,
-    pub depth: u32,
-    /// Whether every state within the budget was searched.
-    pub whole: bool,
-    /// Limit that ended the search.
-    pub limit: Option<String>,
-    /// Events of the algorithm that the budget leaves out, in words: "no timer fires". Empty if there are none.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub silent: String,
-    /// Reason why a liveness property may never be reached, as the assumptions allow; empty if none was seen.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub waits: String,
-}
-
 fn limit_name(stop: Option<StopReason>) -> Option<String> {
     let name = |stop| match stop {
         StopReason::States => "states",
@@ -232,16 +132,6 @@ fn limit_name(stop: Option<StopReason>) -> Option<String> {
         StopReason::Depth => "depth",
     };
     stop.map(|stop| name(stop).to_owned())
-}
-
-impl From<SearchCoverage> for CoverageReply {
-    fn from(coverage: SearchCoverage) -> CoverageReply {
-        let silent = coverage.coverage_gaps().join(" and ");
-        let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = coverage;
-        let (free, budget, limit, waits) =
-            (pace == SchedulingMode::Free, budget.write(), limit_name(stop), String::new());
-        CoverageReply { free, budget, states, depth, whole, limit, silent, waits }
-    }
 }
 
 /// A search under way, in a worker or in the page itself.
@@ -451,17 +341,15 @@ impl CheckJob {
     }
 }
 
-impl Shown {
-    /// Does this run break a rule of the algorithm?
-    fn breaks_a_rule(&self) -> bool {
-        self.recording().plan().broken_rules().next().is_some()
-    }
+/// Does this run break a rule of the algorithm?
+fn breaks_a_rule(shown: &Shown) -> bool {
+    shown.recording().plan().broken_rules().next().is_some()
+}
 
-    /// The properties that can be chosen: name, promise, and whether it is promised always.
-    pub fn checkable_properties(&self) -> Vec<(&str, &str, bool)> {
-        let infos = self.recording().algorithm().properties();
-        infos.iter().map(|info| (info.name, info.promise, info.kind == PropertyKind::Always)).collect()
-    }
+/// The properties that can be chosen: name, promise, and whether it is promised always.
+pub(crate) fn checkable_properties(shown: &Shown) -> Vec<(&str, &str, bool)> {
+    let infos = shown.recording().algorithm().properties();
+    infos.iter().map(|info| (info.name, info.promise, info.kind == PropertyKind::Always)).collect()
 }
 
 impl CheckPanel {
@@ -524,7 +412,7 @@ impl CheckPanel {
             task,
             title: shown.run.title.clone(),
             algorithm: shown.run.entry.card.id,
-            breaks: shown.breaks_a_rule(),
+            breaks: breaks_a_rule(shown),
             running: true,
             failed: false,
             news: CheckProgress::default(),
@@ -547,7 +435,7 @@ impl CheckPanel {
         let restored = self.last.as_ref().and_then(|check| check.replay_with_all_rules(goal));
         restored.map_or_else(Response::default, |restored| Response {
             changes: open_document(&restored.document, None).changes,
-            notice: Response::notify(restored.sentence).notice,
+            ..Response::notify(restored.sentence)
         })
     }
 
@@ -596,4 +484,14 @@ impl CheckJob {
 /// The keys that a budget accepts, as a list for a hint.
 pub fn budget_words() -> String {
     BUDGET_NAMES.join(", ")
+}
+
+impl From<SearchCoverage> for CoverageReply {
+    fn from(coverage: SearchCoverage) -> CoverageReply {
+        let silent = coverage.coverage_gaps().join(" and ");
+        let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = coverage;
+        let (free, budget, limit, waits) =
+            (pace == SchedulingMode::Free, budget.write(), limit_name(stop), String::new());
+        CoverageReply { free, budget, states, depth, whole, limit, silent, waits }
+    }
 }

@@ -3,8 +3,8 @@
 use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
-use crate::session::analysis::compare::CompareMessage;
-use crate::session::message::SessionMessage;
+use crate::session::analysis::compare::{comparison, comparison_picture};
+use crate::session::message::{CompareMessage, SessionMessage};
 use crate::session::session::Session;
 use crate::session::{ActMessage, BranchMessage, DiagramMessage, PanelMessage, PlaybackMessage, ViewMessage};
 use crate::sim::Action;
@@ -37,7 +37,7 @@ fn nothing_can_be_compared_before_there_is_a_fork() {
     for message in [CompareMessage::Swap, CompareMessage::Explain, CompareMessage::Other(3)] {
         send(&mut session, message);
     }
-    assert!(session.comparison().is_none());
+    assert!(comparison(&session).is_none());
 }
 
 #[test]
@@ -64,33 +64,33 @@ fn swapping_twice_changes_nothing_and_switching_keeps_the_pair() {
     let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
     session.update(PlaybackMessage::Step(4));
-    let before = session.comparison().expect("compared");
+    let before = comparison(&session).expect("compared");
     assert_eq!((before.base, before.moments), (20, [25, 25]));
     send(&mut session, CompareMessage::Swap);
-    let swapped = session.comparison().expect("compared");
+    let swapped = comparison(&session).expect("compared");
     assert_eq!(swapped.names, [before.names[1].clone(), before.names[0].clone()]);
     for (one, other) in before.differences.iter().zip(&swapped.differences) {
         assert_eq!((&one.values[0], &one.values[1]), (&other.values[1], &other.values[0]));
     }
     send(&mut session, CompareMessage::Swap);
-    assert_eq!(session.comparison().expect("compared"), before);
+    assert_eq!(comparison(&session).expect("compared"), before);
     session.update(BranchMessage::Switch(0));
     assert_eq!(session.comparison.compare.map(|compare| compare.other), Some(1));
     session.update(SessionMessage::Branch(crate::session::BranchMessage::Remove(1)));
-    assert!(session.comparison.compare.is_none() && session.comparison().is_none());
+    assert!(session.comparison.compare.is_none() && comparison(&session).is_none());
 }
 
 #[test]
 fn the_table_has_what_differs_and_nothing_else() {
     let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
-    let view = session.comparison().expect("compared");
+    let view = comparison(&session).expect("compared");
     assert!(!view.differences.is_empty());
     assert!(view.differences.iter().all(|row| row.values[0] != row.values[1]));
     let crashed = view.differences.iter().find(|row| row.process == ProcessId(3) && row.variable == "role");
     assert!(crashed.is_some_and(|row| row.values[0].contains("crashed")), "{:?}", view.differences);
     session.update(PlaybackMessage::Seek(12));
-    let before = session.comparison().expect("compared");
+    let before = comparison(&session).expect("compared");
     assert_eq!((before.moments, before.differences.len()), ([12, 12], 0));
     assert!(before.knowledge().iter().all(|knowledge| knowledge.twin));
 }
@@ -100,7 +100,7 @@ fn the_table_has_what_differs_and_nothing_else() {
 fn a_process_that_has_noticed_nothing_cannot_tell_the_runs_apart() {
     let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
-    let view = session.comparison().expect("compared");
+    let view = comparison(&session).expect("compared");
     let is_indistinguishable = |process: usize| view.knowledge()[process].twin;
     assert!(!is_indistinguishable(3), "{:?}", view.knowledge()[3]);
     assert!(
@@ -109,11 +109,11 @@ fn a_process_that_has_noticed_nothing_cannot_tell_the_runs_apart() {
         view.knowledge()[0]
     );
     session.update(PlaybackMessage::Newest);
-    let late = session.comparison().expect("compared");
+    let late = comparison(&session).expect("compared");
     let noticed = late.knowledge().iter().find(|row| !row.twin && row.process != ProcessId(3));
     assert!(noticed.is_some_and(|row| row.sentence.contains("run 1, step")), "{:?}", late.knowledge());
     send(&mut session, CompareMessage::Explain);
-    let sentences = session.comparison().and_then(|view| view.explained).expect("explained");
+    let sentences = comparison(&session).and_then(|view| view.explained).expect("explained");
     assert!(sentences.len() >= 4 && sentences[0].contains("one run up to step 20"), "{sentences:?}");
 }
 
@@ -140,7 +140,7 @@ fn every_act_leaves_a_pair_that_can_be_drawn() {
         session.update(message.clone());
         for size in [(1046.0, 544.0), (10.0, 10.0), (3000.0, 200.0)] {
             let (list, ..) =
-                session.comparison_picture((session.playback.event as f32, None, 1.0), size).expect("drawn");
+                comparison_picture(&session, (session.playback.event as f32, None, 1.0), size).expect("drawn");
             assert!(!list.items.is_empty(), "{message:?}");
         }
     }
@@ -163,7 +163,7 @@ fn two_forks_can_be_paired_and_overlaid() {
     session.update(PlaybackMessage::Newest);
     let other_hits_and_height = |session: &Session| {
         let frame_input = (session.playback.event as f32, None, 1.0);
-        let (list, frame, _) = session.comparison_picture(frame_input, (1046.0, 544.0)).expect("drawn");
+        let (list, frame, _) = comparison_picture(&session, frame_input, (1046.0, 544.0)).expect("drawn");
         (list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Other(_))).count(), frame.height)
     };
     let (_, stacked_height) = other_hits_and_height(&session);

@@ -1,6 +1,6 @@
 //! The enlargement at which two compared forks are drawn.
 
-use crate::session::analysis::compare::ComparisonSetup;
+use crate::session::run::other_fork::ComparisonSetup;
 
 /// Reduces an enlargement, such as a projector's, as far as it takes for every lane of a comparison to have its name
 /// and its symbols. It never goes below the usual size.

@@ -13,8 +13,8 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::path::Rect;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::Selection;
-use crate::session::Panel;
 use crate::session::analysis::client_history::{ClientHistory, client_history};
+use crate::session::message::{HistoryMessage, Panel};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::prelude::ClientObject;
@@ -29,41 +29,6 @@ const MAX_STEP_LIMIT: u64 = 1_000_000;
 const MAX_ROWS: usize = 1_000;
 /// Most configurations that the search remembers, 16 MB or less.
 const MAX_CONFIGURATIONS: usize = 1 << 18;
-
-/// Messages to the panel of histories.
-#[derive(Clone, Debug, PartialEq)]
-pub enum HistoryMessage {
-    /// Opens the panel, with the history of the run unless a file is open in it.
-    Show,
-    /// Reads a file's text, in any of the formats.
-    Read {
-        name: String,
-        text: String,
-    },
-    /// Goes back from the file to the run.
-    Run,
-    /// Chooses the model by its index in [`models`].
-    Model(usize),
-    /// Chooses the consistency by its index in [`consistencies`].
-    Consistency(usize),
-    /// Initial value of the object, as it was typed. Empty: the usual value.
-    Initial(String),
-    /// Judges again with a higher limit of steps.
-    Longer,
-    Choose(u32),
-    /// Chooses the operation that takes effect after (`true`) or before the chosen one.
-    Next(bool),
-    /// Moves a linearization point to a position on the axis of calls and answers.
-    Slide(u32, f32),
-    /// Moves the chosen point past the next one, or past the one before.
-    Pass(bool),
-    /// Toggles whether the chosen operation, which was never answered, takes effect.
-    Toggle,
-    /// Puts every point where it was at first.
-    PutBack,
-    /// Goes to the event in which the chosen operation was called.
-    Jump,
-}
 
 /// Refusal of a history that is longer than [`MAX_HISTORY_BYTES`].
 pub fn too_long(name: &str) -> String {

@@ -1,9 +1,9 @@
 //! Panel of sweeps: number of seeds, progress, outcomes, and opening one of the runs.
 
 use crate::document::{DEFAULT_EVENT_LIMIT, Document};
+use crate::session::message::{SweepMessage, SweepSorting};
 use crate::session::response::{Response, SessionChange};
-use crate::session::session::RECORDED_AHEAD;
-use crate::session::shown::Shown;
+use crate::session::shown::{RECORDED_AHEAD, Shown};
 use crate::sim::BuiltinScenario;
 use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
 
@@ -12,45 +12,6 @@ pub const MOST_SEEDS: u32 = 10_000;
 const DEFAULT_SEEDS: u32 = 200;
 /// Number of rows that the table shows at first, and adds each time more are asked for.
 const ROWS_PER_PAGE: usize = 100;
-
-/// Messages to the panel of sweeps.
-#[derive(Clone, Debug, PartialEq)]
-pub enum SweepMessage {
-    /// Number of seeds of the next sweep.
-    Seeds(u32),
-    Start,
-    /// Stops the sweep and keeps the outcomes so far.
-    Cancel,
-    /// Number of workers of the sweep with this number; 0: the page itself runs it in slices.
-    Workers {
-        number: u32,
-        workers: u32,
-    },
-    /// Outcomes that have arrived for the sweep with this number.
-    Came {
-        number: u32,
-        outcomes: Vec<RunOutcome>,
-    },
-    Sort(SweepSorting),
-    MoreRows,
-    /// Opens the run with this seed.
-    Open(u64),
-}
-
-/// Order of the table of runs.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum SweepSorting {
-    #[default]
-    Seed,
-    /// By outcome, worst first.
-    Outcome,
-    /// By number of messages, most first.
-    Messages,
-    /// By time of the decision, latest first.
-    Decision,
-    /// By number of events, most first.
-    Events,
-}
 
 /// The sweeps of a session: the last one, and what the next one is to be.
 #[derive(Clone)]

@@ -3,13 +3,14 @@
 use serde::{Deserialize, Serialize};
 
 use crate::check::{Budget, SchedulingMode};
+use crate::session::analysis::check::checkable_properties;
 use crate::session::api::records::describe_json_error;
-use crate::session::message::SessionMessage;
+use crate::session::message::{
+    CheckMessage, CheckProgress, CoverageReply, PlaybackMessage, PropertyReply, SessionMessage,
+};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::{
-    CheckJob, CheckMessage, CheckPanel, CheckProgress, CoverageReply, PlaybackMessage, PropertyReply,
-};
+use crate::session::{CheckJob, CheckPanel};
 use crate::sim::Action;
 
 /// Options of a search. Missing options have the defaults of the panel.
@@ -107,13 +108,11 @@ pub enum MoveRecord {
     Clock(&'static str),
 }
 
-impl Shown {
-    fn property_index(&self, name: &str) -> Result<u8, String> {
-        let names = self.checkable_properties().into_iter().map(|(known, ..)| known).collect::<Vec<_>>();
-        let index = names.iter().position(|known| *known == name);
-        let error_text = || format!("property: there is no “{name}”; there are {}", names.join(", "));
-        index.map(|index| index as u8).ok_or_else(error_text)
-    }
+fn property_index(shown: &Shown, name: &str) -> Result<u8, String> {
+    let names = checkable_properties(shown).into_iter().map(|(known, ..)| known).collect::<Vec<_>>();
+    let index = names.iter().position(|known| *known == name);
+    let error_text = || format!("property: there is no “{name}”; there are {}", names.join(", "));
+    index.map(|index| index as u8).ok_or_else(error_text)
 }
 
 impl Session {
@@ -122,7 +121,7 @@ impl Session {
     pub fn start_check_for_script(&mut self, text: &str) -> Result<u32, String> {
         let options: CheckOptions = serde_json::from_str(text)
             .map_err(|error| format!("this is no question to the checker: {}", describe_json_error(&error)))?;
-        let property = options.property.map(|name| self.property_index(&name)).transpose()?;
+        let property = options.property.map(|name| property_index(self, &name)).transpose()?;
         let pace = match options.pace.as_deref() {
             None => None,
             Some("free") => Some(SchedulingMode::Free),

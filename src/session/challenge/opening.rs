@@ -5,37 +5,18 @@ use std::rc::Rc;
 
 use crate::document::Density;
 use crate::lesson::{
-    Attempt, CHALLENGES_FILE_ID, Challenge, LessonError, StartedRun, leak_goal_texts, read_challenges,
-    shipped_challenges,
+    Attempt, CHALLENGES_FILE_ID, Challenge, LessonError, StartedRun, read_challenges, shipped_challenges,
 };
-use crate::session::session::{RECORDED_AHEAD, Session};
-use crate::session::shown::Shown;
-use crate::session::{Panel, Phase};
+use crate::session::Phase;
+use crate::session::challenge::follow::reveal_impossible;
+use crate::session::lesson::learning::Learning;
+use crate::session::message::{ChallengeMessage, Panel};
+use crate::session::run::policy::Guide;
+use crate::session::run::stage::Stage;
+use crate::session::shown::{RECORDED_AHEAD, Shown};
+use crate::session::watch::marks::next_milestone;
 use crate::sim::Plan;
 use crate::trace::{BranchTree, Decision};
-
-/// Messages to challenges.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ChallengeMessage {
-    /// Shows the list of challenges, or that of lessons.
-    ShowList(bool),
-    /// Begins the challenge with this index.
-    Open(u16),
-    /// Opens the challenge that a fragment names, with what was done in it.
-    OpenLink(String),
-    /// Begins the open challenge again.
-    Restart,
-    /// Begins the next unsolved challenge.
-    Next,
-    /// Shows the hint, or hides it.
-    ToggleHint,
-    /// Claims that the goal is impossible. If it is possible, a shortest solution is played.
-    GiveUp,
-    /// Begins again without the rule that makes the goal impossible.
-    WithoutRule,
-    /// Plays a shortest solution.
-    Solve,
-}
 
 /// The loaded challenges, and the one that is open.
 #[derive(Default)]
@@ -44,8 +25,6 @@ pub struct Challenges {
     /// Whether the page *Learn* lists the challenges instead of the lessons.
     pub is_list_shown: bool,
     pub(in crate::session) open: Option<OpenChallenge>,
-    /// URL fragment to open once the file of challenges is loaded.
-    pub(in crate::session) pending_link: Option<String>,
 }
 
 /// A challenge in its run.
@@ -53,8 +32,7 @@ pub struct Challenges {
 pub(in crate::session) struct OpenChallenge {
     /// Index in the list of challenges.
     pub index: usize,
-    /// Serial number of the challenge's run. If the shown run has another, the person has left the challenge.
-    pub run_serial: u32,
+
     /// Plan with which the run began.
     pub plan: Rc<Plan>,
     /// Event after which the person may act.
@@ -93,83 +71,87 @@ impl Challenges {
         self.list = OnceCell::from(Rc::new(read_challenges(text)?));
         Ok(())
     }
-}
 
-impl Session {
-    pub(in crate::session) fn update_challenge(&mut self, message: ChallengeMessage) {
+    pub(in crate::session) fn update(
+        &mut self,
+        message: ChallengeMessage,
+        stage: &mut Stage<'_>,
+        learning: &mut Learning,
+    ) {
         match message {
             ChallengeMessage::ShowList(is_listed) => {
-                self.workspace.challenges.is_list_shown = is_listed;
+                self.is_list_shown = is_listed;
                 // Allow another fetch: the network may be back.
-                self.workspace.learning.failed_files.remove(CHALLENGES_FILE_ID);
-                (self.view.panel, self.playback.playing) = (Panel::Learn, false);
+                stage.waiting.failed_lesson_files.remove(CHALLENGES_FILE_ID);
+                (stage.view.panel, stage.playback.playing) = (Panel::Learn, false);
             }
-            ChallengeMessage::Open(index) => self.begin_challenge(usize::from(index), false),
-            ChallengeMessage::OpenLink(link) => self.open_challenge_link(link),
-            ChallengeMessage::Next => self.begin_next_challenge(),
+            ChallengeMessage::Open(index) => self.begin_challenge(usize::from(index), false, stage, learning),
+            ChallengeMessage::OpenLink(link) => self.open_challenge_link(link, stage, learning),
+            ChallengeMessage::Next => self.begin_next_challenge(stage, learning),
             message => {
-                let Some(open) = self.workspace.challenges.open.clone() else {
-                    return self.refuse("No challenge is open.".to_owned());
+                let Some(open) = self.open.clone() else {
+                    return stage.refuse("No challenge is open.".to_owned());
                 };
                 match message {
-                    ChallengeMessage::Restart => self.begin_challenge(open.index, open.attempt.is_rule_off),
-                    ChallengeMessage::WithoutRule => self.begin_challenge(open.index, true),
-                    ChallengeMessage::Solve => self.solve_challenge(open.index),
-                    ChallengeMessage::GiveUp => self.give_up_challenge(&open),
-                    _ => self.with_challenge(|_, open| open.shows_hint = !open.shows_hint),
+                    ChallengeMessage::Restart => {
+                        self.begin_challenge(open.index, open.attempt.is_rule_off, stage, learning)
+                    }
+                    ChallengeMessage::WithoutRule => self.begin_challenge(open.index, true, stage, learning),
+                    ChallengeMessage::Solve => self.solve_challenge(open.index, stage, learning),
+                    ChallengeMessage::GiveUp => self.give_up_challenge(&open, stage, learning),
+                    _ => {
+                        if let Some(open) = self.open.as_mut().filter(|_| stage.is_in_challenge()) {
+                            open.shows_hint = !open.shows_hint;
+                        }
+                    }
                 }
             }
         }
     }
 
-    /// Reads the file of all challenges. Returns whether that worked.
-    pub(in crate::session) fn load_challenges(&mut self, text: Option<&str>) -> bool {
-        let is_loaded = text.is_some_and(|text| self.workspace.challenges.load(text).is_ok());
-        if is_loaded {
-            let goals = leak_goal_texts(self.workspace.challenges.list());
-            self.workspace.explore.set_challenge_goals(goals);
-        }
-        is_loaded
-    }
-
     /// Opens the link that arrived before the file of challenges was loaded.
-    pub(in crate::session) fn open_pending_challenge(&mut self) {
-        if let Some(link) = self.workspace.challenges.pending_link.take() {
-            self.open_challenge_link(link);
+    pub(in crate::session) fn open_pending_challenge(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
+        if let Some(link) = stage.waiting.pending_link.take() {
+            self.open_challenge_link(link, stage, learning);
         }
     }
 
-    fn open_challenge_link(&mut self, link: String) {
-        if self.workspace.challenges.list().is_empty() {
+    fn open_challenge_link(&mut self, link: String, stage: &mut Stage<'_>, learning: &mut Learning) {
+        if self.list().is_empty() {
             // The file of challenges is fetched and awaited like that of a lesson.
-            let learning = &mut self.workspace.learning;
-            learning.failed_files.remove(CHALLENGES_FILE_ID);
-            learning.pending_beat = Some((CHALLENGES_FILE_ID.to_owned(), None));
-            self.workspace.challenges.pending_link = Some(link);
+            stage.waiting.failed_lesson_files.remove(CHALLENGES_FILE_ID);
+            stage.waiting.pending_beat = Some((CHALLENGES_FILE_ID.to_owned(), None));
+            stage.waiting.pending_link = Some(link);
             return;
         }
         let attempt = match Attempt::from_link(&link) {
             Ok(attempt) => attempt,
-            Err(error) => return self.refuse(format!("Not opened: {error}.")),
+            Err(error) => return stage.refuse(format!("Not opened: {error}.")),
         };
-        let challenges = self.workspace.challenges.list().clone();
+        let challenges = self.list().clone();
         match challenges.iter().position(|challenge| challenge.id == attempt.challenge) {
             Some(index) => {
-                self.begin_challenge(index, attempt.is_rule_off);
-                self.replay_attempt(&attempt.decisions);
+                self.begin_challenge(index, attempt.is_rule_off, stage, learning);
+                self.replay_attempt(&attempt.decisions, stage, learning);
             }
-            None => self.refuse("Not opened: there is no such challenge.".to_owned()),
+            None => stage.refuse("Not opened: there is no such challenge.".to_owned()),
         }
     }
 
-    fn begin_challenge(&mut self, index: usize, without_rule: bool) {
-        if let Err(error) = self.try_begin_challenge(index, without_rule) {
-            self.refuse(format!("This challenge cannot begin: {error}."));
+    fn begin_challenge(&mut self, index: usize, without_rule: bool, stage: &mut Stage<'_>, learning: &mut Learning) {
+        if let Err(error) = self.try_begin_challenge(index, without_rule, stage, learning) {
+            stage.refuse(format!("This challenge cannot begin: {error}."));
         }
     }
 
-    fn try_begin_challenge(&mut self, index: usize, without_rule: bool) -> Result<(), String> {
-        let challenges = self.workspace.challenges.list().clone();
+    fn try_begin_challenge(
+        &mut self,
+        index: usize,
+        without_rule: bool,
+        stage: &mut Stage<'_>,
+        learning: &mut Learning,
+    ) -> Result<(), String> {
+        let challenges = self.list().clone();
         let challenge = challenges.get(index).ok_or("there is no such challenge")?;
         let without_rule = without_rule && challenge.impossible.is_some();
         let StartedRun { entry, plan, mut run } = challenge.setup(without_rule).begin()?;
@@ -178,15 +160,16 @@ impl Session {
         let mut shown = Shown::from_branches(entry, BranchTree::new(run), 0, start);
         shown.run.title.clone_from(&challenge.task.ask);
         // What was tried before the rule was left out says nothing of what can be done now.
-        let previous = self.workspace.challenges.open.take();
+        let previous = self.open.take();
         let previous = previous.filter(|open| open.index == index && open.attempt.is_rule_off == without_rule);
-        self.open_run(shown);
-        self.workspace.learning.open = None;
-        (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
+        stage.open_run(shown);
+        stage.guide = Guide::Challenge;
+        learning.open = None;
+        (stage.view.density, stage.view.panel) = (Density::Simple, Panel::None);
         let attempt = Attempt { challenge: challenge.id.clone(), is_rule_off: without_rule, decisions: Vec::new() };
-        self.workspace.challenges.open = Some(OpenChallenge {
+        self.open = Some(OpenChallenge {
             index,
-            run_serial: self.run.opened,
+
             plan,
             start_event: start,
             link: attempt.to_link().unwrap_or_default(),
@@ -203,61 +186,57 @@ impl Session {
     }
 
     /// Plays a shortest solution from where the person begins.
-    fn solve_challenge(&mut self, index: usize) {
-        self.begin_challenge(index, true);
-        let solution = self.workspace.challenges.list().get(index).map(|challenge| challenge.solution.clone());
-        self.replay_attempt(&solution.unwrap_or_default());
-        self.toggle_play();
-        self.with_challenge(Session::advance_challenge);
+    fn solve_challenge(&mut self, index: usize, stage: &mut Stage<'_>, learning: &mut Learning) {
+        self.begin_challenge(index, true, stage, learning);
+        let solution = self.list().get(index).map(|challenge| challenge.solution.clone());
+        self.replay_attempt(&solution.unwrap_or_default(), stage, learning);
+        stage.toggle_play(next_milestone);
+        if let Some(mut open) = self.take_challenge(stage) {
+            self.advance_challenge(&mut open, stage, learning);
+            self.open = Some(open);
+        }
     }
 
-    fn give_up_challenge(&mut self, open: &OpenChallenge) {
-        let is_impossible = self.workspace.challenges.list()[open.index].impossible.is_some();
+    fn give_up_challenge(&mut self, open: &OpenChallenge, stage: &mut Stage<'_>, learning: &mut Learning) {
+        let is_impossible = self.list()[open.index].impossible.is_some();
         if is_impossible && !open.attempt.is_rule_off {
-            self.with_challenge(Session::reveal_impossible);
+            if let Some(mut open) = self.take_challenge(stage) {
+                reveal_impossible(stage, learning, &mut open);
+                self.open = Some(open);
+            }
         } else {
-            self.solve_challenge(open.index);
+            self.solve_challenge(open.index, stage, learning);
         }
     }
 
     /// Begins the next unsolved challenge, or shows the list if there is none.
-    fn begin_next_challenge(&mut self) {
-        let challenges = &self.workspace.challenges;
-        let (count, first_index) = (challenges.list().len(), challenges.open.as_ref().map_or(0, |open| open.index + 1));
-        let next = (first_index..count).chain(0..first_index.saturating_sub(1)).find(|index| !self.has_solved(*index));
+    fn begin_next_challenge(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
+        let (count, first_index) = (self.list().len(), self.open.as_ref().map_or(0, |open| open.index + 1));
+        let next = (first_index..count)
+            .chain(0..first_index.saturating_sub(1))
+            .find(|index| !self.has_solved(*index, learning));
         match next {
-            Some(index) => self.begin_challenge(index, false),
-            None => self.update_challenge(ChallengeMessage::ShowList(true)),
+            Some(index) => self.begin_challenge(index, false, stage, learning),
+            None => self.update(ChallengeMessage::ShowList(true), stage, learning),
         }
     }
 
     /// Whether the person has solved the challenge with this index, or has learnt that it is impossible.
-    pub(in crate::session) fn has_solved(&self, index: usize) -> bool {
-        let challenge = self.workspace.challenges.list().get(index);
-        challenge.is_some_and(|challenge| self.workspace.learning.progress.done(&challenge.id) > 0)
-    }
-
-    /// Is the run that is shown that of a challenge?
-    pub(in crate::session) fn is_in_challenge(&self) -> bool {
-        self.workspace.challenges.open.as_ref().is_some_and(|open| open.run_serial == self.run.opened)
+    pub(in crate::session) fn has_solved(&self, index: usize, learning: &Learning) -> bool {
+        let challenge = self.list().get(index);
+        challenge.is_some_and(|challenge| learning.progress.done(&challenge.id) > 0)
     }
 
     /// URL fragment of the challenge that is shown, or that opens once the file of challenges is loaded.
-    pub fn challenge_link(&self) -> Option<&str> {
-        let Challenges { pending_link: awaited, open, .. } = &self.workspace.challenges;
-        let is_shown = self.is_in_challenge() && self.is_watched();
-        let shown = open.as_ref().filter(|_| is_shown).map(|open| open.link.as_str());
-        awaited.as_deref().or(shown).filter(|link| !link.is_empty())
+    pub(crate) fn challenge_link<'a>(&'a self, shown: &'a Shown) -> Option<&'a str> {
+        let is_shown = shown.is_in_challenge() && shown.is_watched();
+        let open_link = self.open.as_ref().filter(|_| is_shown).map(|open| open.link.as_str());
+        shown.waiting.pending_link.as_deref().or(open_link).filter(|link| !link.is_empty())
     }
 
-    /// Calls `change` on the open challenge, if its run is shown.
-    pub(in crate::session) fn with_challenge(&mut self, change: impl FnOnce(&mut Session, &mut OpenChallenge)) {
-        if !self.is_in_challenge() {
-            return;
-        }
-        let Some(mut open) = self.workspace.challenges.open.take() else { return };
-        change(self, &mut open);
-        // `change` may have opened another challenge.
-        self.workspace.challenges.open.get_or_insert(open);
+    /// Takes out the open challenge if its run is shown, so that it can change while it is judged. The caller puts
+    /// it back.
+    pub(super) fn take_challenge(&mut self, shown: &Shown) -> Option<OpenChallenge> {
+        self.open.take_if(|_| shown.is_in_challenge())
     }
 }

@@ -6,9 +6,13 @@ use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
-use crate::session::session::Session;
+use crate::session::challenge::opening::Challenges;
+use crate::session::lesson::acts::possible_acts;
+use crate::session::lesson::learning::Learning;
+use crate::session::message::{ActMessage, SessionMessage};
 use crate::session::shown::Shown;
-use crate::session::{ActGroup, ActMessage, MenuChoice, Phase, SelectionMenu, SessionMessage};
+use crate::session::watch::touch::selection_menu;
+use crate::session::{ActGroup, MenuChoice, Phase, SelectionMenu};
 use crate::sim::Action;
 
 /// Challenge in the list.
@@ -63,83 +67,24 @@ fn process_of(action: &Action) -> Option<ProcessId> {
     }
 }
 
-impl Shown {
-    /// Acts that the challenge allows and that are possible now. A delay becomes a hold until release; a request is
-    /// offered with its default argument and with an unused one.
-    fn allowed_acts(&self, allowed_kinds: &[ActionKind]) -> Vec<ActGroup> {
-        let algorithm = self.recording().algorithm();
-        let expand = |(name, action): (String, Action)| match action {
-            Action::Fault(Fault::Delay { message, .. }) => vec![(name, Action::Fault(Fault::Hold { message }))],
-            Action::Request { .. } => {
-                let fresh_request = self.with_fresh_argument(action.clone());
-                let fresh_request =
-                    (fresh_request != action).then(|| (sentence::action(&**algorithm, &fresh_request), fresh_request));
-                [(name, action)].into_iter().chain(fresh_request).collect()
-            }
-            action => vec![(name, action)],
-        };
-        let group = |group: ActGroup| ActGroup { acts: group.acts.into_iter().flat_map(expand).collect(), ..group };
-        self.possible_acts(allowed_kinds).into_iter().map(group).collect()
-    }
-
-    /// Choices for the selected process or message, limited to those that the challenge allows.
-    fn allowed_selection_menu(&self, allowed_kinds: &[ActionKind]) -> Option<SelectionMenu> {
-        let mut view = self.selection_menu()?;
-        let is_allowed = |choice: &MenuChoice| match &choice.message {
-            SessionMessage::Act(ActMessage::Action(action)) => {
-                ActionKind::of(action).is_some_and(|kind| allowed_kinds.contains(&kind))
-            }
-            _ => false,
-        };
-        for group in &mut view.groups {
-            group.retain(is_allowed);
-            // The session itself decides how far the run goes on.
-            group.iter_mut().for_each(|choice| choice.plays_on = false);
-        }
-        if let Selection::Process(process) = self.selection.selection {
-            let is_offered = |action: &Action| {
-                let message = SessionMessage::from(ActMessage::Action(action.clone()));
-                view.groups.iter().flatten().any(|choice| choice.message == message)
-            };
-            let acts = self.allowed_acts(allowed_kinds).into_iter().flat_map(|group| group.acts);
-            let process_acts = acts.filter(|(_, action)| process_of(action) == Some(process) && !is_offered(action));
-            let choice = |(name, action): (String, Action)| {
-                let (name, icon) = match action {
-                    Action::Fire { .. } => (format!("Let its timer run out: {name}"), GlyphKind::TimerFires),
-                    _ => (name, GlyphKind::Invoke),
-                };
-                MenuChoice::new(name, icon, ActMessage::Action(action).into())
-            };
-            let process_acts = process_acts.map(choice).collect();
-            view.groups.push(process_acts);
-        }
-        view.groups.retain(|group| !group.is_empty());
-        if view.groups.is_empty() {
-            view.description = "Nothing that you can do here counts.".to_owned();
-        }
-        Some(view)
-    }
-}
-
-impl Session {
+impl Challenges {
     /// All loaded challenges, from easy to hard.
-    pub fn challenge_list(&self) -> Vec<ChallengeRow> {
+    pub(in crate::session) fn challenge_list(&self, learning: &Learning) -> Vec<ChallengeRow> {
         let row = |(index, challenge): (usize, &Challenge)| ChallengeRow {
             goal: challenge.task.ask.clone(),
             algorithm: crate::catalog::find(&challenge.run.algorithm).map_or("", |entry| entry.card.name),
             max_acts: challenge.task.acts.unwrap_or_default(),
-            is_solved: self.has_solved(index),
+            is_solved: self.has_solved(index, learning),
         };
-        self.workspace.challenges.list().iter().enumerate().map(row).collect()
+        self.list().iter().enumerate().map(row).collect()
     }
 
     /// The challenge whose run is watched.
-    pub fn challenge_view(&self) -> Option<ChallengeView> {
-        let challenges = &self.workspace.challenges;
-        let open = challenges.open.as_ref().filter(|_| self.is_in_challenge() && self.is_watched())?;
-        let challenge = challenges.list().get(open.index)?;
+    pub(in crate::session) fn challenge_view(&self, shown: &Shown, visible: &Shown) -> Option<ChallengeView> {
+        let open = self.open.as_ref().filter(|_| shown.is_in_challenge() && shown.is_watched())?;
+        let challenge = self.list().get(open.index)?;
         let task = &challenge.task;
-        let (event, acts) = (self.playback.event, self.recording().decisions());
+        let (event, acts) = (shown.playback.event, shown.recording().decisions());
         let is_solved = open.phase == Phase::Told;
         let impossible =
             challenge.impossible.as_ref().filter(|_| open.is_known_impossible && !open.attempt.is_rule_off);
@@ -149,8 +94,8 @@ impl Session {
             _ => None,
         };
         let is_out_of_actions =
-            task.is_out_of_actions(acts.len()) && open.phase == Phase::Open && !self.playback.playing;
-        let awaits_play = open.is_replayed && open.phase == Phase::Running && !self.playback.playing;
+            task.is_out_of_actions(acts.len()) && open.phase == Phase::Open && !shown.playback.playing;
+        let awaits_play = open.is_replayed && open.phase == Phase::Running && !shown.playback.playing;
         let remark = open.remark.clone().or_else(|| match (is_out_of_actions && explanation.is_none(), awaits_play) {
             (true, _) => Some("That did not do it. Undo it, and try another way.".to_owned()),
             (_, true) => Some("Somebody has done it. Play shows how.".to_owned()),
@@ -159,12 +104,12 @@ impl Session {
         let has_begun = event != open.start_event && event > 0;
         let groups = match open.phase == Phase::Open && !task.is_out_of_actions(acts.len()) && event >= open.start_event
         {
-            true => self.visible().allowed_acts(&task.allow),
+            true => allowed_acts(visible, &task.allow),
             false => Vec::new(),
         };
         Some(ChallengeView {
             number: open.index + 1,
-            count: challenges.list().len(),
+            count: self.list().len(),
             situation: (!has_begun && explanation.is_none()).then(|| task.situation.clone()),
             goal: task.ask.clone(),
             explanation,
@@ -181,9 +126,65 @@ impl Session {
     }
 
     /// Choices for the selected process or message, limited to those that the open challenge allows.
-    pub fn challenge_selection_menu(&self) -> Option<SelectionMenu> {
-        let open = self.workspace.challenges.open.as_ref()?;
-        let challenge = self.workspace.challenges.list().get(open.index)?;
-        self.visible().allowed_selection_menu(&challenge.task.allow)
+    pub(in crate::session) fn challenge_selection_menu(&self, visible: &Shown) -> Option<SelectionMenu> {
+        let open = self.open.as_ref()?;
+        let challenge = self.list().get(open.index)?;
+        allowed_selection_menu(visible, &challenge.task.allow)
     }
+}
+
+/// Acts that the challenge allows and that are possible now. A delay becomes a hold until release; a request is
+/// offered with its default argument and with an unused one.
+fn allowed_acts(shown: &Shown, allowed_kinds: &[ActionKind]) -> Vec<ActGroup> {
+    let algorithm = shown.recording().algorithm();
+    let expand = |(name, action): (String, Action)| match action {
+        Action::Fault(Fault::Delay { message, .. }) => vec![(name, Action::Fault(Fault::Hold { message }))],
+        Action::Request { .. } => {
+            let fresh_request = shown.with_fresh_argument(action.clone());
+            let fresh_request =
+                (fresh_request != action).then(|| (sentence::action(&**algorithm, &fresh_request), fresh_request));
+            [(name, action)].into_iter().chain(fresh_request).collect()
+        }
+        action => vec![(name, action)],
+    };
+    let group = |group: ActGroup| ActGroup { acts: group.acts.into_iter().flat_map(expand).collect(), ..group };
+    possible_acts(shown, allowed_kinds).into_iter().map(group).collect()
+}
+
+/// Choices for the selected process or message, limited to those that the challenge allows.
+fn allowed_selection_menu(shown: &Shown, allowed_kinds: &[ActionKind]) -> Option<SelectionMenu> {
+    let mut view = selection_menu(shown)?;
+    let is_allowed = |choice: &MenuChoice| match &choice.message {
+        SessionMessage::Act(ActMessage::Action(action)) => {
+            ActionKind::of(action).is_some_and(|kind| allowed_kinds.contains(&kind))
+        }
+        _ => false,
+    };
+    for group in &mut view.groups {
+        group.retain(is_allowed);
+        // The session itself decides how far the run goes on.
+        group.iter_mut().for_each(|choice| choice.plays_on = false);
+    }
+    if let Selection::Process(process) = shown.selection.selection {
+        let is_offered = |action: &Action| {
+            let message = SessionMessage::from(ActMessage::Action(action.clone()));
+            view.groups.iter().flatten().any(|choice| choice.message == message)
+        };
+        let acts = allowed_acts(shown, allowed_kinds).into_iter().flat_map(|group| group.acts);
+        let process_acts = acts.filter(|(_, action)| process_of(action) == Some(process) && !is_offered(action));
+        let choice = |(name, action): (String, Action)| {
+            let (name, icon) = match action {
+                Action::Fire { .. } => (format!("Let its timer run out: {name}"), GlyphKind::TimerFires),
+                _ => (name, GlyphKind::Invoke),
+            };
+            MenuChoice::new(name, icon, ActMessage::Action(action).into())
+        };
+        let process_acts = process_acts.map(choice).collect();
+        view.groups.push(process_acts);
+    }
+    view.groups.retain(|group| !group.is_empty());
+    if view.groups.is_empty() {
+        view.description = "Nothing that you can do here counts.".to_owned();
+    }
+    Some(view)
 }

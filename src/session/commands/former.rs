@@ -78,7 +78,7 @@ mod tests {
         for (current, former) in FORMER_NAMES {
             assert!(all.iter().any(|command| command.name == current), "there is no command “{current}”");
             session.update(ExploreMessage::Search(former.to_owned()));
-            let found = session.found_groups().into_iter().flat_map(|group| group.answers);
+            let found = session.workspace.explore.found_groups(&session).into_iter().flat_map(|group| group.answers);
             let first =
                 found.filter(|found| matches!(found.thing, SearchTarget::Command(_))).map(|found| found.title).next();
             assert_eq!(first, Some(current), "{former}");

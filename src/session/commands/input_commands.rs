@@ -2,8 +2,7 @@
 //!
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
-use crate::session::input::Input;
-use crate::session::{Panel, PanelMessage, WorkMessage};
+use crate::session::message::{Input, Panel, PanelMessage, WorkMessage};
 
 /// A command that sends any message, released or not.
 pub struct InputCommand {

@@ -3,25 +3,8 @@
 use crate::model::Map;
 use crate::session::commands::command::{Command, commands};
 use crate::session::commands::former;
-use crate::session::message::SessionMessage;
+use crate::session::message::{ActMessage, KeymapMessage, PanelMessage, SessionMessage};
 use crate::session::response::Response;
-use crate::session::session::Session;
-use crate::session::{ActMessage, PanelMessage, PlaybackMessage, RunMessage, ViewMessage};
-
-/// Messages that change keys.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum KeymapMessage {
-    /// Binds the next key that is pressed to the command with this name. `None` cancels that.
-    Await(Option<&'static str>),
-    /// Pressed key, with Shift or without.
-    Pressed {
-        key: String,
-        shift: bool,
-    },
-    /// Restores the default keys of the command with this name.
-    Reset(&'static str),
-    ResetAll,
-}
 
 /// Custom keys by command name. Each replaces the command's default keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,6 +16,7 @@ pub struct Keymap {
 
 /// Keys with one meaning everywhere.
 const RESERVED_KEYS: [&str; 3] = ["Tab", "Escape", "Enter"];
+
 /// Names in keyboard events that no command can have: modifiers, locks, and keys that only compose others.
 const IGNORED_KEYS: [&str; 12] = [
     "Shift",
@@ -48,6 +32,7 @@ const IGNORED_KEYS: [&str; 12] = [
     "Process",
     "Unidentified",
 ];
+
 /// Longest name of a key, in characters.
 const MAX_KEY_CHARS: usize = 24;
 
@@ -200,33 +185,6 @@ impl Keymap {
     }
 }
 
-impl Session {
-    /// Whether this message would have an effect now. True when in doubt.
-    pub fn can(&self, message: &SessionMessage) -> bool {
-        use crate::session::CausalityMessage;
-        use crate::session::StatusTone;
-        use crate::session::message::SessionMessage;
-        match message {
-            SessionMessage::Act(ActMessage::Quick(quick_action)) => {
-                self.action_for(*quick_action).is_ok_and(|action| self.world().refusal(&action).is_none())
-            }
-            SessionMessage::Playback(PlaybackMessage::Step(by)) if *by < 0 => self.playback.event > 0,
-            SessionMessage::Playback(PlaybackMessage::Start)
-            | SessionMessage::Playback(PlaybackMessage::PreviousInteresting) => self.playback.event > 0,
-            SessionMessage::Playback(PlaybackMessage::Newest) => self.playback.event < self.recording().last(),
-            SessionMessage::Causality(CausalityMessage::Widen | CausalityMessage::Narrow | CausalityMessage::NoCut) => {
-                self.causality.cut.is_some()
-            }
-            SessionMessage::View(ViewMessage::ToggleLayers) => self.layers().len() > 1,
-            SessionMessage::Run(RunMessage::Opening(_)) => self.run.opening.is_some(),
-            SessionMessage::Causality(CausalityMessage::ExplainNext) => {
-                self.property_views().iter().any(|property| property.state == StatusTone::Broken)
-            }
-            _ => true,
-        }
-    }
-}
-
 /// Reason why no command can have this key.
 fn why_reserved(key: &str) -> Option<String> {
     let bare = key.strip_prefix("Shift+").unwrap_or(key);
@@ -280,6 +238,8 @@ pub fn key_name(key: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::Session;
+    use crate::session::message::PlaybackMessage;
     use crate::session::{HistoryMessage, Panel, QuickAction, SelectionMessage};
 
     const NEXT_EVENT: &str = "Next event";

@@ -9,7 +9,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
 use crate::scene::drawing::{Blanks, DrawingLayout, DrawingOptions, drawing, record_of};
 use crate::scene::input::timestamps::TimestampKind;
-use crate::session::Panel;
+use crate::session::message::{DrawMessage, Panel};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
@@ -18,49 +18,6 @@ const STARTER_DRAWING: &str =
     "title: Vector clocks\nA: a1 a2 a3\nB: b1 b2 b3\nC: c1 c2\na2 -> b1\nb2 -> c2\nb3 -> a3\n";
 /// Number of changes that can be undone.
 const UNDO_DEPTH: usize = 100;
-
-/// Messages to the drawing.
-#[derive(Clone, Debug, PartialEq)]
-pub enum DrawMessage {
-    /// Opens the panel: as it was left, or with the recorded run that is shown.
-    Show,
-    /// Draws the run that is shown, up to the playhead.
-    FromRun,
-    /// An empty drawing.
-    New,
-    /// The text, as it was typed.
-    Type(String),
-    Do(Edit),
-    Undo,
-    Redo,
-    /// Moves the cursor to an index in a lane: an event, or the free slot after the last one.
-    Choose(ProcessId, u32),
-    /// Moves the cursor along its lane, or across to another lane.
-    Move {
-        along: i32,
-        across: i32,
-    },
-    /// Adds an event at the cursor, or ends there the message that is being drawn.
-    Add,
-    /// Begins a message at the chosen event, or cancels the one that is being drawn.
-    Begin,
-    /// Ends the message that is being drawn as lost on its way to the cursor's process.
-    Lose,
-    /// Removes the chosen event.
-    Remove,
-    Stamps(Option<LogicalClock>),
-    Counting(CountingRule),
-    Blanks(Blanks),
-    Cuts(bool),
-    /// Writes the timestamp of an event into its blank.
-    Answer(u32, String),
-    /// Takes all answers away.
-    Clear,
-    /// Opens the drawing as a run to step through.
-    Step,
-    /// Opens the drawing as a run, with the panel for writing a question about it.
-    Ask,
-}
 
 /// The drawing of a session.
 pub struct DrawingPanel {
@@ -222,9 +179,7 @@ impl DrawingPanel {
         }
         Some(labels_by_relation)
     }
-}
 
-impl DrawingPanel {
     pub(in crate::session) fn update(&mut self, message: DrawMessage, shown: &Shown) -> Response {
         match message {
             DrawMessage::Show => {

@@ -1,8 +1,7 @@
 //! Drawing a run, and opening one that somebody recorded.
 
-pub mod draw;
-pub mod export;
-pub mod marking;
-pub mod reading;
-pub mod saved;
-pub mod worksheet;
+pub(in crate::session) mod draw;
+pub(in crate::session) mod export;
+pub(in crate::session) mod marking;
+pub(in crate::session) mod saved;
+pub(in crate::session) mod worksheet;

@@ -2,10 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::draw::{DrawMessage, DrawingPanel};
 use crate::model::Map;
 use crate::recorded::{CountingRule, LogicalClock, read_text};
 use crate::scene::drawing::Blanks;
+use crate::session::drawing::draw::DrawingPanel;
+use crate::session::message::DrawMessage;
 use crate::session::response::Response;
 use crate::session::shown::Shown;
 use crate::store::{Shelf, is_replacement};

@@ -4,13 +4,15 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::draw::{DrawMessage, DrawingPanel};
-use super::saved::SavedDrawing;
 use crate::lesson::{pack_link, unpack_link};
 use crate::recorded::{CountingRule, LogicalClock, read_text};
 use crate::scene::drawing::Blanks;
-use crate::session::Panel;
-use crate::session::session::Session;
+use crate::session::drawing::draw::DrawingPanel;
+use crate::session::drawing::saved::SavedDrawing;
+use crate::session::message::{DrawMessage, Panel};
+use crate::session::response::{Response, SessionChange};
+use crate::session::shown::Shown;
+use crate::store::Shelf;
 
 /// Beginning of the fragment.
 const LINK_PREFIX: &str = "#worksheet=";
@@ -51,17 +53,16 @@ impl DrawingPanel {
             Worksheet { text: self.text.clone(), clock: self.clock, counting: self.counting, blanks: self.blanks };
         pack_link(LINK_PREFIX, &sheet)
     }
-}
 
-impl Session {
-    /// Opens a link to a worksheet. Returns whether it is one.
-    pub(in crate::session) fn open_worksheet(&mut self, link: &str) -> bool {
-        if !DrawingPanel::is_link(link) {
-            return false;
-        }
+    /// Opens the link to a worksheet, with the answers that are saved for it.
+    pub(in crate::session) fn open_worksheet(
+        &mut self,
+        link: &str,
+        shown: &Shown,
+        shelf: &Shelf<SavedDrawing>,
+    ) -> Response {
         let Ok(sheet) = unpack_link::<Worksheet>(LINK_PREFIX, link) else {
-            self.refuse("Not opened: the link to this worksheet is damaged; ask for it again.".to_owned());
-            return true;
+            return Response::refuse("Not opened: the link to this worksheet is damaged; ask for it again.".to_owned());
         };
         let Worksheet { text, clock, counting, blanks } = sheet;
         let messages = [
@@ -71,19 +72,17 @@ impl Session {
             DrawMessage::Blanks(blanks),
         ];
         for message in messages {
-            self.update_tool(|tools| tools.drawing.update(message, &tools.shown));
+            self.update(message, shown);
         }
         // The link has no answers, so they come from the last time that the user worked on this worksheet.
-        let sheet = SavedDrawing::of(&self.workspace.drawing);
+        let sheet = SavedDrawing::of(self);
         let is_same = |saved: &&SavedDrawing| {
             (&saved.text, saved.clock, saved.counting, saved.blanks)
                 == (&sheet.text, sheet.clock, sheet.counting, sheet.blanks)
         };
-        if let Some(saved) = self.workspace.work.drawings.items().iter().find(is_same) {
-            self.workspace.drawing.restore(saved);
+        if let Some(saved) = shelf.items().iter().find(is_same) {
+            self.restore(saved);
         }
-        self.view.panel = Panel::Draw;
-        self.playback.playing = false;
-        true
+        Response::with_changes([SessionChange::ShowPanel(Panel::Draw)])
     }
 }

@@ -7,9 +7,8 @@ use crate::explore::{self, Chapter, Story, chapters};
 use crate::question::Question;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::simple::thumbnail;
-use crate::session::Panel;
-use crate::session::explore::page::ExplorePage;
-use crate::session::session::Session;
+use crate::session::explore::page::Explore;
+use crate::session::message::{ExplorePage, Panel};
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::trace::Recording;
@@ -55,36 +54,13 @@ pub struct CardView {
     pub current: bool,
 }
 
-impl Shown {
-    /// Duration of a first walk through a run, in minutes.
-    fn estimated_minutes(&self, entry: &CatalogEntry, scenario: &BuiltinScenario) -> usize {
-        let questions = self.view.questions.of_scenario(entry.card.id, scenario.id).count();
-        let end = explore::story(entry.card.id, scenario.id).map_or(scenario.events, |story| story.ends_at);
-        (questions * SECONDS_PER_QUESTION + end.min(MAX_ESTIMATED_EVENTS) as usize * SECONDS_PER_EVENT).div_ceil(60)
-    }
-
-    fn first_question<'a>(&'a self, entry: &CatalogEntry, scenario: &'a BuiltinScenario) -> Option<&'a Question> {
-        self.view.questions.of_scenario(entry.card.id, scenario.id).next()
-    }
-
-    /// The algorithms whose runs Explore has on its cards, by id; none while it is closed.
-    pub(in crate::session) fn algorithms_in_explore(&self) -> Vec<String> {
-        match self.view.panel {
-            Panel::Explore | Panel::Search => {
-                chapters().flat_map(|chapter| chapter.algorithms).map(|id| (*id).to_owned()).collect()
-            }
-            _ => Vec::new(),
-        }
-    }
-}
-
-impl Session {
+impl Explore {
     /// The shelves of the page that Explore shows; none where that is a list.
-    pub fn shelves(&self) -> Vec<ShelfView> {
-        let shelf = |algorithm: &&str| self.algorithm_shelf(algorithm);
-        match self.workspace.explore.page {
+    pub(crate) fn shelves(&self, shown: &Shown) -> Vec<ShelfView> {
+        let shelf = |algorithm: &&str| self.algorithm_shelf(algorithm, shown);
+        match self.page {
             ExplorePage::Course => {
-                chapters().enumerate().map(|(index, chapter)| self.chapter_shelf(index, chapter)).collect()
+                chapters().enumerate().map(|(index, chapter)| self.chapter_shelf(index, chapter, shown)).collect()
             }
             ExplorePage::Chapter(index) => {
                 let chapter = chapters().nth(index);
@@ -93,15 +69,15 @@ impl Session {
             ExplorePage::Algorithm(id) => shelf(&id).into_iter().collect(),
             ExplorePage::Concept(concept) => {
                 let card = |(algorithm, id): (&str, &str)| {
-                    let (entry, scenarios) = self.workspace.explore.scenarios(algorithm)?;
-                    Some(self.scenario_card(entry, scenarios.iter().find(|scenario| scenario.id == id)?))
+                    let (entry, scenarios) = self.scenarios(algorithm)?;
+                    Some(self.scenario_card(entry, scenarios.iter().find(|scenario| scenario.id == id)?, shown))
                 };
                 let cards = concept.scenarios().filter_map(card).collect();
                 vec![ShelfView { title: concept.name, about: concept.meaning, cards, all: None, also: Vec::new() }]
             }
             ExplorePage::Property(name) => {
-                let runs = self.workspace.explore.scenarios_failing(name).into_iter();
-                let cards = runs.map(|(entry, scenario)| self.scenario_card(entry, scenario)).collect();
+                let runs = self.scenarios_failing(name).into_iter();
+                let cards = runs.map(|(entry, scenario)| self.scenario_card(entry, scenario, shown)).collect();
                 vec![ShelfView { title: name, about: "Runs that do not keep it.", cards, all: None, also: Vec::new() }]
             }
             ExplorePage::Concepts | ExplorePage::Commands | ExplorePage::Labs => Vec::new(),
@@ -109,9 +85,9 @@ impl Session {
     }
 
     /// A few runs of a chapter: the first of each algorithm, and more of them until the rows are full.
-    fn chapter_shelf(&self, index: usize, chapter: Chapter) -> ShelfView {
+    fn chapter_shelf(&self, index: usize, chapter: Chapter, shown: &Shown) -> ShelfView {
         let algorithms: Vec<(&CatalogEntry, &[BuiltinScenario])> =
-            chapter.algorithms.iter().filter_map(|id| self.workspace.explore.scenarios(id)).collect();
+            chapter.algorithms.iter().filter_map(|id| self.scenarios(id)).collect();
         let ranked = |(_, scenarios): &(&CatalogEntry, &'_ [BuiltinScenario])| {
             let mut indices: Vec<usize> = (0..scenarios.len()).collect();
             // Scenarios that open at their start have nearly empty thumbnails, so they come last.
@@ -128,10 +104,10 @@ impl Session {
         }
         let cards =
             algorithms.iter().zip(ranked.iter().zip(taken)).flat_map(|((entry, scenarios), (ranked, taken))| {
-                ranked.iter().take(taken).map(|index| self.scenario_card(entry, &scenarios[*index]))
+                ranked.iter().take(taken).map(|index| self.scenario_card(entry, &scenarios[*index], shown))
             });
         let run_count = algorithms.iter().map(|(_, scenarios)| scenarios.len()).sum();
-        let name = |id: &&'static str| Some((self.workspace.explore.scenarios(id)?.0.card.name, *id));
+        let name = |id: &&'static str| Some((self.scenarios(id)?.0.card.name, *id));
         ShelfView {
             title: chapter.title,
             about: "",
@@ -142,8 +118,8 @@ impl Session {
     }
 
     /// All runs of an algorithm.
-    fn algorithm_shelf(&self, algorithm: &str) -> Option<ShelfView> {
-        let (entry, scenarios) = self.workspace.explore.scenarios(algorithm)?;
+    fn algorithm_shelf(&self, algorithm: &str, shown: &Shown) -> Option<ShelfView> {
+        let (entry, scenarios) = self.scenarios(algorithm)?;
         let free_run = CardView {
             algorithm: entry.card.id,
             scenario: None,
@@ -151,17 +127,18 @@ impl Session {
             asks: "No script: step on, send requests, cause faults.".to_owned(),
             foot: entry.card.name.to_owned(),
             has_question: false,
-            current: self.run.entry.card.id == entry.card.id && self.run.shipped.is_none(),
+            current: shown.run.entry.card.id == entry.card.id && shown.run.shipped.is_none(),
         };
-        let cards = scenarios.iter().map(|scenario| self.scenario_card(entry, scenario)).chain([free_run]).collect();
+        let cards =
+            scenarios.iter().map(|scenario| self.scenario_card(entry, scenario, shown)).chain([free_run]).collect();
         Some(ShelfView { title: entry.card.name, about: entry.card.purpose, cards, all: None, also: Vec::new() })
     }
 
-    fn scenario_card(&self, entry: &'static CatalogEntry, scenario: &BuiltinScenario) -> CardView {
-        let question = self.first_question(entry, scenario);
-        let mut foot = format!("{} · {} min", entry.card.name, self.estimated_minutes(entry, scenario));
+    fn scenario_card(&self, entry: &'static CatalogEntry, scenario: &BuiltinScenario, shown: &Shown) -> CardView {
+        let question = first_question(shown, entry, scenario);
+        let mut foot = format!("{} · {} min", entry.card.name, estimated_minutes(shown, entry, scenario));
         // Scenarios are listed in the recommended order.
-        let first = self.workspace.explore.scenarios(entry.card.id).and_then(|(_, all)| all.first());
+        let first = self.scenarios(entry.card.id).and_then(|(_, all)| all.first());
         let first = first.map(|first| (entry.card.id, first.id));
         let starter = STARTER_SCENARIOS.into_iter().find(|(algorithm, _)| *algorithm == entry.card.id).or(first);
         if starter == Some((entry.card.id, scenario.id)) {
@@ -182,20 +159,48 @@ impl Session {
             },
             foot,
             has_question: question.is_some(),
-            current: self.run.entry.card.id == entry.card.id
-                && self.run.shipped.as_ref().is_some_and(|shown| shown.id == scenario.id),
+            current: shown.run.entry.card.id == entry.card.id
+                && shown.run.shipped.as_ref().is_some_and(|shown| shown.id == scenario.id),
         }
     }
 
     /// A scenario drawn up to its question, or to the event at which it opens.
-    pub fn thumbnail(&self, algorithm: &str, scenario: &str, width: f32, height: f32) -> Option<DisplayList> {
-        let (entry, scenarios) = self.workspace.explore.scenarios(algorithm)?;
+    pub(crate) fn thumbnail(
+        &self,
+        algorithm: &str,
+        scenario: &str,
+        width: f32,
+        height: f32,
+        shown: &Shown,
+    ) -> Option<DisplayList> {
+        let (entry, scenarios) = self.scenarios(algorithm)?;
         let shipped = scenarios.iter().find(|shipped| shipped.id == scenario)?;
         let plan = Rc::new(shipped.plan.clone());
         let mut run = Recording::new(entry.algorithm(&plan), plan, Vec::new());
-        let question = self.first_question(entry, shipped);
+        let question = first_question(shown, entry, shipped);
         let event = question.and_then(|question| question.reach(&mut run)).unwrap_or(shipped.open_at);
         run.record_to(event + 1);
         Some(thumbnail(&run, event, width, height))
+    }
+}
+
+/// Duration of a first walk through a run, in minutes.
+fn estimated_minutes(shown: &Shown, entry: &CatalogEntry, scenario: &BuiltinScenario) -> usize {
+    let questions = shown.view.questions.of_scenario(entry.card.id, scenario.id).count();
+    let end = explore::story(entry.card.id, scenario.id).map_or(scenario.events, |story| story.ends_at);
+    (questions * SECONDS_PER_QUESTION + end.min(MAX_ESTIMATED_EVENTS) as usize * SECONDS_PER_EVENT).div_ceil(60)
+}
+
+fn first_question<'a>(shown: &'a Shown, entry: &CatalogEntry, scenario: &'a BuiltinScenario) -> Option<&'a Question> {
+    shown.view.questions.of_scenario(entry.card.id, scenario.id).next()
+}
+
+/// The algorithms whose runs Explore has on its cards, by id; none while it is closed.
+pub(in crate::session) fn algorithms_in_explore(shown: &Shown) -> Vec<String> {
+    match shown.view.panel {
+        Panel::Explore | Panel::Search => {
+            chapters().flat_map(|chapter| chapter.algorithms).map(|id| (*id).to_owned()).collect()
+        }
+        _ => Vec::new(),
     }
 }

@@ -1,18 +1,18 @@
 //! Search results of Explore, in groups, and the messages that open them.
 
-use crate::catalog;
 use crate::explore::{self, CommandNames, SearchHit, SearchTarget};
 use crate::history::counted;
-use crate::lesson;
 use crate::question::QuestionRef;
 use crate::session::commands::former::former_names;
 use crate::session::commands::input_commands::input_commands;
-use crate::session::explore::page::{ExploreMessage, ExplorePage};
-use crate::session::input::Input;
-use crate::session::message::SessionMessage;
-use crate::session::session::Session;
-use crate::session::{ChallengeMessage, LessonMessage};
-use crate::session::{Command, Density, Panel, PanelMessage, QuestionMessage, RunMessage, commands, key_name};
+use crate::session::explore::page::Explore;
+use crate::session::message::{
+    ChallengeMessage, ExploreMessage, ExplorePage, Input, LessonMessage, Panel, PanelMessage, QuestionMessage,
+    RunMessage, SessionMessage,
+};
+use crate::session::shown::Shown;
+use crate::session::{Command, Density, commands, key_name};
+use crate::{catalog, lesson};
 
 /// Most results that a group shows.
 const MAX_RESULTS: usize = 8;
@@ -45,16 +45,16 @@ pub struct FoundView {
     pub chosen: bool,
 }
 
-impl Session {
+impl Explore {
     /// Messages that open a result, in this order.
-    pub fn messages_to_open(&self, target: SearchTarget) -> Vec<SessionMessage> {
+    pub(crate) fn messages_to_open(&self, target: SearchTarget, shown: &Shown) -> Vec<SessionMessage> {
         match target {
             SearchTarget::Algorithm(id) => vec![ExploreMessage::Show(ExplorePage::Algorithm(id)).into()],
             SearchTarget::Concept(concept) => vec![ExploreMessage::Show(ExplorePage::Concept(concept)).into()],
             SearchTarget::Property(name) => vec![ExploreMessage::Show(ExplorePage::Property(name)).into()],
             SearchTarget::Scenario(algorithm, id) => {
                 let (algorithm, scenario) = (algorithm.to_owned(), id.to_owned());
-                vec![match self.view.density {
+                vec![match shown.view.density {
                     Density::Simple => {
                         QuestionMessage::Open(QuestionRef { algorithm: Some(algorithm), scenario, index: 0 }).into()
                     }
@@ -63,7 +63,7 @@ impl Session {
                 }]
             }
             SearchTarget::Command(number @ FIRST_LAB_MOVE_NUMBER..) => {
-                let found = self.workspace.explore.lab_moves.get(usize::from(number - FIRST_LAB_MOVE_NUMBER));
+                let found = self.lab_moves.get(usize::from(number - FIRST_LAB_MOVE_NUMBER));
                 // A move in a laboratory's page reopens that page; a move below a run needs the search closed first.
                 found
                     .map_or_else(Vec::new, |(_, message)| vec![PanelMessage::Show(Panel::None).into(), message.clone()])
@@ -83,23 +83,23 @@ impl Session {
         }
     }
 
-    /// Like [`Session::messages_to_open`], including the messages that aren't released.
+    /// Like [`Explore::messages_to_open`], including the messages that aren't released.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-    pub(crate) fn inputs_to_open(&self, target: SearchTarget) -> Vec<Input> {
+    pub(crate) fn inputs_to_open(&self, target: SearchTarget, shown: &Shown) -> Vec<Input> {
         let command = match target {
             SearchTarget::Command(number @ FIRST_INPUT_COMMAND_NUMBER..FIRST_LAB_MOVE_NUMBER) => {
                 input_commands().into_iter().nth(usize::from(number - FIRST_INPUT_COMMAND_NUMBER))
             }
             _ => None,
         };
-        let released = self.messages_to_open(target).into_iter().map(Input::from);
+        let released = self.messages_to_open(target, shown).into_iter().map(Input::from);
         released.chain(command.map(|command| command.input)).collect()
     }
 
     /// Search results in groups. The group with the likeliest answer comes first.
-    pub fn found_groups(&self) -> Vec<FoundGroupView> {
+    pub(crate) fn found_groups(&self, shown: &Shown) -> Vec<FoundGroupView> {
         let mut groups: Vec<FoundGroupView> = Vec::new();
-        for hit in self.workspace.explore.search(&self.workspace.explore.query) {
+        for hit in self.search(&self.query) {
             let title = match hit.thing {
                 SearchTarget::Algorithm(_) => "Algorithms",
                 SearchTarget::Scenario(..) => "Runs",
@@ -118,12 +118,16 @@ impl Session {
             if groups[index].answers.len() == MAX_RESULTS {
                 groups[index].more += 1;
             } else {
-                let answer =
-                    FoundView { thing: hit.thing, title: hit.title, about: self.result_caption(&hit), chosen: false };
+                let answer = FoundView {
+                    thing: hit.thing,
+                    title: hit.title,
+                    about: self.result_caption(&hit, shown),
+                    chosen: false,
+                };
                 groups[index].answers.push(answer);
             }
         }
-        let chosen = groups.iter_mut().flat_map(|group| &mut group.answers).nth(self.workspace.explore.chosen);
+        let chosen = groups.iter_mut().flat_map(|group| &mut group.answers).nth(self.chosen);
         if let Some(chosen) = chosen {
             chosen.chosen = true;
         }
@@ -132,29 +136,29 @@ impl Session {
 
     /// Result that Enter opens for the typed text: the chosen one, or the likeliest if the list is still that of an
     /// earlier text.
-    pub fn chosen_result(&self, typed: &str) -> Option<SearchTarget> {
-        if typed != self.workspace.explore.query {
-            return self.workspace.explore.search(typed).first().map(|found| found.thing);
+    pub(crate) fn chosen_result(&self, typed: &str, shown: &Shown) -> Option<SearchTarget> {
+        if typed != self.query {
+            return self.search(typed).first().map(|found| found.thing);
         }
-        let groups = self.found_groups();
+        let groups = self.found_groups(shown);
         groups.iter().flat_map(|group| &group.answers).find(|answer| answer.chosen).map(|answer| answer.thing)
     }
 
     /// Text beside a result.
-    fn result_caption(&self, hit: &SearchHit) -> String {
+    fn result_caption(&self, hit: &SearchHit, shown: &Shown) -> String {
         match hit.thing {
             SearchTarget::Scenario(algorithm, id) => {
                 let name = catalog::find(algorithm).map_or(algorithm, |entry| entry.card.name);
                 let question =
-                    self.view.questions.of_scenario(algorithm, id).next().map(|question| question.ask.as_str());
+                    shown.view.questions.of_scenario(algorithm, id).next().map(|question| question.ask.as_str());
                 let story = || explore::story(algorithm, id).map(|story| story.question);
                 format!("{name} · {}", question.or_else(story).unwrap_or(hit.about))
             }
             SearchTarget::Command(number) => commands().get(usize::from(number)).map_or_else(String::new, |command| {
-                self.view.keymap.keys(command).first().map_or_else(String::new, |key| key_name(key))
+                shown.view.keymap.keys(command).first().map_or_else(String::new, |key| key_name(key))
             }),
             SearchTarget::Property(name) => {
-                let runs = self.workspace.explore.scenarios_failing(name);
+                let runs = self.scenarios_failing(name);
                 let mut algorithms: Vec<&str> = runs.iter().map(|(entry, _)| entry.card.name).collect();
                 algorithms.dedup();
                 let runs = counted(runs.len(), "run does", "runs do");

@@ -7,47 +7,13 @@ use crate::explore::{Concept, Finder, Glossary, SearchHit, chapters};
 use crate::lesson::shipped_goals;
 use crate::model::interned;
 use crate::session::explore::found::command_names;
-use crate::session::session::Session;
-use crate::session::{Panel, SessionMessage};
+use crate::session::message::{ExploreMessage, ExplorePage, Panel, SessionMessage};
+use crate::session::response::{Response, SessionChange};
+use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 
 /// Longest text of a search, in characters.
 const MAX_QUERY_CHARS: usize = 200;
-
-/// Messages to Explore.
-#[derive(Clone, Debug, PartialEq)]
-pub enum ExploreMessage {
-    /// Opens Explore at this page.
-    Show(ExplorePage),
-    /// New text of the search.
-    Search(String),
-    /// Appends a letter that was typed before the search field had the focus.
-    Type(String),
-    /// Moves the choice down by this number of results, or up when negative.
-    Choose(i32),
-    /// The glossary has been loaded; the first download leaves it out.
-    Learn(Glossary),
-}
-
-/// A page of Explore.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum ExplorePage {
-    /// All chapters, each with a few runs.
-    #[default]
-    Course,
-    /// All runs of a chapter, by its index in the course.
-    Chapter(usize),
-    /// All runs of the algorithm with this id.
-    Algorithm(&'static str),
-    /// Meaning of a concept, with the runs that show it.
-    Concept(Concept),
-    /// The runs that do not keep the property with this name.
-    Property(&'static str),
-    Concepts,
-    Commands,
-    /// Cards of the laboratories.
-    Labs,
-}
 
 /// The state of Explore. It outlives the run, so that one comes back to where one was.
 pub struct Explore {
@@ -161,55 +127,53 @@ impl Explore {
         }
         std::mem::replace(&mut self.page, self.entry_page) != self.entry_page
     }
-}
 
-impl Session {
     /// Opens the search with the moves of a laboratory in it.
-    pub(in crate::session) fn open_lab_search(&mut self, moves: Vec<(String, SessionMessage)>) {
-        let explore = &mut self.workspace.explore;
-        explore.open();
+    pub(in crate::session) fn open_lab_search(&mut self, moves: Vec<(String, SessionMessage)>) -> Response {
+        self.open();
         // The search index holds `'static` texts, so the names are interned.
-        explore.lab_moves = moves.into_iter().map(|(name, message)| (interned(&name), message)).collect();
-        explore.finder.take();
-        self.view.panel = Panel::Search;
+        self.lab_moves = moves.into_iter().map(|(name, message)| (interned(&name), message)).collect();
+        self.finder.take();
+        Response::with_changes([SessionChange::SetPanel(Panel::Search)])
     }
 
     /// Takes the moves out of the search once it is closed.
-    pub(in crate::session) fn drop_stale_lab_moves(&mut self) {
-        let is_open = self.view.panel == Panel::Search;
-        let explore = &mut self.workspace.explore;
-        if !is_open && !explore.lab_moves.is_empty() {
-            explore.lab_moves.clear();
-            explore.finder.take();
+    pub(in crate::session) fn drop_stale_lab_moves(&mut self, shown: &Shown) {
+        let is_open = shown.view.panel == Panel::Search;
+        if !is_open && !self.lab_moves.is_empty() {
+            self.lab_moves.clear();
+            self.finder.take();
         }
     }
 
-    pub(in crate::session) fn update_explore(&mut self, message: ExploreMessage) {
+    pub(in crate::session) fn update(&mut self, message: ExploreMessage, shown: &Shown) -> Response {
         match message {
             ExploreMessage::Show(page) => {
-                (self.workspace.explore.page, self.workspace.explore.query) = (page, String::new());
-                if !matches!(self.view.panel, Panel::Explore | Panel::Search) {
-                    self.workspace.explore.entry_page = page;
-                    (self.view.panel, self.playback.playing) = (Panel::Explore, false);
+                (self.page, self.query) = (page, String::new());
+                if !matches!(shown.view.panel, Panel::Explore | Panel::Search) {
+                    self.entry_page = page;
+                    return Response::with_changes([SessionChange::ShowPanel(Panel::Explore)]);
                 }
             }
             ExploreMessage::Search(text) => {
-                self.workspace.explore.query = text.chars().take(MAX_QUERY_CHARS).collect();
-                self.workspace.explore.chosen = 0;
+                self.query = text.chars().take(MAX_QUERY_CHARS).collect();
+                self.chosen = 0;
             }
             ExploreMessage::Type(letter) => {
-                let query = self.workspace.explore.query.clone() + &letter;
-                self.update_explore(ExploreMessage::Search(query));
+                let query = self.query.clone() + &letter;
+                return self.update(ExploreMessage::Search(query), shown);
             }
             ExploreMessage::Choose(by) => {
-                let result_count = self.found_groups().iter().map(|group| group.answers.len()).sum::<usize>().max(1);
-                let chosen = self.workspace.explore.chosen as i64 + i64::from(by);
-                self.workspace.explore.chosen = chosen.rem_euclid(result_count as i64) as usize;
+                let result_count =
+                    self.found_groups(shown).iter().map(|group| group.answers.len()).sum::<usize>().max(1);
+                let chosen = self.chosen as i64 + i64::from(by);
+                self.chosen = chosen.rem_euclid(result_count as i64) as usize;
             }
             ExploreMessage::Learn(glossary) => {
-                self.workspace.explore.set_glossary(glossary);
-                self.view.glossary = glossary;
+                self.set_glossary(glossary);
+                return Response::with_changes([SessionChange::SetGlossary(glossary)]);
             }
         }
+        Response::default()
     }
 }

@@ -5,14 +5,15 @@ use crate::links::CutPolicy;
 use crate::model::{MILLISECOND, Map, ProcessId, Set};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
+use crate::session::QuickActionView;
 use crate::session::field::{
-    FieldControl, FieldId, FieldView, GroupView, MS_DECIMALS, choice_field, number_field, process_names, to_strings,
+    CUT_POLICY_LABELS, FieldControl, FieldView, GroupView, MS_DECIMALS, choice_field, cut_policy_at, number_field,
+    process_names, to_strings,
 };
-use crate::session::message::SessionMessage;
-use crate::session::run::setup::{CUT_POLICY_LABELS, cut_policy_at};
-use crate::session::session::Session;
+use crate::session::interfere::act::act;
+use crate::session::message::{ActMessage, FORM_ACTIONS, FieldId, FormAction, SessionMessage};
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::{ActMessage, QuickActionView};
 use crate::sim::{Action, World};
 
 /// Most processes that have a field of their own.
@@ -21,43 +22,6 @@ const MAX_LISTED_PROCESSES: u16 = 24;
 const MAX_REPLAY_TARGETS: u16 = 12;
 /// Names of the groups of a partition; index 0 stands for no group.
 const SIDE_NAMES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
-
-/// Fault that the form can inject at the selection, with the numbers of the [`FaultForm`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FormAction {
-    OmitSending,
-    OmitReceiving,
-    OmitBoth,
-    CureOmission,
-    Lie,
-    BeHonest,
-    ClockForward,
-    ClockBack,
-    ClockRate,
-    CrashPoint,
-    CutOneWay,
-    CutBothWays,
-    HealLink,
-    Partition,
-}
-
-/// Every action of the fault form, with the name under which the search finds it.
-pub const FORM_ACTIONS: [(FormAction, &str); 14] = [
-    (FormAction::OmitSending, "Send omission: the process loses messages that it sends"),
-    (FormAction::OmitReceiving, "Receive omission: the process loses messages that reach it"),
-    (FormAction::OmitBoth, "Send and receive omission of the process"),
-    (FormAction::CureOmission, "End the omission of the process"),
-    (FormAction::Lie, "Make the process Byzantine"),
-    (FormAction::BeHonest, "Let the Byzantine process follow the algorithm again"),
-    (FormAction::ClockForward, "Step the process's clock forward"),
-    (FormAction::ClockBack, "Step the process's clock back"),
-    (FormAction::ClockRate, "Set the rate of the process's clock"),
-    (FormAction::CrashPoint, "Crash the process at an exact point"),
-    (FormAction::CutOneWay, "Cut the link one way"),
-    (FormAction::CutBothWays, "Cut the link both ways"),
-    (FormAction::HealLink, "Heal the link both ways"),
-    (FormAction::Partition, "Split the network into groups"),
-];
 
 /// Values of the fault form, as last set.
 #[derive(Clone, Debug, PartialEq)]
@@ -97,362 +61,349 @@ impl Default for FaultForm {
     }
 }
 
-impl Shown {
-    /// Process that the form's faults strike.
-    fn target_process(&self) -> Option<ProcessId> {
-        let process = match self.selection.selection {
-            Selection::Nothing => None,
-            Selection::Process(process) | Selection::Link(process, _) => Some(process),
-            Selection::Message(serial) => self.recording().message(serial).map(|row| row.id.from),
-            Selection::Event(event) => self.recording().row(event).and_then(|row| row.at_process()),
-        };
-        process.filter(|process| process.0 < self.recording().plan().processes)
-    }
+/// Process that the form's faults strike.
+fn target_process(shown: &Shown) -> Option<ProcessId> {
+    let process = match shown.selection.selection {
+        Selection::Nothing => None,
+        Selection::Process(process) | Selection::Link(process, _) => Some(process),
+        Selection::Message(serial) => shown.recording().message(serial).map(|row| row.id.from),
+        Selection::Event(event) => shown.recording().row(event).and_then(|row| row.at_process()),
+    };
+    process.filter(|process| process.0 < shown.recording().plan().processes)
+}
 
-    /// Link that the form's faults strike: the selected one, or that to the first other process.
-    fn target_link(&self, from: ProcessId) -> (ProcessId, ProcessId) {
-        match self.selection.selection {
-            Selection::Link(from, to) => (from, to),
-            _ => (from, ProcessId(u16::from(from.0 == 0))),
-        }
-    }
-
-    /// Byzantine processes that collude: the chosen group and the process itself.
-    fn colluders(&self, process: ProcessId) -> Vec<ProcessId> {
-        let mut group = self.selection.group.clone();
-        group.insert(process);
-        group.into_iter().collect()
-    }
-
-    /// Strategies that a byzantine process can follow, by name.
-    fn byzantine_strategies(&self) -> Vec<(String, ByzantineStrategy)> {
-        let recording = self.recording();
-        let mut all = vec![
-            ("sends nothing".to_owned(), ByzantineStrategy::Silent),
-            ("sends anything, by chance".to_owned(), ByzantineStrategy::Arbitrary),
-        ];
-        let forgeries = recording.algorithm().forgeries().iter();
-        all.extend(
-            (0..).zip(forgeries).map(|(index, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(index))),
-        );
-        let replay = |receiver: ProcessId| {
-            (format!("replays what it last sent to {receiver}"), ByzantineStrategy::Replay(receiver))
-        };
-        all.extend(ProcessId::all(recording.plan().processes.min(MAX_REPLAY_TARGETS)).map(replay));
-        all
-    }
-
-    fn message_kinds(&self) -> Vec<String> {
-        self.recording().algorithm().kinds().iter().map(|kind| kind.name.to_owned()).collect()
-    }
-
-    /// Fault that an action of the form means now, or why it means none.
-    fn form_fault(&self, action: FormAction) -> Result<Fault, String> {
-        let draft = &self.selection.draft;
-        if action == FormAction::Partition {
-            let side = |side: usize| {
-                let inside = draft.side_of.iter().filter(move |(_, other)| **other == side);
-                inside.map(|(process, _)| *process).collect::<Vec<_>>()
-            };
-            let groups = (1..SIDE_NAMES.len()).map(side).filter(|group| !group.is_empty()).collect();
-            return Ok(Fault::Partition { groups, one_way: draft.one_way, in_transit: draft.in_transit });
-        }
-        let process = self.target_process().ok_or("Choose a process or a link first.")?;
-        let omit = |send, receive| Fault::Omit { process, send, receive };
-        let byzantine = |to: Vec<ProcessId>, kind, strategy| Fault::Byzantine {
-            processes: self.colluders(process),
-            to,
-            kind,
-            strategy,
-        };
-        let (from, to) = self.target_link(process);
-        let cut = |both: bool| match draft.in_transit {
-            CutPolicy::Lose => Fault::Cut { from, to, both },
-            in_transit => Fault::Partition { groups: vec![vec![from], vec![to]], one_way: !both, in_transit },
-        };
-        Ok(match action {
-            FormAction::OmitSending => omit(draft.omitted_per_mille, 0),
-            FormAction::OmitReceiving => omit(0, draft.omitted_per_mille),
-            FormAction::OmitBoth => omit(draft.omitted_per_mille, draft.omitted_per_mille),
-            FormAction::CureOmission => omit(0, 0),
-            FormAction::Lie => byzantine(draft.receivers.iter().copied().collect(), draft.message_kind, draft.strategy),
-            FormAction::BeHonest => byzantine(Vec::new(), None, ByzantineStrategy::Honest),
-            FormAction::ClockForward => Fault::StepClock { process, micros: draft.clock_step_us },
-            FormAction::ClockBack => Fault::StepClock { process, micros: draft.clock_step_us.saturating_neg() },
-            FormAction::ClockRate => Fault::SlewClock { process, ppm: draft.drift_ppm },
-            FormAction::CrashPoint => {
-                let filters = [EffectFilter::All, EffectFilter::Sends, EffectFilter::Stores, EffectFilter::Indications];
-                match filters.get(draft.crash_point_index) {
-                    Some(&of) => Fault::CrashAfterEffects { process, count: draft.effects_before_crash, of },
-                    None => {
-                        let kind = Some((draft.crash_point_index - filters.len()) as u16);
-                        Fault::CrashAfterSends { process, sends: draft.effects_before_crash, kind }
-                    }
-                }
-            }
-            FormAction::CutOneWay => cut(false),
-            FormAction::CutBothWays => cut(true),
-            FormAction::HealLink => Fault::Heal { from, to, both: true },
-            FormAction::Partition => return Err("Put the processes into groups first.".to_owned()),
-        })
-    }
-
-    /// Actions that the forms mean now, for the script. Forms without a valid meaning are left out.
-    pub(in crate::session) fn form_actions(&self) -> Vec<Action> {
-        FORM_ACTIONS.iter().filter_map(|(action, _)| self.form_fault(*action).ok()).map(Action::Fault).collect()
-    }
-
-    /// Groups of the fault form for the selection.
-    pub fn fault_form_groups(&self) -> Vec<GroupView> {
-        let world = self.world();
-        let partition = self.partition_group(&world);
-        let Some(process) = self.target_process() else { return vec![partition] };
-        vec![
-            self.omission_group(&world, process),
-            self.byzantine_group(&world, process),
-            self.clock_group(&world, process),
-            self.crash_point_group(&world, process),
-            self.link_group(&world, process),
-            partition,
-        ]
-    }
-
-    fn omission_group(&self, world: &World, process: ProcessId) -> GroupView {
-        let draft = &self.selection.draft;
-        let (send, receive) = world.host(process).map_or((0, 0), |host| host.omission());
-        GroupView {
-            name: "Omission",
-            state: if send.max(receive) > 0 {
-                format!("omits {send} of 1000 sent, {receive} received")
-            } else {
-                String::new()
-            },
-            hint: "The process loses a share of what it sends or receives, and does not notice.",
-            fields: vec![number_field(
-                "messages",
-                "of 1000, 0 to 1000",
-                FieldId::Share,
-                i64::from(draft.omitted_per_mille),
-                0,
-            )],
-            acts: vec![
-                self.form_button(world, FormAction::OmitSending, "Omit to send".into()),
-                self.form_button(world, FormAction::OmitReceiving, "Omit to receive".into()),
-                self.form_button(world, FormAction::OmitBoth, "Omit to send and receive".into()),
-                self.form_button(world, FormAction::CureOmission, "End the omission".into()),
-            ],
-        }
-    }
-
-    fn byzantine_group(&self, world: &World, process: ProcessId) -> GroupView {
-        let draft = &self.selection.draft;
-        let host = world.host(process);
-        let is_byzantine = host.is_some_and(|host| host.is_byzantine());
-        let strategies = self.byzantine_strategies();
-        let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
-        let process_set_field = |name: &str, meaning, field_id, is_ticked: &dyn Fn(ProcessId) -> bool| {
-            let control = FieldControl::Many(
-                ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
-                    .map(|process| (process, is_ticked(process)))
-                    .collect(),
-            );
-            FieldView { name: name.to_owned(), meaning, knob: field_id, control }
-        };
-        let colluders = self.colluders(process);
-        let mut kinds = vec!["any".to_owned()];
-        kinds.extend(self.message_kinds());
-        let strategies = strategies.into_iter().map(|(name, _)| name).collect();
-        GroupView {
-            name: "Byzantine",
-            state: if is_byzantine { format!("{process} is Byzantine") } else { String::new() },
-            hint: "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
-            fields: vec![
-                process_set_field("processes", "they collude", FieldId::Liar, &|process| colluders.contains(&process)),
-                process_set_field("to", "none: to all", FieldId::To, &|process| draft.receivers.contains(&process)),
-                choice_field("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
-                choice_field(
-                    "kind",
-                    "of message",
-                    FieldId::Kind,
-                    kinds,
-                    draft.message_kind.map_or(0, |kind| usize::from(kind) + 1),
-                ),
-            ],
-            acts: vec![
-                self.form_button(world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&colluders))),
-                self.form_button(world, FormAction::BeHonest, "Follow the algorithm again".into()),
-            ],
-        }
-    }
-
-    fn clock_group(&self, world: &World, process: ProcessId) -> GroupView {
-        let draft = &self.selection.draft;
-        let host = world.host(process);
-        GroupView {
-            name: "Clock",
-            state: host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
-            hint: "",
-            fields: vec![
-                number_field("by", "ms, up to an hour", FieldId::Jump, draft.clock_step_us, MS_DECIMALS),
-                number_field(
-                    "rate",
-                    "ppm too fast, slow when negative; to 500000",
-                    FieldId::Rate,
-                    i64::from(draft.drift_ppm),
-                    0,
-                ),
-            ],
-            acts: vec![
-                self.form_button(world, FormAction::ClockForward, "Step forward".into()),
-                self.form_button(world, FormAction::ClockBack, "Step back".into()),
-                self.form_button(world, FormAction::ClockRate, "Set the rate".into()),
-            ],
-        }
-    }
-
-    fn crash_point_group(&self, world: &World, process: ProcessId) -> GroupView {
-        let draft = &self.selection.draft;
-        let host = world.host(process);
-        let mut points = to_strings(&["effect", "send", "write to stable storage", "indication"]);
-        points.extend(self.message_kinds().into_iter().map(|kind| format!("send of {kind}")));
-        GroupView {
-            name: "Crash at an exact point",
-            state: host.and_then(|host| host.armed_crash()).map_or(String::new(), |armed| {
-                let fault = match armed.kind {
-                    Some(_) => Fault::CrashAfterSends { process, sends: armed.left, kind: armed.kind },
-                    None => Fault::CrashAfterEffects { process, count: armed.left, of: armed.of },
-                };
-                format!("armed: {}", sentence::action(world.algorithm().as_ref(), &Action::Fault(fault)))
-            }),
-            hint: "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
-            fields: vec![
-                number_field("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.effects_before_crash), 0),
-                choice_field("counted", "what is counted", FieldId::Point, points, draft.crash_point_index),
-            ],
-            acts: vec![self.form_button(world, FormAction::CrashPoint, format!("Crash {process} there"))],
-        }
-    }
-
-    fn link_group(&self, world: &World, process: ProcessId) -> GroupView {
-        let (from, to) = self.target_link(process);
-        let process_count = world.plan().processes;
-        GroupView {
-            name: "Link",
-            state: format!("{from} to {to}"),
-            hint: "",
-            fields: vec![
-                choice_field("to", "the other end", FieldId::Peer, process_names(process_count), to.index()),
-                self.in_transit_field(),
-            ],
-            acts: vec![
-                self.form_button(world, FormAction::CutOneWay, format!("Cut {from}→{to}")),
-                self.form_button(world, FormAction::CutBothWays, "Cut both ways".into()),
-                self.form_button(world, FormAction::HealLink, "Heal".into()),
-            ],
-        }
-    }
-
-    fn partition_group(&self, world: &World) -> GroupView {
-        let draft = &self.selection.draft;
-        let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
-            .map(|process| {
-                let side = draft.side_of.get(&process).copied().unwrap_or(0);
-                choice_field(&process.to_string(), "", FieldId::Side(process), to_strings(&SIDE_NAMES), side)
-            })
-            .collect();
-        let mut fields = vec![self.in_transit_field()];
-        let directions = to_strings(&["both ways", "from earlier to later groups only"]);
-        fields.push(choice_field("cut", "between the groups", FieldId::OneWay, directions, draft.one_way.into()));
-        fields.extend(sides);
-        GroupView {
-            name: "Split the network",
-            state: String::new(),
-            hint: "A process in no group (–) keeps all its links: it can be a bridge.",
-            fields,
-            acts: vec![self.form_button(world, FormAction::Partition, "Split the network".into())],
-        }
-    }
-
-    /// Button of the form, with the reason if its fault is impossible now.
-    fn form_button(&self, world: &World, action: FormAction, name: String) -> QuickActionView {
-        let refused = match self.form_fault(action) {
-            Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
-            Err(why) => Some(why),
-        };
-        QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(action)), refused }
-    }
-
-    fn in_transit_field(&self) -> FieldView {
-        let chosen = self.selection.draft.in_transit as usize;
-        choice_field(
-            "at a cut",
-            "what is in flight or sent",
-            FieldId::InTransit,
-            to_strings(&CUT_POLICY_LABELS),
-            chosen,
-        )
-    }
-
-    /// The process that is interfered with, as a field.
-    pub fn target_field(&self) -> FieldView {
-        let mut options = vec!["–".to_owned()];
-        options.extend(process_names(self.recording().plan().processes));
-        let chosen = self.target_process().map_or(0, |process| process.index() + 1);
-        choice_field("Process", "that the fault strikes", FieldId::Process, options, chosen)
+/// Link that the form's faults strike: the selected one, or that to the first other process.
+fn target_link(shown: &Shown, from: ProcessId) -> (ProcessId, ProcessId) {
+    match shown.selection.selection {
+        Selection::Link(from, to) => (from, to),
+        _ => (from, ProcessId(u16::from(from.0 == 0))),
     }
 }
 
-impl Session {
-    /// Applies an action of the form, and closes its panel so that the result can be seen.
-    pub(in crate::session) fn apply_form_action(&mut self, action: FormAction) {
-        match self.form_fault(action) {
-            Ok(fault) => {
-                if self.act(&Action::Fault(fault)).is_ok() {
-                    self.view.panel = crate::session::Panel::None;
-                }
-            }
-            Err(why) => self.refuse(why),
-        }
-    }
+/// Byzantine processes that collude: the chosen group and the process itself.
+fn colluders(shown: &Shown, process: ProcessId) -> Vec<ProcessId> {
+    let mut group = shown.selection.group.clone();
+    group.insert(process);
+    group.into_iter().collect()
+}
 
-    /// Sets a field of the fault form. Returns whether the form has this field.
-    pub(in crate::session) fn set_form_field(&mut self, field_id: FieldId, value: i64) -> bool {
-        let index = usize::try_from(value).unwrap_or(usize::MAX);
-        let value_u16 = u16::try_from(value).unwrap_or(u16::MAX);
-        let strategy = self.byzantine_strategies().into_iter().nth(index).map(|(_, strategy)| strategy);
-        let kind_count = self.message_kinds().len();
-        let draft = &mut self.selection.draft;
-        match field_id {
-            FieldId::Process => {
-                let process = value_u16.checked_sub(1).map(ProcessId);
-                self.selection.selection = process.map_or(Selection::Nothing, Selection::Process);
-            }
-            FieldId::Peer => {
-                if let Some(from) = self.target_process() {
-                    self.selection.selection = Selection::Link(from, ProcessId(value_u16));
-                }
-            }
-            FieldId::Share => draft.omitted_per_mille = value_u16,
-            FieldId::Strategy => draft.strategy = strategy.unwrap_or(ByzantineStrategy::Silent),
-            FieldId::Receiver(process) => {
-                if !draft.receivers.remove(&process) {
-                    draft.receivers.insert(process);
-                }
-            }
-            FieldId::Kind => {
-                draft.message_kind = index.checked_sub(1).filter(|kind| *kind < kind_count).map(|kind| kind as u16)
-            }
-            FieldId::Jump => draft.clock_step_us = value,
-            FieldId::Rate => draft.drift_ppm = i32::try_from(value).unwrap_or(i32::MAX),
-            FieldId::Point => draft.crash_point_index = index.min(kind_count + 3),
-            FieldId::Count => draft.effects_before_crash = u32::try_from(value).unwrap_or(0),
-            FieldId::InTransit => draft.in_transit = cut_policy_at(value).unwrap_or_default(),
-            FieldId::OneWay => draft.one_way = value == 1,
-            FieldId::Side(process) => {
-                draft.side_of.insert(process, index.min(SIDE_NAMES.len() - 1));
-            }
-            _ => return false,
-        }
-        true
+/// Strategies that a byzantine process can follow, by name.
+fn byzantine_strategies(shown: &Shown) -> Vec<(String, ByzantineStrategy)> {
+    let recording = shown.recording();
+    let mut all = vec![
+        ("sends nothing".to_owned(), ByzantineStrategy::Silent),
+        ("sends anything, by chance".to_owned(), ByzantineStrategy::Arbitrary),
+    ];
+    let forgeries = recording.algorithm().forgeries().iter();
+    all.extend((0..).zip(forgeries).map(|(index, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(index))));
+    let replay =
+        |receiver: ProcessId| (format!("replays what it last sent to {receiver}"), ByzantineStrategy::Replay(receiver));
+    all.extend(ProcessId::all(recording.plan().processes.min(MAX_REPLAY_TARGETS)).map(replay));
+    all
+}
+
+fn message_kinds(shown: &Shown) -> Vec<String> {
+    shown.recording().algorithm().kinds().iter().map(|kind| kind.name.to_owned()).collect()
+}
+
+/// Fault that an action of the form means now, or why it means none.
+fn form_fault(shown: &Shown, action: FormAction) -> Result<Fault, String> {
+    let draft = &shown.selection.draft;
+    if action == FormAction::Partition {
+        let side = |side: usize| {
+            let inside = draft.side_of.iter().filter(move |(_, other)| **other == side);
+            inside.map(|(process, _)| *process).collect::<Vec<_>>()
+        };
+        let groups = (1..SIDE_NAMES.len()).map(side).filter(|group| !group.is_empty()).collect();
+        return Ok(Fault::Partition { groups, one_way: draft.one_way, in_transit: draft.in_transit });
     }
+    let process = target_process(shown).ok_or("Choose a process or a link first.")?;
+    let omit = |send, receive| Fault::Omit { process, send, receive };
+    let byzantine = |to: Vec<ProcessId>, kind, strategy| Fault::Byzantine {
+        processes: colluders(shown, process),
+        to,
+        kind,
+        strategy,
+    };
+    let (from, to) = target_link(shown, process);
+    let cut = |both: bool| match draft.in_transit {
+        CutPolicy::Lose => Fault::Cut { from, to, both },
+        in_transit => Fault::Partition { groups: vec![vec![from], vec![to]], one_way: !both, in_transit },
+    };
+    Ok(match action {
+        FormAction::OmitSending => omit(draft.omitted_per_mille, 0),
+        FormAction::OmitReceiving => omit(0, draft.omitted_per_mille),
+        FormAction::OmitBoth => omit(draft.omitted_per_mille, draft.omitted_per_mille),
+        FormAction::CureOmission => omit(0, 0),
+        FormAction::Lie => byzantine(draft.receivers.iter().copied().collect(), draft.message_kind, draft.strategy),
+        FormAction::BeHonest => byzantine(Vec::new(), None, ByzantineStrategy::Honest),
+        FormAction::ClockForward => Fault::StepClock { process, micros: draft.clock_step_us },
+        FormAction::ClockBack => Fault::StepClock { process, micros: draft.clock_step_us.saturating_neg() },
+        FormAction::ClockRate => Fault::SlewClock { process, ppm: draft.drift_ppm },
+        FormAction::CrashPoint => {
+            let filters = [EffectFilter::All, EffectFilter::Sends, EffectFilter::Stores, EffectFilter::Indications];
+            match filters.get(draft.crash_point_index) {
+                Some(&of) => Fault::CrashAfterEffects { process, count: draft.effects_before_crash, of },
+                None => {
+                    let kind = Some((draft.crash_point_index - filters.len()) as u16);
+                    Fault::CrashAfterSends { process, sends: draft.effects_before_crash, kind }
+                }
+            }
+        }
+        FormAction::CutOneWay => cut(false),
+        FormAction::CutBothWays => cut(true),
+        FormAction::HealLink => Fault::Heal { from, to, both: true },
+        FormAction::Partition => return Err("Put the processes into groups first.".to_owned()),
+    })
+}
+
+/// Actions that the forms mean now, for the script. Forms without a valid meaning are left out.
+pub(in crate::session) fn form_actions(shown: &Shown) -> Vec<Action> {
+    FORM_ACTIONS.iter().filter_map(|(action, _)| form_fault(shown, *action).ok()).map(Action::Fault).collect()
+}
+
+/// Groups of the fault form for the selection.
+pub(crate) fn fault_form_groups(shown: &Shown) -> Vec<GroupView> {
+    let world = shown.world();
+    let partition = partition_group(shown, &world);
+    let Some(process) = target_process(shown) else { return vec![partition] };
+    vec![
+        omission_group(shown, &world, process),
+        byzantine_group(shown, &world, process),
+        clock_group(shown, &world, process),
+        crash_point_group(shown, &world, process),
+        link_group(shown, &world, process),
+        partition,
+    ]
+}
+
+fn omission_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
+    let draft = &shown.selection.draft;
+    let (send, receive) = world.host(process).map_or((0, 0), |host| host.omission());
+    GroupView {
+        name: "Omission",
+        state: if send.max(receive) > 0 {
+            format!("omits {send} of 1000 sent, {receive} received")
+        } else {
+            String::new()
+        },
+        hint: "The process loses a share of what it sends or receives, and does not notice.",
+        fields: vec![number_field(
+            "messages",
+            "of 1000, 0 to 1000",
+            FieldId::Share,
+            i64::from(draft.omitted_per_mille),
+            0,
+        )],
+        acts: vec![
+            form_button(shown, world, FormAction::OmitSending, "Omit to send".into()),
+            form_button(shown, world, FormAction::OmitReceiving, "Omit to receive".into()),
+            form_button(shown, world, FormAction::OmitBoth, "Omit to send and receive".into()),
+            form_button(shown, world, FormAction::CureOmission, "End the omission".into()),
+        ],
+    }
+}
+
+fn byzantine_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
+    let draft = &shown.selection.draft;
+    let host = world.host(process);
+    let is_byzantine = host.is_some_and(|host| host.is_byzantine());
+    let strategies = byzantine_strategies(shown);
+    let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
+    let process_set_field = |name: &str, meaning, field_id, is_ticked: &dyn Fn(ProcessId) -> bool| {
+        let control = FieldControl::Many(
+            ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
+                .map(|process| (process, is_ticked(process)))
+                .collect(),
+        );
+        FieldView { name: name.to_owned(), meaning, knob: field_id, control }
+    };
+    let colluders = self::colluders(shown, process);
+    let mut kinds = vec!["any".to_owned()];
+    kinds.extend(message_kinds(shown));
+    let strategies = strategies.into_iter().map(|(name, _)| name).collect();
+    GroupView {
+        name: "Byzantine",
+        state: if is_byzantine { format!("{process} is Byzantine") } else { String::new() },
+        hint: "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
+        fields: vec![
+            process_set_field("processes", "they collude", FieldId::Liar, &|process| colluders.contains(&process)),
+            process_set_field("to", "none: to all", FieldId::To, &|process| draft.receivers.contains(&process)),
+            choice_field("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
+            choice_field(
+                "kind",
+                "of message",
+                FieldId::Kind,
+                kinds,
+                draft.message_kind.map_or(0, |kind| usize::from(kind) + 1),
+            ),
+        ],
+        acts: vec![
+            form_button(shown, world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&colluders))),
+            form_button(shown, world, FormAction::BeHonest, "Follow the algorithm again".into()),
+        ],
+    }
+}
+
+fn clock_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
+    let draft = &shown.selection.draft;
+    let host = world.host(process);
+    GroupView {
+        name: "Clock",
+        state: host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
+        hint: "",
+        fields: vec![
+            number_field("by", "ms, up to an hour", FieldId::Jump, draft.clock_step_us, MS_DECIMALS),
+            number_field(
+                "rate",
+                "ppm too fast, slow when negative; to 500000",
+                FieldId::Rate,
+                i64::from(draft.drift_ppm),
+                0,
+            ),
+        ],
+        acts: vec![
+            form_button(shown, world, FormAction::ClockForward, "Step forward".into()),
+            form_button(shown, world, FormAction::ClockBack, "Step back".into()),
+            form_button(shown, world, FormAction::ClockRate, "Set the rate".into()),
+        ],
+    }
+}
+
+fn crash_point_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
+    let draft = &shown.selection.draft;
+    let host = world.host(process);
+    let mut points = to_strings(&["effect", "send", "write to stable storage", "indication"]);
+    points.extend(message_kinds(shown).into_iter().map(|kind| format!("send of {kind}")));
+    GroupView {
+        name: "Crash at an exact point",
+        state: host.and_then(|host| host.armed_crash()).map_or(String::new(), |armed| {
+            let fault = match armed.kind {
+                Some(_) => Fault::CrashAfterSends { process, sends: armed.left, kind: armed.kind },
+                None => Fault::CrashAfterEffects { process, count: armed.left, of: armed.of },
+            };
+            format!("armed: {}", sentence::action(world.algorithm().as_ref(), &Action::Fault(fault)))
+        }),
+        hint: "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
+        fields: vec![
+            number_field("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.effects_before_crash), 0),
+            choice_field("counted", "what is counted", FieldId::Point, points, draft.crash_point_index),
+        ],
+        acts: vec![form_button(shown, world, FormAction::CrashPoint, format!("Crash {process} there"))],
+    }
+}
+
+fn link_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
+    let (from, to) = target_link(shown, process);
+    let process_count = world.plan().processes;
+    GroupView {
+        name: "Link",
+        state: format!("{from} to {to}"),
+        hint: "",
+        fields: vec![
+            choice_field("to", "the other end", FieldId::Peer, process_names(process_count), to.index()),
+            in_transit_field(shown),
+        ],
+        acts: vec![
+            form_button(shown, world, FormAction::CutOneWay, format!("Cut {from}→{to}")),
+            form_button(shown, world, FormAction::CutBothWays, "Cut both ways".into()),
+            form_button(shown, world, FormAction::HealLink, "Heal".into()),
+        ],
+    }
+}
+
+fn partition_group(shown: &Shown, world: &World) -> GroupView {
+    let draft = &shown.selection.draft;
+    let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
+        .map(|process| {
+            let side = draft.side_of.get(&process).copied().unwrap_or(0);
+            choice_field(&process.to_string(), "", FieldId::Side(process), to_strings(&SIDE_NAMES), side)
+        })
+        .collect();
+    let mut fields = vec![in_transit_field(shown)];
+    let directions = to_strings(&["both ways", "from earlier to later groups only"]);
+    fields.push(choice_field("cut", "between the groups", FieldId::OneWay, directions, draft.one_way.into()));
+    fields.extend(sides);
+    GroupView {
+        name: "Split the network",
+        state: String::new(),
+        hint: "A process in no group (–) keeps all its links: it can be a bridge.",
+        fields,
+        acts: vec![form_button(shown, world, FormAction::Partition, "Split the network".into())],
+    }
+}
+
+/// Button of the form, with the reason if its fault is impossible now.
+fn form_button(shown: &Shown, world: &World, action: FormAction, name: String) -> QuickActionView {
+    let refused = match form_fault(shown, action) {
+        Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
+        Err(why) => Some(why),
+    };
+    QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(action)), refused }
+}
+
+fn in_transit_field(shown: &Shown) -> FieldView {
+    let chosen = shown.selection.draft.in_transit as usize;
+    choice_field("at a cut", "what is in flight or sent", FieldId::InTransit, to_strings(&CUT_POLICY_LABELS), chosen)
+}
+
+/// The process that is interfered with, as a field.
+pub(crate) fn target_field(shown: &Shown) -> FieldView {
+    let mut options = vec!["–".to_owned()];
+    options.extend(process_names(shown.recording().plan().processes));
+    let chosen = target_process(shown).map_or(0, |process| process.index() + 1);
+    choice_field("Process", "that the fault strikes", FieldId::Process, options, chosen)
+}
+
+/// Applies an action of the form, and closes its panel so that the result can be seen.
+pub(in crate::session) fn apply_form_action(stage: &mut Stage<'_>, action: FormAction) {
+    match form_fault(stage, action) {
+        Ok(fault) => {
+            if act(stage, &Action::Fault(fault)).is_ok() {
+                stage.view.panel = crate::session::Panel::None;
+            }
+        }
+        Err(why) => stage.refuse(why),
+    }
+}
+
+/// Sets a field of the fault form. Returns whether the form has this field.
+pub(in crate::session) fn set_form_field(stage: &mut Stage<'_>, field_id: FieldId, value: i64) -> bool {
+    let index = usize::try_from(value).unwrap_or(usize::MAX);
+    let value_u16 = u16::try_from(value).unwrap_or(u16::MAX);
+    let strategy = byzantine_strategies(stage).into_iter().nth(index).map(|(_, strategy)| strategy);
+    let kind_count = message_kinds(stage).len();
+    let draft = &mut stage.selection.draft;
+    match field_id {
+        FieldId::Process => {
+            let process = value_u16.checked_sub(1).map(ProcessId);
+            stage.selection.selection = process.map_or(Selection::Nothing, Selection::Process);
+        }
+        FieldId::Peer => {
+            if let Some(from) = target_process(stage) {
+                stage.selection.selection = Selection::Link(from, ProcessId(value_u16));
+            }
+        }
+        FieldId::Share => draft.omitted_per_mille = value_u16,
+        FieldId::Strategy => draft.strategy = strategy.unwrap_or(ByzantineStrategy::Silent),
+        FieldId::Receiver(process) => {
+            if !draft.receivers.remove(&process) {
+                draft.receivers.insert(process);
+            }
+        }
+        FieldId::Kind => {
+            draft.message_kind = index.checked_sub(1).filter(|kind| *kind < kind_count).map(|kind| kind as u16)
+        }
+        FieldId::Jump => draft.clock_step_us = value,
+        FieldId::Rate => draft.drift_ppm = i32::try_from(value).unwrap_or(i32::MAX),
+        FieldId::Point => draft.crash_point_index = index.min(kind_count + 3),
+        FieldId::Count => draft.effects_before_crash = u32::try_from(value).unwrap_or(0),
+        FieldId::InTransit => draft.in_transit = cut_policy_at(value).unwrap_or_default(),
+        FieldId::OneWay => draft.one_way = value == 1,
+        FieldId::Side(process) => {
+            draft.side_of.insert(process, index.min(SIDE_NAMES.len() - 1));
+        }
+        _ => return false,
+    }
+    true
 }

@@ -2,7 +2,6 @@
 
 use crate::model::{MessageFamily, ProcessId, ReplyVerdict};
 use crate::scene::words::{recorded, sentence};
-use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{Action, NextAction, World};
 
@@ -87,16 +86,7 @@ impl Shown {
         };
         NextUpRow { action, kind, text, note, possible, message }
     }
-}
 
-impl Session {
-    /// The rows that are shown, from which a digit chooses: with a lens those that one process knows of.
-    pub fn choices(&self) -> Vec<NextUpRow> {
-        self.lens_view.as_ref().map_or(&**self, |seen| &seen.shown).choices()
-    }
-}
-
-impl Shown {
     /// Possible rows first, in the order in which the clock would take them; then what cannot happen, with the reason.
     pub fn choices(&self) -> Vec<NextUpRow> {
         let world = self.world();

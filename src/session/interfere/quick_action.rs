@@ -3,32 +3,9 @@
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, MessageId, ProcessId};
 use crate::scene::input::scene_input::Selection;
+use crate::session::message::QuickAction;
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
-
-/// An action with the same key, icon and meaning for a message, a process and a link.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QuickAction {
-    /// Drop, crash, cut.
-    Kill,
-    /// Release, recover, heal.
-    Revive,
-    /// Hold back, pause or resume.
-    Hold,
-    /// Delay, run at half speed or at full speed again.
-    Slow,
-    /// Duplicate.
-    Double,
-    /// Deliver the message, or fire the process's timer that is due first.
-    Now,
-    /// The first request that the process takes.
-    Request,
-    /// Cut the chosen processes off from all others.
-    Isolate,
-    HealAll,
-    /// Recover the process with nothing of what it had stored.
-    NewDisk,
-}
 
 /// Delay that one press adds to a message, µs.
 pub const DELAY_STEP_US: u64 = 20 * MILLISECOND;
@@ -148,7 +125,7 @@ impl Shown {
     }
 }
 
-enum Target {
+pub(in crate::session) enum Target {
     Nothing,
     Message(MessageId),
     Process(ProcessId),

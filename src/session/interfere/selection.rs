@@ -7,25 +7,8 @@ use crate::scene::words::sentence;
 use crate::session::interfere::fault_form::FaultForm;
 use crate::session::interfere::split::Split;
 use crate::session::lookup::messages_in_flight;
-use crate::session::session::Session;
-
-/// Messages that select things in the pictures.
-#[derive(Clone, Debug, PartialEq)]
-pub enum SelectionMessage {
-    Select(Selection),
-    /// Selects the next (or previous) process or message in flight.
-    Next(i32),
-    /// Selects the next message in flight from one process to another.
-    OnLink(ProcessId, ProcessId),
-    /// Shows or hides the explanation of the variable with this name.
-    Term(&'static str),
-    /// Puts a process into the group that is to be split off, or takes it out.
-    ToggleGroup(ProcessId),
-    /// Shows what this fault would hit. `None` ends the preview.
-    Preview(Option<Fault>),
-    /// Sets the argument of a request at the selected process: index of the request's kind, and the value.
-    RequestValue(u8, u32),
-}
+use crate::session::message::SelectionMessage;
+use crate::session::run::stage::Stage;
 
 /// Selection and everything that is prepared for the next act.
 #[derive(Clone, Debug, Default)]
@@ -47,50 +30,64 @@ pub struct SelectionState {
     pub draft: FaultForm,
 }
 
-impl Session {
-    pub(in crate::session) fn update_selection(&mut self, message: SelectionMessage) {
-        if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
-            (self.selection.previewed_fault, self.selection.request_value) = (None, None);
+pub(in crate::session) fn update_selection(stage: &mut Stage<'_>, message: SelectionMessage) {
+    if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
+        (stage.selection.previewed_fault, stage.selection.request_value) = (None, None);
+    }
+    match message {
+        SelectionMessage::Preview(fault) => stage.selection.previewed_fault = fault,
+        SelectionMessage::RequestValue(offer, value) => stage.selection.request_value = Some((offer, value)),
+        SelectionMessage::Select(selection) => stage.selection.selection = selection,
+        SelectionMessage::Next(by) => select_next(stage, by),
+        SelectionMessage::Term(name) => {
+            stage.selection.term = Some(name).filter(|_| stage.selection.term != Some(name));
         }
-        match message {
-            SelectionMessage::Preview(fault) => self.selection.previewed_fault = fault,
-            SelectionMessage::RequestValue(offer, value) => self.selection.request_value = Some((offer, value)),
-            SelectionMessage::Select(selection) => self.selection.selection = selection,
-            SelectionMessage::Next(by) => self.select_next(by),
-            SelectionMessage::Term(name) => {
-                self.selection.term = Some(name).filter(|_| self.selection.term != Some(name));
+        SelectionMessage::OnLink(from, to) => select_on_link(stage, from, to),
+        SelectionMessage::ToggleGroup(process) => {
+            if !stage.selection.group.remove(&process) {
+                stage.selection.group.insert(process);
             }
-            SelectionMessage::OnLink(from, to) => self.select_on_link(from, to),
-            SelectionMessage::ToggleGroup(process) => {
-                if !self.selection.group.remove(&process) {
-                    self.selection.group.insert(process);
-                }
-                let group: Vec<ProcessId> = self.selection.group.iter().copied().collect();
-                self.feedback.spoken = match group.is_empty() {
-                    true => "No process is chosen.".to_owned(),
-                    false => format!("Chosen: {}.", sentence::names(&group)),
-                };
-            }
+            let group: Vec<ProcessId> = stage.selection.group.iter().copied().collect();
+            stage.feedback.spoken = match group.is_empty() {
+                true => "No process is chosen.".to_owned(),
+                false => format!("Chosen: {}.", sentence::names(&group)),
+            };
         }
     }
+}
 
-    /// Cycles through the processes, or through the messages in flight when one of them is selected. The calm view has
-    /// no list of messages, so there it cycles through both.
-    fn select_next(&mut self, by: i32) {
-        let world = self.world();
-        let in_flight = messages_in_flight(&world).rev().map(|message| Selection::Message(message.serial));
-        let (in_flight, selected) = (in_flight.collect::<Vec<_>>(), self.selection.selection);
-        let mut cycle: Vec<Selection> = ProcessId::all(world.plan().processes).map(Selection::Process).collect();
-        if self.is_watched() {
-            cycle.extend(in_flight);
-        } else if in_flight.contains(&selected) {
-            cycle = in_flight;
-        }
-        let next = match cycle.iter().position(|other| *other == selected) {
-            Some(index) => cycle.get((index as i32 + by).rem_euclid(cycle.len() as i32) as usize),
-            None if by < 0 => cycle.last(),
-            None => cycle.first(),
-        };
-        self.selection.selection = next.copied().unwrap_or_default();
+/// Cycles through the processes, or through the messages in flight when one of them is selected. The calm view has
+/// no list of messages, so there it cycles through both.
+fn select_next(stage: &mut Stage<'_>, by: i32) {
+    let world = stage.world();
+    let in_flight = messages_in_flight(&world).rev().map(|message| Selection::Message(message.serial));
+    let (in_flight, selected) = (in_flight.collect::<Vec<_>>(), stage.selection.selection);
+    let mut cycle: Vec<Selection> = ProcessId::all(world.plan().processes).map(Selection::Process).collect();
+    if stage.is_watched() {
+        cycle.extend(in_flight);
+    } else if in_flight.contains(&selected) {
+        cycle = in_flight;
+    }
+    let next = match cycle.iter().position(|other| *other == selected) {
+        Some(index) => cycle.get((index as i32 + by).rem_euclid(cycle.len() as i32) as usize),
+        None if by < 0 => cycle.last(),
+        None => cycle.first(),
+    };
+    stage.selection.selection = next.copied().unwrap_or_default();
+}
+
+/// Selects the next message in flight on this link, cycling in the order of arrival.
+pub(in crate::session) fn select_on_link(stage: &mut Stage<'_>, from: ProcessId, to: ProcessId) {
+    let world = stage.world();
+    let on_link = messages_in_flight(&world).rev().filter(|message| (message.id.from, message.id.to) == (from, to));
+    let mut serials = on_link.map(|message| message.serial);
+    let first = serials.clone().next();
+    let selected = stage.selection.selection;
+    let next = match serials.any(|serial| selected == Selection::Message(serial)) {
+        true => serials.next().or(first),
+        false => first,
+    };
+    if let Some(serial) = next {
+        stage.selection.selection = Selection::Message(serial);
     }
 }

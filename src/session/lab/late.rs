@@ -3,14 +3,15 @@
 
 use std::rc::Rc;
 
-use super::LabMessage;
 use crate::catalog;
 use crate::lab::TOO_LATE_BADGE;
 use crate::links::{DelayDistribution, Network};
 use crate::scene::words::telling;
-use crate::session::session::Session;
+use crate::session::Density;
+use crate::session::lab::Labs;
+use crate::session::message::{Panel, PlaybackMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage};
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
-use crate::session::{Density, Panel, PlaybackMessage, RunMessage, SessionMessage, SetupMessage};
 use crate::sim::Plan;
 use crate::sweep::{Lateness, TooLateCurve};
 use crate::trace::Recording;
@@ -22,26 +23,6 @@ const SEEDS_TRIED: u64 = 100;
 const EXAMPLE_LEASE_MS: i64 = 60;
 const EXAMPLE_SEED: u64 = 142;
 const EXAMPLE_EVENTS: u32 = 30;
-
-/// Messages to “When was it too late?”.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TooLateMessage {
-    /// Opens a run that was made for the question, and asks it.
-    OpenExample,
-    /// Asks the question about the shown run.
-    Ask,
-    /// Shows the curve, after a guess at the step or without one.
-    ShowCurve(Option<u32>),
-    /// Finds a run of the same script that has the violation with varying delays, and asks the question there.
-    VaryDelays,
-    Close,
-}
-
-impl From<TooLateMessage> for SessionMessage {
-    fn from(message: TooLateMessage) -> SessionMessage {
-        LabMessage::TooLate(message).into()
-    }
-}
 
 /// The open question, and the run, branch and plan that it is about.
 pub(in crate::session) struct TooLateQuestion {
@@ -120,58 +101,45 @@ impl TooLateQuestion {
     }
 }
 
-impl Session {
-    pub(super) fn update_too_late(&mut self, message: TooLateMessage) {
+impl Labs {
+    pub(super) fn update_too_late(&mut self, message: TooLateMessage, shown: &Shown) -> Response {
+        let then_ask = |change| Response::with_changes([change]).then(TooLateMessage::Ask);
         match message {
-            TooLateMessage::OpenExample => {
-                let Some(example) = example_run() else { return };
-                self.open_run(example);
-                self.ask_when_too_late();
-            }
-            TooLateMessage::Ask => self.ask_when_too_late(),
+            TooLateMessage::OpenExample => example_run()
+                .map_or_else(Response::default, |example| then_ask(SessionChange::OpenRun(Box::new(example)))),
+            TooLateMessage::Ask => self.ask_when_too_late(shown),
             TooLateMessage::ShowCurve(guess) => {
-                let tools = &mut self.workspace;
-                let Some(question) = &mut tools.labs.too_late else { return };
-                let run = tools.shown.recording();
-                let curve = TooLateCurve::sample(
-                    |event| run.world_at(event),
-                    question.property,
-                    run.first(),
-                    question.last_event,
-                );
-                (question.guessed_event, question.curve) = (guess, Some(curve));
-                if question.is_solved() {
-                    tools.labs.badges |= TOO_LATE_BADGE;
-                }
+                self.show_curve(guess, shown);
+                Response::default()
             }
-            TooLateMessage::VaryDelays => match self.plan_with_varying_delays() {
-                Some(plan) => {
-                    self.restart_with_plan(plan);
-                    self.ask_when_too_late();
-                }
-                None => self.refuse(format!(
+            TooLateMessage::VaryDelays => match self.plan_with_varying_delays(shown) {
+                Some(plan) => then_ask(SessionChange::Restart(Box::new(plan))),
+                None => Response::refuse(format!(
                     "None of {SEEDS_TRIED} runs with varying delays ends like this: it needs the timing of this run."
                 )),
             },
-            TooLateMessage::Close => self.workspace.labs.too_late = None,
+            TooLateMessage::Close => {
+                self.too_late = None;
+                Response::default()
+            }
         }
     }
 
-    fn ask_when_too_late(&mut self) {
-        if self.reveal_limit().is_some() || self.is_in_lesson() {
-            return self.refuse("Finish the question or the lesson first.".to_owned());
+    fn ask_when_too_late(&mut self, shown: &Shown) -> Response {
+        if shown.reveal_limit().is_some() || shown.is_in_lesson() {
+            return Response::refuse("Finish the question or the lesson first.".to_owned());
         }
-        let recording = self.recording();
+        let recording = shown.recording();
         let mut recorded =
             recording.head().violations().iter().filter(|violation| violation.event >= recording.first());
-        let at_playhead = recorded.clone().find(|violation| violation.event == self.playback.event);
+        let at_playhead = recorded.clone().find(|violation| violation.event == shown.playback.event);
         let Some(violation) = at_playhead.or_else(|| recorded.next()) else {
-            return self.refuse("Nothing is violated in this run: leave out a rule, or add a fault.".to_owned());
+            return Response::refuse("Nothing is violated in this run: leave out a rule, or add a fault.".to_owned());
         };
         let last_event = violation.event;
-        self.workspace.labs.too_late = Some(TooLateQuestion {
-            run_serial: self.run.opened,
-            branch: self.run.branch,
+        self.too_late = Some(TooLateQuestion {
+            run_serial: shown.run.opened,
+            branch: shown.run.branch,
             plan: recording.plan().clone(),
             property: violation.property,
             violation_event: Some(last_event),
@@ -179,47 +147,50 @@ impl Session {
             guessed_event: None,
             curve: None,
         });
-        (self.view.density, self.view.panel, self.questions.active) = (Density::Simple, Panel::None, None);
-        self.seek(last_event);
+        Response::with_changes([
+            SessionChange::SetDensity(Density::Simple),
+            SessionChange::SetPanel(Panel::None),
+            SessionChange::LeaveQuestion,
+            SessionChange::Seek(last_event),
+        ])
     }
 
-    fn plan_with_varying_delays(&self) -> Option<Plan> {
-        let question = self.workspace.labs.too_late.as_ref()?;
+    fn plan_with_varying_delays(&self, shown: &Shown) -> Option<Plan> {
+        let question = self.too_late.as_ref()?;
         let DelayDistribution::Constant { micros } = question.plan.network.delay else { return None };
         // Keep the mean delay, so that the script's faults still hit the events that they were timed for.
         let delay = DelayDistribution::Uniform { min: micros / 2, max: micros.saturating_add(micros / 2) };
         let network = Network { delay, ..question.plan.network };
         (1..=SEEDS_TRIED).map(|seed| Plan::clone(&question.plan).network(network).seed(seed)).find(|plan| {
             let tried =
-                Shown::with_plan(self.run.entry, plan.clone(), TooLateCurve::event_limit(question.last_event), 0);
+                Shown::with_plan(shown.run.entry, plan.clone(), TooLateCurve::event_limit(question.last_event), 0);
             violation_event(tried.recording(), question.property).is_some()
         })
     }
 
     /// After a message: a changed run gets its own curve, and another run or program ends the question.
-    pub(in crate::session) fn refresh_too_late(&mut self) {
-        let Some(question) = self.workspace.labs.too_late.take() else { return };
-        let (recording, branch) = (self.recording(), self.run.branch);
+    pub(in crate::session) fn refresh_too_late(&mut self, shown: &Shown) {
+        let Some(question) = self.too_late.take() else { return };
+        let (recording, branch) = (shown.recording(), shown.run.branch);
         let (plan, violation) = (recording.plan().clone(), violation_event(recording, question.property));
-        if question.run_serial != self.run.opened || question.plan.program != plan.program {
+        if question.run_serial != shown.run.opened || question.plan.program != plan.program {
             return;
         }
-        if !self.is_watched()
+        if !shown.is_watched()
             || (question.branch, question.violation_event, &question.plan) == (branch, violation, &plan)
         {
-            self.workspace.labs.too_late = Some(question);
+            self.too_late = Some(question);
         } else if question.curve.is_some() {
             let last_event = violation.unwrap_or(question.last_event.clamp(recording.first(), recording.last()));
-            self.workspace.labs.too_late =
-                Some(TooLateQuestion { branch, plan, violation_event: violation, last_event, ..question });
-            self.update_too_late(TooLateMessage::ShowCurve(None));
+            self.too_late = Some(TooLateQuestion { branch, plan, violation_event: violation, last_event, ..question });
+            self.show_curve(None, shown);
         }
     }
 
     /// When it was too late, if somebody has asked that of the shown run. No single process can know it.
-    pub fn too_late_view(&self) -> Option<TooLateView> {
-        let question = self.workspace.labs.too_late.as_ref().filter(|_| self.lens.process.is_none())?;
-        let (recording, playhead) = (self.recording(), self.playback.event.min(question.last_event));
+    pub(crate) fn too_late_view(&self, shown: &Shown) -> Option<TooLateView> {
+        let question = self.too_late.as_ref().filter(|_| shown.lens.process.is_none())?;
+        let (recording, playhead) = (shown.recording(), shown.playback.event.min(question.last_event));
         let property = &recording.algorithm().properties().get(usize::from(question.property))?.name;
         let question_view = TooLateView {
             sentence: format!("Violated: “{property}”. Go back to the step from which on that was likely."),
@@ -251,26 +222,41 @@ impl Session {
             too_late_event: event,
             violation_percents,
             playhead_caption,
-            choices: self.choices_after_curve(question, event),
+            choices: choices_after_curve(shown, question, event),
             ..question_view
         })
     }
 
-    fn choices_after_curve(&self, question: &TooLateQuestion, too_late: Option<u32>) -> Vec<(String, SessionMessage)> {
+    fn show_curve(&mut self, guess: Option<u32>, shown: &Shown) {
+        let Some(question) = &mut self.too_late else { return };
+        let run = shown.recording();
+        let curve =
+            TooLateCurve::sample(|event| run.world_at(event), question.property, run.first(), question.last_event);
+        (question.guessed_event, question.curve) = (guess, Some(curve));
         if question.is_solved() {
-            return vec![("Back to the run".to_owned(), TooLateMessage::Close.into())];
+            self.badges |= TOO_LATE_BADGE;
         }
-        let mut choices = Vec::new();
-        if let Some(event) = too_late.filter(|event| *event != self.playback.event) {
-            choices.push(("Go there".to_owned(), PlaybackMessage::Seek(event).into()));
-        }
-        if let Some(rule) = question.plan.broken_rules().next() {
-            let restore_rule = RunMessage::Configure(SetupMessage::Variant(rule.to_owned(), false));
-            choices.push(("With the rule".to_owned(), restore_rule.into()));
-        }
-        if question.branch == 0 && matches!(question.plan.network.delay, DelayDistribution::Constant { .. }) {
-            choices.push(("Let delays vary".to_owned(), TooLateMessage::VaryDelays.into()));
-        }
-        choices
     }
+}
+
+fn choices_after_curve(
+    shown: &Shown,
+    question: &TooLateQuestion,
+    too_late: Option<u32>,
+) -> Vec<(String, SessionMessage)> {
+    if question.is_solved() {
+        return vec![("Back to the run".to_owned(), TooLateMessage::Close.into())];
+    }
+    let mut choices = Vec::new();
+    if let Some(event) = too_late.filter(|event| *event != shown.playback.event) {
+        choices.push(("Go there".to_owned(), PlaybackMessage::Seek(event).into()));
+    }
+    if let Some(rule) = question.plan.broken_rules().next() {
+        let restore_rule = RunMessage::Configure(SetupMessage::Variant(rule.to_owned(), false));
+        choices.push(("With the rule".to_owned(), restore_rule.into()));
+    }
+    if question.branch == 0 && matches!(question.plan.network.delay, DelayDistribution::Constant { .. }) {
+        choices.push(("Let delays vary".to_owned(), TooLateMessage::VaryDelays.into()));
+    }
+    choices
 }

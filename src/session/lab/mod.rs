@@ -1,29 +1,11 @@
 //! The laboratory that is open over the run.
 
-mod late;
+pub(in crate::session) mod late;
 
-pub use late::{TooLateMessage, TooLateView};
-
-use crate::lab::{Badges, Lab, LabKind, Move, TOO_LATE_LINK};
-use crate::session::session::Session;
-use crate::session::{Panel, PresentMessage, SessionMessage};
-
-/// Messages to the laboratories.
-#[derive(Clone, Debug, PartialEq)]
-pub enum LabMessage {
-    /// Shows a laboratory. The one that was open last keeps its state.
-    Show(LabKind),
-    /// Opens the laboratory that a URL fragment names.
-    Open(String),
-    Play(Move),
-    Undo,
-    /// Begins or ends a presentation, and stays in the laboratory.
-    TogglePresentation,
-    /// Opens the search, which finds these moves by their names as long as it is open.
-    Search(Vec<(String, SessionMessage)>),
-    /// Message to “When was it too late?”, which is shown below a run instead of covering it.
-    TooLate(TooLateMessage),
-}
+use crate::lab::{Badges, Lab, TOO_LATE_LINK};
+use crate::session::message::{LabMessage, Panel, PresentMessage, TooLateMessage};
+use crate::session::response::{Response, SessionChange};
+use crate::session::shown::Shown;
 
 /// Laboratories of a session.
 #[derive(Default)]
@@ -37,32 +19,37 @@ pub struct Labs {
     pub(in crate::session) too_late: Option<late::TooLateQuestion>,
 }
 
-impl Session {
-    pub(in crate::session) fn update_lab(&mut self, message: LabMessage) {
-        let labs = &mut self.workspace.labs;
-        match (message, &mut labs.open) {
-            (LabMessage::TooLate(message), _) => return self.update_too_late(message),
+impl Labs {
+    pub(in crate::session) fn update(&mut self, message: LabMessage, shown: &Shown) -> Response {
+        match (message, &mut self.open) {
+            (LabMessage::TooLate(message), _) => return self.update_too_late(message, shown),
             (LabMessage::Open(link), _) if link == TOO_LATE_LINK => {
-                return self.update_too_late(TooLateMessage::OpenExample);
+                return self.update_too_late(TooLateMessage::OpenExample, shown);
             }
-            (LabMessage::Search(moves), _) => return self.open_lab_search(moves),
             (LabMessage::Show(kind), Some(lab)) if lab.kind == kind => {}
             (LabMessage::Show(kind), open) => *open = Some(Lab::new(kind)),
             (LabMessage::Open(link), open) => match Lab::from_link(&link) {
                 Some(lab) => *open = Some(lab),
-                None => return self.refuse("This link to a laboratory is damaged: choose one under Learn.".to_owned()),
+                None => {
+                    return Response::refuse(
+                        "This link to a laboratory is damaged: choose one under Learn.".to_owned(),
+                    );
+                }
             },
-            (_, None) => return,
-            (LabMessage::Play(lab_move), Some(lab)) => labs.badges |= lab.play(lab_move),
+            // The session sends a search to Explore.
+            (LabMessage::Search(_), _) | (_, None) => return Response::default(),
+            (LabMessage::Play(lab_move), Some(lab)) => self.badges |= lab.play(lab_move),
             (LabMessage::Undo, Some(lab)) => lab.undo(),
-            (LabMessage::TogglePresentation, _) => self.update_presentation(PresentMessage::Toggle),
+            (LabMessage::TogglePresentation, Some(lab)) => {
+                return Response::default().then(PresentMessage::Toggle).then(LabMessage::Show(lab.kind));
+            }
         }
-        self.workspace.labs.link = self.workspace.labs.open.as_ref().map(Lab::link).unwrap_or_default();
-        (self.view.panel, self.playback.playing) = (Panel::Lab, false);
+        self.link = self.open.as_ref().map(Lab::link).unwrap_or_default();
+        Response::with_changes([SessionChange::ShowPanel(Panel::Lab)])
     }
 
     /// Fragment of the address, while a laboratory is shown.
-    pub fn lab_link(&self) -> Option<&str> {
-        (self.view.panel == Panel::Lab).then_some(&self.workspace.labs.link)
+    pub(crate) fn lab_link(&self, shown: &Shown) -> Option<&str> {
+        (shown.view.panel == Panel::Lab).then_some(&self.link)
     }
 }

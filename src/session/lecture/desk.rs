@@ -3,58 +3,13 @@
 use std::rc::Rc;
 
 use crate::lesson::Lecture;
-use crate::session::Panel;
-use crate::session::lecture::edit::LectureField;
+use crate::session::drawing::draw::DrawingPanel;
 use crate::session::lecture::place::{PausedLecture, RunIdentity, StepProgress};
 use crate::session::lecture::votes::Votes;
-use crate::session::session::Session;
-
-/// Messages to lectures.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LectureMessage {
-    /// The file of shipped lectures has arrived. `None`: fetching it failed.
-    Loaded(Option<String>),
-    /// Lectures of the person's own, as the browser has kept them.
-    RestoreSaved(String),
-    /// A lecture that somebody has sent, as a link or as the text of a file.
-    Import(String),
-    /// Shows the steps of a lecture. `None` hides them.
-    Select(Option<LectureId>),
-    /// Presents a lecture from its beginning.
-    Present(LectureId),
-    /// Goes on where the last lecture was left.
-    Resume,
-    /// Creates a lecture, with what is shown as its first step.
-    New,
-    /// Copies a shipped lecture to the person's own.
-    Copy(LectureId),
-    /// Deletes one of the person's own lectures, by its index.
-    Delete(u16),
-    /// Restores the lecture that was deleted last.
-    UndoDelete,
-    /// Adds what is shown as a step to the selected lecture, else to the newest, else to a new one.
-    AddShown,
-    /// Adds the drawing of *Draw* to the same lecture as `AddShown` would.
-    AddDrawing,
-    /// Removes the step with this index from the selected lecture.
-    RemoveStep(u16),
-    /// Moves the step with this index by an offset.
-    MoveStep(u16, i8),
-    SetField(LectureField, String),
-    /// Adds a number of votes to the answer with this index, in the last round of voting.
-    AddVotes(u16, i16),
-    /// Begins another round of voting.
-    VoteAgain,
-}
-
-/// Identifies a lecture: by its index in its list, or by its lesson.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LectureId {
-    Shipped(u16),
-    Own(u16),
-    /// The parts of a lesson, by its id.
-    Lesson(String),
-}
+use crate::session::lesson::learning::Learning;
+use crate::session::message::{LectureId, LectureMessage, Panel};
+use crate::session::run::stage::Stage;
+use crate::session::shown::Shown;
 
 /// Lecture that is being given. A slide with its question precedes the steps, and one with its takeaway follows them.
 #[derive(Clone, Debug)]
@@ -129,67 +84,81 @@ impl LectureLibrary {
         }
         &self.shipped
     }
-}
 
-impl Session {
-    pub(in crate::session) fn update_lecture(&mut self, message: LectureMessage) {
+    pub(in crate::session) fn update(
+        &mut self,
+        message: LectureMessage,
+        stage: &mut Stage<'_>,
+        learning: &mut Learning,
+        drawing: &DrawingPanel,
+    ) {
         match message {
             LectureMessage::Loaded(text) => {
                 let all = text.map(|text| Lecture::read_all(&text)).unwrap_or_default();
-                self.workspace.lectures.has_load_failed = all.is_empty();
-                self.workspace.lectures.shipped = all;
+                self.has_load_failed = all.is_empty();
+                self.shipped = all;
             }
-            LectureMessage::RestoreSaved(text) => self.workspace.lectures.own = Lecture::read_all(&text),
-            LectureMessage::Import(text) => self.import_lecture(&text),
+            LectureMessage::RestoreSaved(text) => self.own = Lecture::read_all(&text),
+            LectureMessage::Import(text) => self.import_lecture(&text, stage),
             LectureMessage::Select(lecture_id) => {
-                self.workspace.lectures.selected = lecture_id;
-                self.view.panel = Panel::Learn;
+                self.selected = lecture_id;
+                stage.view.panel = Panel::Learn;
             }
-            LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id) {
-                Some(lecture) => self.present_lecture(OpenLecture::new(Rc::new(lecture), 0), self.wants_notes_window()),
-                None => self.refuse("This lecture is not here. Learn lists those that are.".to_owned()),
+            LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id, learning) {
+                Some(lecture) => self.present_lecture(
+                    OpenLecture::new(Rc::new(lecture), 0),
+                    self.wants_notes_window(stage),
+                    stage,
+                    learning,
+                ),
+                None => stage.refuse("This lecture is not here. Learn lists those that are.".to_owned()),
             },
-            LectureMessage::Resume => self.resume_lecture(),
-            LectureMessage::AddVotes(answer, by) => self.add_votes(answer, by),
-            LectureMessage::VoteAgain => self.vote_again(),
-            message => self.edit_lecture(message),
+            LectureMessage::Resume => self.resume_lecture(stage, learning),
+            LectureMessage::AddVotes(answer, by) => self.add_votes(answer, by, stage),
+            LectureMessage::VoteAgain => self.vote_again(stage),
+            message => self.edit_lecture(message, stage, learning, drawing),
         }
     }
 
-    pub(in crate::session) fn lecture(&self, lecture_id: &LectureId) -> Option<Lecture> {
-        let library = &self.workspace.lectures;
+    pub(in crate::session) fn lecture(&self, lecture_id: &LectureId, learning: &Learning) -> Option<Lecture> {
         match lecture_id {
-            LectureId::Shipped(index) => library.shipped().get(usize::from(*index)).cloned(),
-            LectureId::Own(index) => library.own.get(usize::from(*index)).cloned(),
-            LectureId::Lesson(id) => self.workspace.learning.lessons().get(id).map(Lecture::of_lesson),
+            LectureId::Shipped(index) => self.shipped().get(usize::from(*index)).cloned(),
+            LectureId::Own(index) => self.own.get(usize::from(*index)).cloned(),
+            LectureId::Lesson(id) => learning.lessons().get(id).map(Lecture::of_lesson),
         }
     }
 
     /// Whether the page is to fetch the lectures that ship.
-    pub fn wants_lectures(&self) -> bool {
-        let library = &self.workspace.lectures;
-        self.view.panel == Panel::Learn && library.shipped.is_empty() && !library.has_load_failed
+    pub(crate) fn wants_lectures(&self, shown: &Shown) -> bool {
+        shown.view.panel == Panel::Learn && self.shipped.is_empty() && !self.has_load_failed
     }
 
-    fn import_lecture(&mut self, text: &str) {
+    pub(in crate::session) fn import_lecture(&mut self, text: &str, stage: &mut Stage<'_>) {
         let parsed = if Lecture::is_link(text) { Lecture::from_link(text) } else { Lecture::read(text) };
         match parsed {
             Ok(lecture) => {
-                self.add_own_lecture(lecture);
-                self.notify("The lecture is among yours now.".to_owned());
+                self.add_own_lecture(lecture, stage);
+                stage.notify("The lecture is among yours now.".to_owned());
             }
-            Err(error) => self.refuse(format!("Not opened: {error}.")),
+            Err(error) => stage.refuse(format!("Not opened: {error}.")),
         }
     }
 
     /// Puts a lecture at the beginning of the person's own, and shows its steps.
-    pub(in crate::session) fn add_own_lecture(&mut self, lecture: Lecture) {
-        let library = &mut self.workspace.lectures;
-        library.own.retain(|own| *own != lecture);
-        library.own.insert(0, lecture);
-        library.selected = Some(LectureId::Own(0));
-        library.bump_revision();
-        self.view.panel = Panel::Learn;
-        self.playback.playing = false;
+    pub(in crate::session) fn add_own_lecture(&mut self, lecture: Lecture, stage: &mut Stage<'_>) {
+        self.own.retain(|own| *own != lecture);
+        self.own.insert(0, lecture);
+        self.selected = Some(LectureId::Own(0));
+        self.bump_revision();
+        stage.view.panel = Panel::Learn;
+        stage.playback.playing = false;
+    }
+
+    /// Whether the notes window should be open. It stays open while a lecture is paused.
+    pub(crate) fn wants_notes_window(&self, shown: &Shown) -> bool {
+        match shown.view.presenting {
+            Some(presenting) => presenting.shows_notes,
+            None => self.interrupted.as_ref().is_some_and(|paused| paused.shows_notes),
+        }
     }
 }

@@ -5,20 +5,20 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
 use crate::scene::drawing::{Blanks, DrawingOptions, drawing};
 use crate::session::DrawingPanel;
-use crate::session::session::Session;
+use crate::session::lecture::desk::LectureLibrary;
 
 /// Size at which a drawing is laid out, px. Enlarged from there to the smallest projector, its text is 22 px high.
 const SLIDE_SIZE: (f32, f32) = (580.0, 340.0);
 
-impl Session {
+impl LectureLibrary {
     /// URL fragment of the drawing that the current step shows.
-    pub fn lecture_drawing_link(&self) -> Option<&str> {
+    pub(crate) fn lecture_drawing_link(&self) -> Option<&str> {
         let LectureItem::SharedLink { link, .. } = &self.lecture_step()?.show else { return None };
         DrawingPanel::is_link(link).then_some(link)
     }
 
     /// Title and picture of the drawing that the current step shows. The picture is small, and is to be enlarged.
-    pub fn lecture_drawing(&self) -> Option<(&str, DisplayList)> {
+    pub(crate) fn lecture_drawing(&self) -> Option<(&str, DisplayList)> {
         let LectureItem::SharedLink { title, link } = &self.lecture_step()?.show else { return None };
         let panel = DrawingPanel::from_link(link)?;
         let (stamps, blanks) = (panel.sheet(false).stamps, panel.blanks);
@@ -26,15 +26,14 @@ impl Session {
             DrawingOptions { stamps, blanks, letters: blanks != Blanks::None, cuts: true, ..DrawingOptions::default() };
         Some((title, drawing(&panel.run, &options, &FontTable, SLIDE_SIZE).0))
     }
+}
 
-    /// The drawing of the *Draw* panel as a lecture item, or why it cannot be one.
-    pub(in crate::session) fn drawing_item(&self) -> Result<LectureItem, &'static str> {
-        let panel = &self.workspace.drawing;
-        if panel.run.events.is_empty() || panel.refused.is_some() {
-            return Err("There is no drawing yet: make one in Draw.");
-        }
-        let link = panel.link().ok_or("This drawing is too large for a lecture: save it as a picture.")?;
-        let title = if panel.run.title.is_empty() { "A drawing" } else { &panel.run.title };
-        Ok(LectureItem::SharedLink { title: title.to_owned(), link })
+/// The drawing of the *Draw* panel as a lecture item, or why it cannot be one.
+pub(in crate::session) fn drawing_item(drawing: &DrawingPanel) -> Result<LectureItem, &'static str> {
+    if drawing.run.events.is_empty() || drawing.refused.is_some() {
+        return Err("There is no drawing yet: make one in Draw.");
     }
+    let link = drawing.link().ok_or("This drawing is too large for a lecture: save it as a picture.")?;
+    let title = if drawing.run.title.is_empty() { "A drawing" } else { &drawing.run.title };
+    Ok(LectureItem::SharedLink { title: title.to_owned(), link })
 }

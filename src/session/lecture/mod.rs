@@ -4,12 +4,8 @@ pub(in crate::session) mod desk;
 pub(in crate::session) mod drawing;
 pub(in crate::session) mod edit;
 pub(in crate::session) mod give;
-// Only the page has a notes window and a tab to reload.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-pub(in crate::session) mod notes;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(in crate::session) mod place;
-#[cfg(test)]
-mod tests;
+pub(crate) mod presentation;
 pub(in crate::session) mod view;
 pub(in crate::session) mod votes;

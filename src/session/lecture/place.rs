@@ -5,26 +5,20 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::lesson::Lecture;
-use crate::session::lecture::desk::{LectureId, LectureMessage, OpenLecture};
+use crate::session::Phase;
+use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
 use crate::session::lecture::votes::Votes;
-use crate::session::session::Session;
+use crate::session::lesson::learning::Learning;
+use crate::session::message::{LectureMessage, PresentMessage, SpeakerMessage};
+use crate::session::questions::asked::{play_on_without_answer, refresh_question};
+use crate::session::questions::exercise::go_to_own_question;
+use crate::session::response::Response;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::{Phase, PresentMessage};
 use crate::sim::Plan;
 
 /// The latest event that a bookmark may name. It bounds the work of restoring one.
 const MAX_EVENT: u32 = 100_000;
-
-/// Messages about the speaker's place and notes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SpeakerMessage {
-    /// Presents a lecture from the step with this index.
-    PresentFrom(LectureId, u16),
-    /// Restores the [`Bookmark`] that the tab stored before it was reloaded.
-    Restore(String),
-    /// The notes window was closed, or the browser refused to open it.
-    NotesClosed { was_blocked: bool },
-}
 
 /// How far the speaker has come within a step. The default is the beginning of the step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -104,17 +98,16 @@ struct Place {
 
 impl Bookmark {
     /// The bookmark of the lecture that is being given or is paused.
-    pub fn of(session: &Session) -> Option<Bookmark> {
-        let library = &session.workspace.lectures;
+    pub fn of(library: &LectureLibrary, shown: &Shown) -> Option<Bookmark> {
         let (open, progress, keeps_run, shows_notes) = match (&library.open, &library.interrupted) {
             (Some(open), _) => {
-                let is_changed = open.step_run.as_ref() != Some(&RunIdentity::of(session));
-                let shows_notes = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
-                (open, session.step_progress(open), is_changed && open.waiting.is_none(), shows_notes)
+                let is_changed = open.step_run.as_ref() != Some(&RunIdentity::of(shown));
+                let shows_notes = shown.view.presenting.is_some_and(|presenting| presenting.shows_notes);
+                (open, step_progress(shown, open), is_changed && open.waiting.is_none(), shows_notes)
             }
             (None, Some(paused)) => {
-                let keeps_run = session.is_at_paused_lecture();
-                let progress = if keeps_run { session.step_progress(&paused.open) } else { paused.progress };
+                let keeps_run = library.is_at_paused_lecture(shown);
+                let progress = if keeps_run { step_progress(shown, &paused.open) } else { paused.progress };
                 (&paused.open, progress, keeps_run, paused.shows_notes)
             }
             (None, None) => return None,
@@ -135,123 +128,131 @@ impl Bookmark {
     }
 }
 
-impl Session {
-    pub(in crate::session) fn update_speaker(&mut self, message: SpeakerMessage) {
+impl LectureLibrary {
+    pub(in crate::session) fn update_speaker(
+        &mut self,
+        message: SpeakerMessage,
+        stage: &mut Stage<'_>,
+        learning: &Learning,
+    ) -> Response {
         match message {
             SpeakerMessage::PresentFrom(lecture_id, index) => {
-                let Some(lecture) = self.lecture(&lecture_id) else {
-                    return self.update(LectureMessage::Present(lecture_id));
+                let Some(lecture) = self.lecture(&lecture_id, learning) else {
+                    return Response::send(LectureMessage::Present(lecture_id));
                 };
                 let step_number = (usize::from(index) + 1).min(lecture.steps.len());
                 let open = OpenLecture::new(Rc::new(lecture), step_number);
-                self.workspace.lectures.interrupted = Some(PausedLecture {
+                self.interrupted = Some(PausedLecture {
                     open,
                     progress: StepProgress::default(),
                     run_serial: None,
-                    shows_notes: self.wants_notes_window(),
+                    shows_notes: self.wants_notes_window(stage),
                 });
-                self.update(LectureMessage::Resume);
+                return Response::send(LectureMessage::Resume);
             }
             SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
-                Some(bookmark) => self.restore_bookmark(bookmark),
+                Some(bookmark) => return self.restore_bookmark(bookmark, stage),
                 None => {
-                    self.refuse("Orrery couldn't restore your place in the lecture. Open it from Learn.".to_owned())
+                    stage.refuse("Orrery couldn't restore your place in the lecture. Open it from Learn.".to_owned())
                 }
             },
             SpeakerMessage::NotesClosed { was_blocked } => {
-                self.view.presenting.iter_mut().for_each(|presenting| presenting.shows_notes = false);
-                self.workspace.lectures.interrupted.iter_mut().for_each(|paused| paused.shows_notes = false);
+                stage.view.presenting.iter_mut().for_each(|presenting| presenting.shows_notes = false);
+                self.interrupted.iter_mut().for_each(|paused| paused.shows_notes = false);
                 if was_blocked {
-                    self.refuse("The browser blocked the notes window. Press N, or allow pop-ups.".to_owned());
+                    stage.refuse("The browser blocked the notes window. Press N, or allow pop-ups.".to_owned());
                 }
             }
         }
+        Response::default()
     }
 
-    fn restore_bookmark(&mut self, Bookmark { lecture, place }: Bookmark) {
+    fn restore_bookmark(&mut self, Bookmark { lecture, place }: Bookmark, stage: &mut Stage<'_>) -> Response {
         let mut open = OpenLecture::new(lecture, place.step_number);
         // The run that the address names may still be loading, in which case it gets the next serial number.
-        let serial = self.run.opened + u32::from(self.run.is_placeholder);
+        let serial = stage.run.opened + u32::from(stage.run.is_placeholder);
         // The address doesn't say whether an answer was revealed, so a paused step is shown again unless its run was
         // changed.
         open.waiting = Some(place.progress).filter(|progress| place.is_paused && *progress != StepProgress::default());
         let run_serial = place.keeps_run.then_some(serial);
-        let library = &mut self.workspace.lectures;
-        library.votes = place.votes;
-        library.interrupted =
+        self.votes = place.votes;
+        self.interrupted =
             Some(PausedLecture { open, progress: place.progress, run_serial, shows_notes: place.shows_notes });
         if !place.is_paused {
-            self.update(LectureMessage::Resume);
+            return Response::send(LectureMessage::Resume);
         }
-    }
-
-    fn step_progress(&self, open: &OpenLecture) -> StepProgress {
-        if let Some(waiting) = open.waiting {
-            return waiting;
-        }
-        if open.step_run.as_ref() != Some(&RunIdentity::of(self)) {
-            // Events of a changed run mean nothing in the step's own run.
-            return StepProgress::default();
-        }
-        let question = self.questions.active.as_ref();
-        StepProgress {
-            event: (!self.playback.playing).then_some(self.playback.event),
-            own_question: question.filter(|active| active.question.scenario.is_empty()).map(|active| active.index),
-            is_revealed: question.is_some_and(|active| matches!(active.phase, Phase::Running | Phase::Told)),
-        }
-    }
-
-    /// Moves on to `progress` in a step that has just been shown.
-    pub(super) fn catch_up(&mut self, progress: StepProgress) {
-        if progress == StepProgress::default() {
-            return;
-        }
-        let settle = |session: &mut Session| {
-            session.skip_playback();
-            session.refresh_question(&PresentMessage::On.into());
-        };
-        if let Some(index) = progress.own_question.filter(|_| !self.questions.exercise.questions.is_empty()) {
-            self.go_to_own_question(index);
-            settle(self);
-        }
-        if progress.is_revealed {
-            self.play_on_without_answer();
-            settle(self);
-        }
-        if let Some(event) = progress.event {
-            let event = event.min(self.reveal_limit().unwrap_or(MAX_EVENT));
-            self.recording_mut().record_to(event + 1);
-            self.seek(event);
-        }
+        Response::default()
     }
 
     /// Pauses the lecture when the presentation ends, so that it can be continued.
-    pub(in crate::session) fn leave_lecture(&mut self, shows_notes: bool) {
-        let Some(open) = self.workspace.lectures.open.take() else { return };
+    pub(in crate::session) fn leave_lecture(&mut self, shows_notes: bool, stage: &mut Stage<'_>) {
+        let Some(open) = self.open.take() else { return };
         if !(1..=open.lecture.steps.len()).contains(&open.step_number) {
             return;
         }
-        self.notify(format!("The lecture is paused at step {}. Press Shift+P to continue.", open.step_number));
-        let (progress, run_serial) = (self.step_progress(&open), Some(self.run.opened));
-        self.workspace.lectures.interrupted = Some(PausedLecture { open, progress, run_serial, shows_notes });
+        stage.notify(format!("The lecture is paused at step {}. Press Shift+P to continue.", open.step_number));
+        let (progress, run_serial) = (step_progress(stage, &open), Some(stage.run.opened));
+        self.interrupted = Some(PausedLecture { open, progress, run_serial, shows_notes });
     }
 
     /// Whether the run is still the one that was shown when a lecture was paused.
-    pub(in crate::session) fn is_at_paused_lecture(&self) -> bool {
-        let run_serial = self.workspace.lectures.interrupted.as_ref().and_then(|paused| paused.run_serial);
-        run_serial == Some(self.run.opened + u32::from(self.run.is_placeholder))
+    pub(in crate::session) fn is_at_paused_lecture(&self, shown: &Shown) -> bool {
+        let run_serial = self.interrupted.as_ref().and_then(|paused| paused.run_serial);
+        run_serial == Some(shown.run.opened + u32::from(shown.run.is_placeholder))
     }
 
     /// Continues the paused lecture. If its run is still shown, the speaker's changes to that run stay.
-    pub(in crate::session) fn resume_lecture(&mut self) {
-        let keeps_run = self.is_at_paused_lecture();
-        let Some(PausedLecture { mut open, progress, shows_notes, .. }) = self.workspace.lectures.interrupted.take()
-        else {
-            return self.refuse("No lecture is paused. You can start one from Learn.".to_owned());
+    pub(in crate::session) fn resume_lecture(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
+        let keeps_run = self.is_at_paused_lecture(stage);
+        let Some(PausedLecture { mut open, progress, shows_notes, .. }) = self.interrupted.take() else {
+            return stage.refuse("No lecture is paused. You can start one from Learn.".to_owned());
         };
         if !keeps_run {
             open.waiting = Some(progress);
         }
-        self.present_lecture(open, shows_notes);
+        self.present_lecture(open, shows_notes, stage, learning);
     }
+}
+
+fn step_progress(shown: &Shown, open: &OpenLecture) -> StepProgress {
+    if let Some(waiting) = open.waiting {
+        return waiting;
+    }
+    if open.step_run.as_ref() != Some(&RunIdentity::of(shown)) {
+        // Events of a changed run mean nothing in the step's own run.
+        return StepProgress::default();
+    }
+    let question = shown.questions.active.as_ref();
+    StepProgress {
+        event: (!shown.playback.playing).then_some(shown.playback.event),
+        own_question: question.filter(|active| active.question.scenario.is_empty()).map(|active| active.index),
+        is_revealed: question.is_some_and(|active| matches!(active.phase, Phase::Running | Phase::Told)),
+    }
+}
+
+/// Moves on to `progress` in a step that has just been shown.
+pub(super) fn catch_up(stage: &mut Stage<'_>, learning: &Learning, progress: StepProgress) {
+    if progress == StepProgress::default() {
+        return;
+    }
+
+    if let Some(index) = progress.own_question.filter(|_| !stage.questions.exercise.questions.is_empty()) {
+        go_to_own_question(stage, index);
+        settle_question(stage, learning);
+    }
+    if progress.is_revealed {
+        play_on_without_answer(stage);
+        settle_question(stage, learning);
+    }
+    if let Some(event) = progress.event {
+        let event = event.min(stage.reveal_limit().unwrap_or(MAX_EVENT));
+        stage.recording_mut().record_to(event + 1);
+        stage.seek(event);
+    }
+}
+
+/// Skips the playback that is under way, and lets the question take its next phase.
+fn settle_question(stage: &mut Stage<'_>, learning: &Learning) {
+    learning.skip_to_outcome(stage);
+    refresh_question(stage, &PresentMessage::On.into());
 }

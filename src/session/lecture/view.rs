@@ -3,8 +3,11 @@
 use crate::catalog;
 use crate::lesson::{Lecture, LectureItem, LectureStep, parse_lesson_step};
 use crate::question::QuestionRef;
-use crate::session::lecture::desk::LectureId;
-use crate::session::session::Session;
+use crate::session::lecture::desk::LectureLibrary;
+use crate::session::lesson::learning::Learning;
+use crate::session::lesson::view::beat_prompt;
+use crate::session::message::LectureId;
+use crate::session::shown::Shown;
 
 /// Lecture in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,10 +42,9 @@ pub struct SpeakerView {
     pub next_title: String,
 }
 
-impl Session {
+impl LectureLibrary {
     /// The lectures of the person's own, then those that ship.
-    pub fn lecture_list(&self) -> (Vec<LectureRow>, Vec<LectureRow>) {
-        let library = &self.workspace.lectures;
+    pub(crate) fn lecture_list(&self) -> (Vec<LectureRow>, Vec<LectureRow>) {
         let row = |lecture: &Lecture, id: LectureId| LectureRow {
             id,
             title: lecture.title.clone(),
@@ -50,43 +52,41 @@ impl Session {
             step_count: lecture.steps.len(),
             minutes: lecture.total_minutes(),
         };
-        let own = (0..).zip(&library.own).map(|(index, lecture)| row(lecture, LectureId::Own(index)));
-        let shipped = (0..).zip(library.shipped()).map(|(index, lecture)| row(lecture, LectureId::Shipped(index)));
+        let own = (0..).zip(&self.own).map(|(index, lecture)| row(lecture, LectureId::Own(index)));
+        let shipped = (0..).zip(self.shipped()).map(|(index, lecture)| row(lecture, LectureId::Shipped(index)));
         (own.collect(), shipped.collect())
     }
 
     /// The lecture whose steps are looked at.
-    pub fn lecture_view(&self) -> Option<LectureView> {
-        let id = self.workspace.lectures.selected.clone()?;
-        let lecture = self.lecture(&id)?;
-        let titles = lecture.steps.iter().map(|step| self.step_title(step)).collect();
+    pub(in crate::session) fn lecture_view(&self, shown: &Shown, learning: &Learning) -> Option<LectureView> {
+        let id = self.selected.clone()?;
+        let lecture = self.lecture(&id, learning)?;
+        let titles = lecture.steps.iter().map(|step| step_title(shown, learning, step)).collect();
         let link = lecture.to_link();
         Some(LectureView { id, lecture, step_titles: titles, link })
     }
 
     /// Title of the lecture that was left before its end, and the step at which it was left.
-    pub fn interrupted_lecture(&self) -> Option<(&str, usize)> {
-        self.workspace
-            .lectures
-            .interrupted
+    pub(crate) fn interrupted_lecture(&self) -> Option<(&str, usize)> {
+        self.interrupted
             .as_ref()
             .map(|interrupted| (interrupted.open.lecture.title.as_str(), interrupted.open.step_number))
     }
 
     /// Whether a lecture was deleted last, and can be put back.
-    pub fn has_deleted_lecture(&self) -> bool {
-        self.workspace.lectures.last_deleted.is_some()
+    pub(crate) fn has_deleted_lecture(&self) -> bool {
+        self.last_deleted.is_some()
     }
 
     /// Notes for the speaker, while a lecture is given.
-    pub fn speaker_view(&self) -> Option<SpeakerView> {
-        let open = self.workspace.lectures.open.as_ref()?;
+    pub(in crate::session) fn speaker_view(&self, shown: &Shown, learning: &Learning) -> Option<SpeakerView> {
+        let open = self.open.as_ref()?;
         let lecture = &open.lecture;
         let step_count = lecture.steps.len();
         let title = |step_number: usize| match step_number.checked_sub(1).map(|place| lecture.steps.get(place)) {
             None if lecture.ask.is_empty() => lecture.title.clone(),
             None => lecture.ask.clone(),
-            Some(Some(step)) => self.step_title(step),
+            Some(Some(step)) => step_title(shown, learning, step),
             Some(None) if step_number == step_count + 1 => lecture.remember.clone(),
             Some(None) => String::new(),
         };
@@ -105,37 +105,37 @@ impl Session {
             next_title: title(open.step_number + 1),
         })
     }
+}
 
-    /// Title of a step. The text of a question is known only once its file is loaded.
-    pub(in crate::session) fn step_title(&self, step: &LectureStep) -> String {
-        let scenario_title = |path: &str| {
-            let target = QuestionRef::parse(path)?;
-            let entry = catalog::find(target.algorithm.as_deref()?)?;
-            Some(format!("{}: {}", entry.card.name, entry.scenario(&target.scenario)?.title))
-        };
-        let question = |path: &str| {
-            let target = QuestionRef::parse(path)?;
-            self.view.questions.by_reference(target.algorithm.as_deref()?, &target).cloned()
-        };
-        let known_title = match &step.show {
-            LectureItem::Question(path) => question(path).map(|question| question.ask).or_else(|| scenario_title(path)),
-            LectureItem::QuestionTurn(path) => {
-                let change = question(path).and_then(|question| Some(question.turn?.label));
-                change.or_else(|| scenario_title(path)).map(|label| format!("What if? {label}"))
-            }
-            LectureItem::Run(excerpt) => scenario_title(&excerpt.of),
-            LectureItem::Lesson(target) => {
-                let (id, part) = parse_lesson_step(target);
-                let lesson = self.workspace.learning.lessons().get(id);
-                let beat = lesson.and_then(|lesson| lesson.beats.get(usize::from(part)));
-                beat.map(|beat| self.beat_prompt(beat)).filter(|ask| !ask.is_empty())
-            }
-            LectureItem::SharedLink { title, .. } => Some(title.clone()),
-        };
-        known_title.unwrap_or_else(|| match &step.show {
-            LectureItem::Question(path) | LectureItem::QuestionTurn(path) | LectureItem::Lesson(path) => path.clone(),
-            LectureItem::Run(excerpt) => excerpt.of.clone(),
-            LectureItem::SharedLink { title, .. } => title.clone(),
-        })
-    }
+/// Title of a step. The text of a question is known only once its file is loaded.
+pub(in crate::session) fn step_title(shown: &Shown, learning: &Learning, step: &LectureStep) -> String {
+    let scenario_title = |path: &str| {
+        let target = QuestionRef::parse(path)?;
+        let entry = catalog::find(target.algorithm.as_deref()?)?;
+        Some(format!("{}: {}", entry.card.name, entry.scenario(&target.scenario)?.title))
+    };
+    let question = |path: &str| {
+        let target = QuestionRef::parse(path)?;
+        shown.view.questions.by_reference(target.algorithm.as_deref()?, &target).cloned()
+    };
+    let known_title = match &step.show {
+        LectureItem::Question(path) => question(path).map(|question| question.ask).or_else(|| scenario_title(path)),
+        LectureItem::QuestionTurn(path) => {
+            let change = question(path).and_then(|question| Some(question.turn?.label));
+            change.or_else(|| scenario_title(path)).map(|label| format!("What if? {label}"))
+        }
+        LectureItem::Run(excerpt) => scenario_title(&excerpt.of),
+        LectureItem::Lesson(target) => {
+            let (id, part) = parse_lesson_step(target);
+            let lesson = learning.lessons().get(id);
+            let beat = lesson.and_then(|lesson| lesson.beats.get(usize::from(part)));
+            beat.map(|beat| beat_prompt(shown, beat)).filter(|ask| !ask.is_empty())
+        }
+        LectureItem::SharedLink { title, .. } => Some(title.clone()),
+    };
+    known_title.unwrap_or_else(|| match &step.show {
+        LectureItem::Question(path) | LectureItem::QuestionTurn(path) | LectureItem::Lesson(path) => path.clone(),
+        LectureItem::Run(excerpt) => excerpt.of.clone(),
+        LectureItem::SharedLink { title, .. } => title.clone(),
+    })
 }

@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::model::Map;
-use crate::session::session::Session;
+use crate::session::lecture::desk::LectureLibrary;
+use crate::session::run::stage::Stage;
+use crate::session::shown::Shown;
 
 /// Most votes for one answer.
 const MAX_VOTES: u16 = 999;
@@ -21,12 +23,12 @@ pub struct VotesView {
     pub max_total: u16,
 }
 
-impl Session {
+impl LectureLibrary {
     /// Votes on the question that is shown, if the speaker wants to count them.
-    pub fn votes_view(&self) -> Option<VotesView> {
-        self.view.presenting.filter(|presenting| presenting.counts_votes)?;
-        let question = self.question_view()?;
-        let votes = self.workspace.lectures.votes.0.get(&question.ask);
+    pub(crate) fn votes_view(&self, shown: &Shown) -> Option<VotesView> {
+        shown.view.presenting.filter(|presenting| presenting.counts_votes)?;
+        let question = shown.question_view()?;
+        let votes = self.votes.0.get(&question.ask);
         let tally = |index: usize| -> Vec<u16> {
             let counted = |round: &Vec<u16>| round.get(index).copied().unwrap_or(0);
             votes.map_or_else(|| vec![0], |votes| votes.iter().map(counted).collect())
@@ -38,24 +40,24 @@ impl Session {
     }
 
     /// The votes on the question that is shown, and the number of its answers.
-    fn current_votes_mut(&mut self) -> Option<(&mut Vec<Vec<u16>>, usize)> {
-        let (ask, answer_count) = self.question_view().map(|question| (question.ask, question.answers.len()))?;
-        let votes = self.workspace.lectures.votes.0.get_or_insert_with(ask, || vec![vec![0; answer_count]]);
+    fn current_votes_mut(&mut self, shown: &Shown) -> Option<(&mut Vec<Vec<u16>>, usize)> {
+        let (ask, answer_count) = shown.question_view().map(|question| (question.ask, question.answers.len()))?;
+        let votes = self.votes.0.get_or_insert_with(ask, || vec![vec![0; answer_count]]);
         Some((votes, answer_count))
     }
 
-    pub(in crate::session) fn add_votes(&mut self, answer: u16, by: i16) {
-        let Some((votes, _)) = self.current_votes_mut() else {
-            return self.refuse("There is no question to vote on.".to_owned());
+    pub(in crate::session) fn add_votes(&mut self, answer: u16, by: i16, stage: &mut Stage<'_>) {
+        let Some((votes, _)) = self.current_votes_mut(stage) else {
+            return stage.refuse("There is no question to vote on.".to_owned());
         };
         if let Some(count) = votes.last_mut().and_then(|round| round.get_mut(usize::from(answer))) {
             *count = count.saturating_add_signed(by).min(MAX_VOTES);
         }
     }
 
-    pub(in crate::session) fn vote_again(&mut self) {
-        let Some((votes, answer_count)) = self.current_votes_mut() else {
-            return self.refuse("There is no question to vote on.".to_owned());
+    pub(in crate::session) fn vote_again(&mut self, stage: &mut Stage<'_>) {
+        let Some((votes, answer_count)) = self.current_votes_mut(stage) else {
+            return stage.refuse("There is no question to vote on.".to_owned());
         };
         if votes.len() > 1 {
             votes.remove(0);

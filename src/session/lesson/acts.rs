@@ -21,17 +21,15 @@ pub struct ActGroup {
     pub acts: Vec<(String, Action)>,
 }
 
-impl Shown {
-    /// Acts of these kinds that are possible now.
-    pub(in crate::session) fn possible_acts(&self, kinds: &[ActionKind]) -> Vec<ActGroup> {
-        let world = self.world();
-        let group = |action_kind: &ActionKind| {
-            let acts =
-                candidate_acts(&world, *action_kind).into_iter().filter(|(_, action)| world.refusal(action).is_none());
-            ActGroup { verb: *action_kind, acts: acts.take(MAX_OFFERED).collect() }
-        };
-        kinds.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
-    }
+/// Acts of these kinds that are possible now.
+pub(in crate::session) fn possible_acts(shown: &Shown, kinds: &[ActionKind]) -> Vec<ActGroup> {
+    let world = shown.world();
+    let group = |action_kind: &ActionKind| {
+        let acts =
+            candidate_acts(&world, *action_kind).into_iter().filter(|(_, action)| world.refusal(action).is_none());
+        ActGroup { verb: *action_kind, acts: acts.take(MAX_OFFERED).collect() }
+    };
+    kinds.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
 }
 
 pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(String, Action)> {

@@ -3,53 +3,40 @@
 use crate::causality::Frontier;
 use crate::lesson::{Exercise, Goal, Lesson, Task, TaskStatus, Work};
 use crate::question::notes_in;
-use crate::session::lesson::learning::OpenBeat;
+use crate::session::Phase;
+use crate::session::lesson::learning::{Learning, OpenBeat};
 use crate::session::lesson::reach::is_out_of_reach;
-use crate::session::message::SessionMessage;
-use crate::session::session::Session;
+use crate::session::message::{Panel, SessionMessage};
+use crate::session::questions::asked::skip_playback;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::{Panel, Phase};
 
-impl Shown {
-    /// Reason why a cut is not the requested one.
-    fn wrong_cut_reason(&self, cut: &Frontier) -> String {
-        let orphan_message = self.recording().causal_order().inconsistency(cut);
-        match orphan_message {
-            Some((sent, received)) => format!(
-                "{} has received at step {} what {} sends only at step {}, outside your cut. No moment is like that.",
-                received.process, received.event, sent.process, sent.event
-            ),
-            None => "Your cut could have been one moment, but it is not the one that was asked for.".to_owned(),
-        }
-    }
-}
-
-impl Session {
+impl Learning {
     /// Grades the open beat again after a message.
-    pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage) {
-        if self.view.panel != Panel::Learn {
+    pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage, stage: &mut Stage<'_>) {
+        if stage.view.panel != Panel::Learn {
             // Once the summary of a lesson is closed, Learn opens with its list again.
-            self.workspace.learning.finished_lesson = None;
+            self.finished_lesson = None;
         }
-        if matches!(message, SessionMessage::Lesson(_)) || self.workspace.learning.open.is_none() {
+        if matches!(message, SessionMessage::Lesson(_)) || self.open.is_none() {
             return;
         }
-        self.with_beat(|session, open| {
-            session.record_answer(open);
-            if message.changes_run() && open.phase == Phase::Open {
-                session.judge_task(open);
-            }
-            if message.changes_run() || matches!(message, SessionMessage::Playback(_)) {
-                session.refresh_reach(open);
-            }
-            session.stop_at_outcome(open);
-            session.refresh_beat_notes(open);
-        });
+        let Some(mut open) = self.take_beat(stage) else { return };
+        self.record_answer(&mut open, stage);
+        if message.handling().changes_run && open.phase == Phase::Open {
+            self.judge_task(&mut open, stage);
+        }
+        if message.handling().changes_run || matches!(message, SessionMessage::Playback(_)) {
+            self.refresh_reach(&mut open, stage);
+        }
+        stop_at_outcome(stage, &mut open);
+        self.refresh_beat_notes(&open, stage);
+        self.open = Some(open);
     }
 
     /// Annotates events with the beat's notes and with the timestamps that it mentions, unless those are its answers.
-    pub(super) fn refresh_beat_notes(&mut self, open: &OpenBeat) {
-        let run = self.recording();
+    pub(super) fn refresh_beat_notes(&self, open: &OpenBeat, stage: &mut Stage<'_>) {
+        let run = stage.recording();
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)) else { return };
         let mut notes = match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => blanks.notes(run, open.phase == Phase::Told),
@@ -63,20 +50,20 @@ impl Session {
         let mut text_notes = notes_in(&beat.notes, run);
         text_notes.retain(|(event, _)| notes.iter().all(|(stamped, _)| stamped != event));
         notes.append(&mut text_notes);
-        if self.questions.exercise.notes.is_empty() {
-            self.questions.notes = notes;
+        if stage.questions.exercise.notes.is_empty() {
+            stage.questions.notes = notes;
         }
     }
 
     /// The last event up to which the run plays, once a task is done.
-    pub(in crate::session) fn task_outcome_event(&self) -> Option<u32> {
-        let open = self.workspace.learning.open.as_ref()?;
-        let is_running = open.phase == Phase::Running && open.run_serial == self.run.opened;
+    pub(in crate::session) fn task_outcome_event(&self, shown: &Shown) -> Option<u32> {
+        let open = self.open.as_ref()?;
+        let is_running = open.phase == Phase::Running && open.run_serial == shown.run.opened;
         open.evidence.as_ref().filter(|_| is_running)?.event
     }
 
     fn lesson_of(&self, open: &OpenBeat) -> Option<&Lesson> {
-        self.workspace.learning.lessons().get(&open.lesson_id)
+        self.lessons().get(&open.lesson_id)
     }
 
     fn task_of(&self, open: &OpenBeat) -> Option<&Task> {
@@ -84,20 +71,20 @@ impl Session {
     }
 
     /// Finds out whether the goal of the task can still be reached. The search waits until the run stands still.
-    fn refresh_reach(&self, open: &mut OpenBeat) {
+    fn refresh_reach(&self, open: &mut OpenBeat, shown: &Shown) {
         let task = self.task_of(open).filter(|task| !matches!(task.until, Goal::Cut { .. }));
-        let event = self.playback.event;
+        let event = shown.playback.event;
         open.is_out_of_reach = match task.filter(|_| open.phase == Phase::Open && open.remark.is_none()) {
             None => false,
-            Some(task) if self.playback.playing => open.is_out_of_reach || event >= task.horizon(open.start_event),
-            Some(task) => is_out_of_reach(task, open, self.recording(), event),
+            Some(task) if shown.playback.playing => open.is_out_of_reach || event >= task.horizon(open.start_event),
+            Some(task) => is_out_of_reach(task, open, shown.recording(), event),
         };
     }
 
     /// Records an answer as soon as it is given, without waiting for the deciding event, provided that the run is
     /// unchanged.
-    fn record_answer(&mut self, open: &mut OpenBeat) {
-        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.turn_consequence.is_none()) else {
+    fn record_answer(&mut self, open: &mut OpenBeat, stage: &mut Stage<'_>) {
+        let Some(asked) = stage.questions.active.as_ref().filter(|asked| asked.turn_consequence.is_none()) else {
             return;
         };
         let (phase, answer) = (asked.phase, asked.given_answer.clone());
@@ -107,88 +94,108 @@ impl Session {
         }
         let Some(answer) = answer.filter(|_| matches!(phase, Phase::Running | Phase::Told)) else { return };
         if open.phase == Phase::Open
-            && self.recording().decisions() == open.given_moves
-            && **self.recording().plan() == *open.plan
+            && stage.recording().decisions() == open.given_moves
+            && **stage.recording().plan() == *open.plan
         {
-            self.workspace.learning.record_try(open, Work::Answer(answer.clone()));
-            self.workspace.learning.record_work(open, Work::Answer(answer));
+            self.record_try(open, Work::Answer(answer.clone()));
+            self.record_work(open, Work::Answer(answer));
         }
         open.phase = phase;
     }
 
-    fn judge_task(&mut self, open: &mut OpenBeat) {
-        let lessons = self.workspace.learning.lessons().clone();
+    fn judge_task(&mut self, open: &mut OpenBeat, stage: &mut Stage<'_>) {
+        let lessons = self.lessons().clone();
         let beat = lessons.get(&open.lesson_id).and_then(|lesson| lesson.beats.get(open.beat_index));
         let Some(Exercise::Do(_, task)) = beat.and_then(|beat| beat.exercise()) else { return };
-        let moves = self.recording().decisions().to_vec();
+        let moves = stage.recording().decisions().to_vec();
         if !moves.is_empty() && !matches!(task.until, Goal::Cut { .. }) {
-            self.workspace.learning.record_try(open, Work::Acts(moves.clone()));
+            self.record_try(open, Work::Acts(moves.clone()));
         }
         open.remark = None;
-        match task.judge(self.recording(), &open.plan, open.start_event) {
+        match task.judge(stage.recording(), &open.plan, open.start_event) {
             TaskStatus::Open => {}
             TaskStatus::Beside(why) => open.remark = Some(why),
             TaskStatus::Done(mut evidence) => {
                 let horizon = task.horizon(open.start_event);
-                self.recording_mut().record_to(evidence.event.unwrap_or(horizon).saturating_add(1));
-                let event = evidence.event.unwrap_or(horizon).min(self.recording().last()).max(self.playback.event);
+                stage.recording_mut().record_to(evidence.event.unwrap_or(horizon).saturating_add(1));
+                let event = evidence.event.unwrap_or(horizon).min(stage.recording().last()).max(stage.playback.event);
                 evidence.event = Some(event);
                 (open.evidence, open.phase) = (Some(evidence), Phase::Running);
                 // The notice about the act would compete with the outcome.
-                self.feedback.notice = None;
-                self.playback.playing = self.playback.event < event;
-                self.workspace.learning.record_work(open, Work::Acts(moves));
+                stage.feedback.notice = None;
+                stage.playback.playing = stage.playback.event < event;
+                self.record_work(open, Work::Acts(moves));
             }
         }
     }
 
-    /// Stops playback once it reaches the event that shows that the task is done.
-    fn stop_at_outcome(&mut self, open: &mut OpenBeat) {
-        let outcome_event = open.evidence.as_ref().and_then(|evidence| evidence.event);
-        if let Some(outcome_event) =
-            outcome_event.filter(|outcome_event| open.phase == Phase::Running && self.playback.event >= *outcome_event)
-        {
-            self.playback.event = outcome_event;
-            self.playback.playing = false;
-            open.phase = Phase::Told;
-        }
-    }
-
     /// Grades blanks or a cut. These are graded only on request.
-    pub(in crate::session) fn check_beat(&mut self, open: &mut OpenBeat) {
+    pub(in crate::session) fn check_beat(&mut self, open: &mut OpenBeat, stage: &mut Stage<'_>) {
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)).cloned() else {
             return;
         };
         match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => {
-                let grades = blanks.grade(&self.run.branches.get(0).recording, &open.blank_texts);
+                let grades = blanks.grade(&stage.run.branches.get(0).recording, &open.blank_texts);
                 let filled = Work::Filled(open.blank_texts.clone());
                 if open.blank_texts.iter().any(|text| !text.trim().is_empty()) {
-                    self.workspace.learning.record_try(open, filled.clone());
+                    self.record_try(open, filled.clone());
                 }
                 if grades.iter().all(|right| *right) {
                     open.phase = Phase::Told;
-                    self.workspace.learning.record_work(open, filled);
+                    self.record_work(open, filled);
                 }
                 open.blank_grades = Some(grades);
-                self.refresh_beat_notes(open);
+                self.refresh_beat_notes(open, stage);
             }
             Some(Exercise::Do(_, task)) => {
                 let Goal::Cut { is, .. } = &task.until else { return };
-                let cut = self
+                let cut = stage
                     .causality
                     .cut
                     .clone()
-                    .unwrap_or_else(|| self.recording().causal_order().frontier_at(open.start_event));
-                self.workspace.learning.record_try(open, Work::Cut(cut.0.clone()));
-                if is.is_met_by(self.recording(), open.start_event, &cut.0) {
+                    .unwrap_or_else(|| stage.recording().causal_order().frontier_at(open.start_event));
+                self.record_try(open, Work::Cut(cut.0.clone()));
+                if is.is_met_by(stage.recording(), open.start_event, &cut.0) {
                     (open.phase, open.remark) = (Phase::Told, None);
-                    self.workspace.learning.record_work(open, Work::Cut(cut.0));
+                    self.record_work(open, Work::Cut(cut.0));
                 } else {
-                    open.remark = Some(self.wrong_cut_reason(&cut));
+                    open.remark = Some(wrong_cut_reason(stage, &cut));
                 }
             }
             _ => {}
         }
+    }
+
+    /// Skips the playback that leads to a question, to its answer, or to the outcome of a task.
+    pub(in crate::session) fn skip_to_outcome(&self, stage: &mut Stage<'_>) {
+        match self.task_outcome_event(stage).filter(|_| stage.reveal_limit().is_none()) {
+            Some(outcome) => stage.seek(outcome),
+            None => skip_playback(stage),
+        }
+    }
+}
+
+/// Reason why a cut is not the requested one.
+fn wrong_cut_reason(shown: &Shown, cut: &Frontier) -> String {
+    let orphan_message = shown.recording().causal_order().inconsistency(cut);
+    match orphan_message {
+        Some((sent, received)) => format!(
+            "{} has received at step {} what {} sends only at step {}, outside your cut. No moment is like that.",
+            received.process, received.event, sent.process, sent.event
+        ),
+        None => "Your cut could have been one moment, but it is not the one that was asked for.".to_owned(),
+    }
+}
+
+/// Stops playback once it reaches the event that shows that the task is done.
+fn stop_at_outcome(stage: &mut Stage<'_>, open: &mut OpenBeat) {
+    let outcome_event = open.evidence.as_ref().and_then(|evidence| evidence.event);
+    if let Some(outcome_event) =
+        outcome_event.filter(|outcome_event| open.phase == Phase::Running && stage.playback.event >= *outcome_event)
+    {
+        stage.playback.event = outcome_event;
+        stage.playback.playing = false;
+        open.phase = Phase::Told;
     }
 }

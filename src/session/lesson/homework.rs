@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use crate::document::{Document, DocumentBranch, DocumentView, Exercise};
 use crate::lesson::{Homework, HomeworkError};
-use crate::session::Panel;
-use crate::session::session::Session;
+use crate::session::lesson::learning::Learning;
+use crate::session::message::Panel;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 
 /// The person's own questions about the shown fork, as homework. Returns `None` if there are no such questions.
@@ -27,20 +28,19 @@ pub fn homework_of(shown: &Shown) -> Option<Result<Homework, HomeworkError>> {
     Some(Homework::of_run(&document, &Exercise { questions, notes, ..Exercise::default() }))
 }
 
-impl Session {
-    /// Opens a link to homework or the file of a lesson. Returns whether the text is one of them.
-    pub(in crate::session) fn open_homework(&mut self, text: &str) -> bool {
+impl Learning {
+    /// Opens a link to homework or the file of a lesson.
+    pub(in crate::session) fn open_homework(&mut self, text: &str, stage: &mut Stage<'_>) {
         match Homework::read(text) {
-            None => return false,
-            Some(Err(error)) => self.refuse(format!("The homework can't be opened: {error}.")),
+            None => {}
+            Some(Err(error)) => stage.refuse(format!("The homework can't be opened: {error}.")),
             Some(Ok((homework, part))) => {
                 let id = homework.lesson.id.clone();
-                Rc::make_mut(self.workspace.learning.lessons_mut()).add_homework(homework);
-                self.view.panel = Panel::None;
-                self.open_lesson(id, part);
+                Rc::make_mut(self.lessons_mut()).add_homework(homework);
+                stage.view.panel = Panel::None;
+                self.open_lesson(id, part, stage);
             }
         }
-        true
     }
 }
 
@@ -50,6 +50,7 @@ mod tests {
     use crate::faults::Fault;
     use crate::model::ProcessId;
     use crate::question::GivenAnswer;
+    use crate::session::Session;
     use crate::session::{ActMessage, LessonMessage, PlaybackMessage, QuestionMessage, RunMessage};
     use crate::sim::Action;
 
@@ -86,7 +87,11 @@ mod tests {
         assert_eq!(student.beat_view().map(|beat| beat.ask).as_deref(), Some("What does B do?"));
         student.update(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
         student.update(LessonMessage::Next);
-        student.submission_link(&student.lesson_end().expect("it has ended").lesson_id).expect("a link")
+        student
+            .workspace
+            .learning
+            .submission_link(&student.workspace.learning.lesson_end().expect("it has ended").lesson_id)
+            .expect("a link")
     }
 
     #[test]
@@ -98,7 +103,7 @@ mod tests {
         let links = [submit(&plain, 0), submit(&plain, 1), submit(&forked, 0), submit(&forked, 1)];
         let mut grader = Session::landing();
         grader.update(LessonMessage::Receive(links.join("\n")));
-        let reports = grader.class_view().expect("a table").reports;
+        let reports = grader.workspace.learning.class_view().expect("a table").reports;
         let rows: Vec<_> = reports.into_iter().map(|report| (report.lesson, report.right)).collect();
         assert_eq!(rows, [(plain.label(), 1), (plain.label(), 0), (forked.label(), 0), (forked.label(), 1)]);
         assert_ne!(plain.code, forked.code);

@@ -3,7 +3,7 @@
 pub(in crate::session) mod acts;
 pub(in crate::session) mod follow;
 pub(in crate::session) mod homework;
-mod reach;
-pub(in crate::session) mod submission;
 pub(in crate::session) mod learning;
+pub(in crate::session) mod reach;
+pub(in crate::session) mod submission;
 pub(in crate::session) mod view;

@@ -1,9 +1,9 @@
 //! Submitted solutions: the link that a learner makes, and the view of the teacher who opens one or a whole class.
 
 use crate::lesson::{Grade, Gradebook, HandIn, Row, SubmissionReport};
-use crate::session::Panel;
 use crate::session::lesson::learning::Learning;
-use crate::session::session::Session;
+use crate::session::message::Panel;
+use crate::session::run::stage::Stage;
 
 /// One submitted solution, in short.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,20 +35,17 @@ impl Learning {
             homework: self.homework(lesson).map(|homework| homework.source.clone()),
         }
     }
-}
 
-impl Session {
     /// The link by which a lesson is handed in, from `#` on. `None`: nothing was done in it, or too much for a link.
-    pub fn submission_link(&self, lesson: &str) -> Option<String> {
-        Some(self.workspace.learning.hand_in(lesson)).filter(|hand_in| !hand_in.work.is_empty())?.to_link()
+    pub(crate) fn submission_link(&self, lesson: &str) -> Option<String> {
+        Some(self.hand_in(lesson)).filter(|hand_in| !hand_in.work.is_empty())?.to_link()
     }
 
-    /// The first solution that was handed in. [`Session::class_view`] has all, with names and answers.
-    pub fn handed_view(&self) -> Option<SubmissionView> {
-        let learning = &self.workspace.learning;
-        let row = learning.submissions.rows.iter().find(|row| row.problem().is_none())?;
+    /// The first solution that was handed in. [`Learning::class_view`] has all, with names and answers.
+    pub(crate) fn handed_view(&self) -> Option<SubmissionView> {
+        let row = self.submissions.rows.iter().find(|row| row.problem().is_none())?;
         let Some(graded) = row.graded() else {
-            let lesson = learning.lessons().get(&row.waiting()?.lesson);
+            let lesson = self.lessons().get(&row.waiting()?.lesson);
             return Some(SubmissionView {
                 title: lesson.map(|lesson| lesson.title.clone()).unwrap_or_default(),
                 beats: None,
@@ -59,8 +56,8 @@ impl Session {
     }
 
     /// All solutions that were handed in.
-    pub fn class_view(&self) -> Option<ClassView> {
-        let gradebook = &self.workspace.learning.submissions;
+    pub(crate) fn class_view(&self) -> Option<ClassView> {
+        let gradebook = &self.submissions;
         (!gradebook.rows.is_empty()).then(|| ClassView {
             reports: gradebook.rows.iter().filter_map(Row::graded).map(|graded| graded.report.clone()).collect(),
             pending_count: gradebook.rows.iter().filter_map(Row::waiting).count(),
@@ -69,44 +66,41 @@ impl Session {
     }
 
     /// Opens and grades all submission links in a text.
-    pub(in crate::session) fn open_submissions(&mut self, text: &str) {
+    pub(in crate::session) fn open_submissions(&mut self, text: &str, stage: &mut Stage<'_>) {
         let gradebook = match Gradebook::read(text) {
             Ok(gradebook) => gradebook,
-            Err(error) => return self.refuse(format!("Not opened: {error}.")),
+            Err(error) => return stage.refuse(format!("Not opened: {error}.")),
         };
         match gradebook.rows.as_slice() {
-            [] => return self.refuse("Not opened: there is no link to a lesson in it.".to_owned()),
+            [] => return stage.refuse("Not opened: there is no link to a lesson in it.".to_owned()),
             [row] if row.problem().is_some() => {
-                return self.refuse(format!("Not opened: {}.", row.problem().unwrap_or_default()));
+                return stage.refuse(format!("Not opened: {}.", row.problem().unwrap_or_default()));
             }
             _ => {}
         }
-        let learning = &mut self.workspace.learning;
-        (learning.submissions, learning.finished_lesson) = (gradebook, None);
+        (self.submissions, self.finished_lesson) = (gradebook, None);
         // Files that failed to load earlier get another chance.
-        learning.failed_files.clear();
-        self.workspace.failed_question_files.clear();
-        self.view.panel = Panel::Learn;
-        self.playback.playing = false;
-        self.grade_submissions();
+        stage.waiting.failed_lesson_files.clear();
+        stage.waiting.failed_question_files.clear();
+        stage.view.panel = Panel::Learn;
+        stage.playback.playing = false;
+        self.grade_submissions(stage);
     }
 
     /// Grades the submissions, and a lesson that has just ended, once their lessons and questions are loaded.
-    pub(in crate::session) fn grade_submissions(&mut self) {
+    pub(in crate::session) fn grade_submissions(&mut self, stage: &mut Stage<'_>) {
         let is_fetched = |algorithm: &String| {
-            self.view.questions.has(algorithm) || self.workspace.failed_question_files.contains(algorithm)
+            stage.view.questions.has(algorithm) || stage.waiting.failed_question_files.contains(algorithm)
         };
-        let learning = &self.workspace.learning;
-        let has_work = !learning.submissions.rows.is_empty() || learning.finished_lesson.is_some();
-        if !has_work || !self.algorithms_of_lessons().iter().all(is_fetched) {
+        let has_work = !self.submissions.rows.is_empty() || self.finished_lesson.is_some();
+        if !has_work || !self.algorithms_of_lessons(stage).iter().all(is_fetched) {
             return;
         }
-        let questions = self.view.questions.clone();
-        let learning = &mut self.workspace.learning;
-        let lessons = learning.lessons().clone();
-        let is_loading = |lesson: &str| !learning.failed_files.contains(lesson);
-        learning.submissions.grade(&lessons, &questions, is_loading);
-        if let Some((_, finished)) = &mut learning.finished_lesson {
+        let questions = stage.view.questions.clone();
+        let lessons = self.lessons().clone();
+        let is_loading = |lesson: &str| !stage.waiting.failed_lesson_files.contains(lesson);
+        self.submissions.grade(&lessons, &questions, is_loading);
+        if let Some((_, finished)) = &mut self.finished_lesson {
             finished.grade(&lessons, &questions, is_loading);
         }
     }

@@ -4,10 +4,9 @@ use crate::lesson::{Beat, Exercise, Goal, Lesson, SubmissionReport, Task};
 use crate::model::ProcessId;
 use crate::scene::words::sentence;
 use crate::session::Phase;
-use crate::session::lesson::acts::ActGroup;
+use crate::session::lesson::acts::{ActGroup, possible_acts};
 use crate::session::lesson::learning::{Learning, OpenBeat};
 use crate::session::lookup::last_in_cut;
-use crate::session::session::Session;
 use crate::session::shown::Shown;
 
 /// What a task says once its goal can't be reached.
@@ -63,7 +62,7 @@ pub struct BeatView {
 /// Exercise of a beat.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ExerciseView {
-    /// The question of the session ([`Shown::question_view`]).
+    /// The question of the session (`Shown::question_view`).
     Answer,
     Act {
         groups: Vec<ActGroup>,
@@ -101,39 +100,37 @@ pub struct BlankView {
     pub rule: Option<String>,
 }
 
-impl Shown {
-    /// Question of a beat, if the questions of its algorithm are loaded.
-    pub(in crate::session) fn beat_prompt(&self, beat: &Beat) -> String {
-        match beat.exercise() {
-            Some(Exercise::Do(_, task)) => task.ask.clone(),
-            Some(Exercise::Fill(_, blanks)) => blanks.ask.clone(),
-            _ => beat.question(&self.view.questions).map_or_else(String::new, |(_, question)| question.ask.clone()),
-        }
+/// Question of a beat, if the questions of its algorithm are loaded.
+pub(in crate::session) fn beat_prompt(shown: &Shown, beat: &Beat) -> String {
+    match beat.exercise() {
+        Some(Exercise::Do(_, task)) => task.ask.clone(),
+        Some(Exercise::Fill(_, blanks)) => blanks.ask.clone(),
+        _ => beat.question(&shown.view.questions).map_or_else(String::new, |(_, question)| question.ask.clone()),
     }
+}
 
-    fn task_view(&self, task: &Task, open: &OpenBeat) -> ExerciseView {
-        let Goal::Cut { tally, .. } = &task.until else {
-            let groups = if open.phase == Phase::Open { self.possible_acts(&task.allow) } else { Vec::new() };
-            return ExerciseView::Act {
-                groups,
-                faults: task.faults.map(|max_faults| (task.faults_in(self.recording()), max_faults)),
-            };
+fn task_view(shown: &Shown, task: &Task, open: &OpenBeat) -> ExerciseView {
+    let Goal::Cut { tally, .. } = &task.until else {
+        let groups = if open.phase == Phase::Open { possible_acts(shown, &task.allow) } else { Vec::new() };
+        return ExerciseView::Act {
+            groups,
+            faults: task.faults.map(|max_faults| (task.faults_in(shown.recording()), max_faults)),
         };
-        let recording = self.recording();
-        let full_cut = recording.causal_order().frontier_at(open.start_event);
-        let cut = self.causality.cut.clone().unwrap_or_else(|| full_cut.clone());
-        let tallied = tally.as_ref().map(|tally| (tally, tally.count(recording, &cut)));
-        let order = recording.causal_order();
-        let row = |process: ProcessId| {
-            let last = last_in_cut(&order, &cut, process);
-            let count = tallied.as_ref().and_then(|(_, tallied)| tallied.processes.get(process.index()).copied());
-            let last = sentence::event(recording, last);
-            CutRow { process, inside: cut.of(process), of: full_cut.of(process), last, count }
-        };
-        let rows = ProcessId::all(full_cut.0.len() as u16).map(row).collect();
-        let sum = tallied.as_ref().map(|(tally, tallied)| (tally.of.clone(), tallied.on_the_way, tallied.sum()));
-        ExerciseView::Cut { rows, sum }
-    }
+    };
+    let recording = shown.recording();
+    let full_cut = recording.causal_order().frontier_at(open.start_event);
+    let cut = shown.causality.cut.clone().unwrap_or_else(|| full_cut.clone());
+    let tallied = tally.as_ref().map(|tally| (tally, tally.count(recording, &cut)));
+    let order = recording.causal_order();
+    let row = |process: ProcessId| {
+        let last = last_in_cut(&order, &cut, process);
+        let count = tallied.as_ref().and_then(|(_, tallied)| tallied.processes.get(process.index()).copied());
+        let last = sentence::event(recording, last);
+        CutRow { process, inside: cut.of(process), of: full_cut.of(process), last, count }
+    };
+    let rows = ProcessId::all(full_cut.0.len() as u16).map(row).collect();
+    let sum = tallied.as_ref().map(|(tally, tallied)| (tally.of.clone(), tallied.on_the_way, tallied.sum()));
+    ExerciseView::Cut { rows, sum }
 }
 
 impl Learning {
@@ -149,15 +146,12 @@ impl Learning {
             done: self.progress.done(&lesson.id).min(lesson.beats.len()),
         }
     }
-}
 
-impl Session {
     /// The lesson that has just ended.
-    pub fn lesson_end(&self) -> Option<LessonEndView> {
-        let learning = &self.workspace.learning;
-        let (id, grades) = learning.finished_lesson.as_ref()?;
-        let lesson = learning.lessons().get(id)?;
-        let next = learning.lessons().iter().skip_while(|other| other.id != lesson.id).nth(1);
+    pub(crate) fn lesson_end(&self) -> Option<LessonEndView> {
+        let (id, grades) = self.finished_lesson.as_ref()?;
+        let lesson = self.lessons().get(id)?;
+        let next = self.lessons().iter().skip_while(|other| other.id != lesson.id).nth(1);
         Some(LessonEndView {
             lesson_id: lesson.id.clone(),
             title: lesson.title.clone(),
@@ -168,28 +162,26 @@ impl Session {
     }
 
     /// All loaded lessons, in the order of the course.
-    pub fn lesson_list(&self) -> Vec<LessonRow> {
-        let learning = &self.workspace.learning;
-        learning.lessons().iter().map(|lesson| learning.row_of(lesson)).collect()
+    pub(crate) fn lesson_list(&self) -> Vec<LessonRow> {
+        self.lessons().iter().map(|lesson| self.row_of(lesson)).collect()
     }
 
     /// The beat of the lesson that is open.
-    pub fn beat_view(&self) -> Option<BeatView> {
-        let learning = &self.workspace.learning;
-        let open = learning.open.as_ref()?;
-        let lesson = learning.lessons().get(&open.lesson_id)?;
+    pub(in crate::session) fn beat_view(&self, shown: &Shown, visible: &Shown) -> Option<BeatView> {
+        let open = self.open.as_ref()?;
+        let lesson = self.lessons().get(&open.lesson_id)?;
         let beat = lesson.beats.get(open.beat_index)?;
-        let work = learning.progress.work_in(&lesson.id);
+        let work = self.progress.work_in(&lesson.id);
         let order = lesson.beat_order();
         let mut view = BeatView {
             lesson: lesson.id.clone(),
             title: lesson.title.clone(),
             place: order.iter().position(|beat| *beat == open.beat_index)?,
             done: order.iter().map(|index| work.get(*index).is_some_and(Option::is_some)).collect(),
-            is_elsewhere: open.run_serial != self.run.opened,
+            is_elsewhere: open.run_serial != shown.run.opened,
             phase: open.phase,
             situation: String::new(),
-            ask: self.beat_prompt(beat),
+            ask: beat_prompt(shown, beat),
             told: None,
             remark: open.remark.clone().or_else(|| open.is_out_of_reach.then(|| OUT_OF_REACH.to_owned())),
             hint: None,
@@ -200,7 +192,7 @@ impl Session {
         match beat.exercise()? {
             Exercise::Do(_, task) => {
                 (view.situation, view.told, view.hint) = (task.situation.clone(), told(&task.told), hint(&task.hint));
-                view.exercise = self.task_view(task, open);
+                view.exercise = task_view(shown, task, open);
             }
             Exercise::Fill(_, blanks) => {
                 (view.situation, view.told, view.hint) =
@@ -214,7 +206,7 @@ impl Session {
                 view.exercise = ExerciseView::Fill(blanks.blanks.iter().enumerate().map(blank).collect());
             }
             Exercise::Ask(_) | Exercise::Predict(..) => {
-                let question = self.visible().question_view();
+                let question = visible.question_view();
                 view.situation = question.as_ref().map_or_else(String::new, |question| question.situation.clone());
                 view.phase = question.as_ref().map_or(open.phase, |question| question.phase);
                 view.told = question.and_then(|question| question.consequence);
@@ -225,19 +217,19 @@ impl Session {
 
     /// Cut that the open beat asks for: for each process its last event before the cut, or 0 if there is none; and
     /// whether the cut is consistent.
-    pub fn beat_cut(&self) -> Option<(Vec<u32>, bool)> {
-        let open = self.workspace.learning.open.as_ref().filter(|_| self.is_in_lesson())?;
-        let task = self.workspace.learning.lessons().get(&open.lesson_id)?.beats.get(open.beat_index)?.task.as_ref()?;
+    pub(crate) fn beat_cut(&self, shown: &Shown) -> Option<(Vec<u32>, bool)> {
+        let open = self.open.as_ref().filter(|_| shown.is_in_lesson())?;
+        let task = self.lessons().get(&open.lesson_id)?.beats.get(open.beat_index)?.task.as_ref()?;
         let Goal::Cut { .. } = task.until else { return None };
-        let order = self.recording().causal_order();
-        let cut = self.causality.cut.clone().unwrap_or_else(|| order.frontier_at(open.start_event));
+        let order = shown.recording().causal_order();
+        let cut = shown.causality.cut.clone().unwrap_or_else(|| order.frontier_at(open.start_event));
         let last = |process| last_in_cut(&order, &cut, process);
         Some((ProcessId::all(cut.0.len() as u16).map(last).collect(), order.is_consistent(&cut)))
     }
 
     /// The events that show that the open beat's task is done.
-    pub fn beat_highlights(&self) -> &[u32] {
-        let open = self.workspace.learning.open.as_ref().filter(|_| self.is_in_lesson());
+    pub(crate) fn beat_highlights(&self, shown: &Shown) -> &[u32] {
+        let open = self.open.as_ref().filter(|_| shown.is_in_lesson());
         open.and_then(|open| open.evidence.as_ref()).map_or(&[], |evidence| &evidence.lit)
     }
 }

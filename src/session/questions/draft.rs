@@ -9,7 +9,7 @@ use crate::question::{
 };
 use crate::scene::words::telling;
 use crate::session::questions::outlook::{Ending, Outlook};
-use crate::session::session::Session;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::sim::{NO_PROCESS, PropertyKind};
 use crate::trace::Recording;
@@ -230,149 +230,143 @@ impl AnswerDraft {
     }
 }
 
-impl Shown {
-    /// A new question at the playhead.
-    pub(in crate::session) fn new_draft(&self) -> QuestionDraft {
-        let stop = self.playback.event;
-        let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
-        let situation = if stop == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), stop) };
-        let (ask, consequence, right_answers, play_on_to, outlook) = Default::default();
-        let ending = Ok(Ending::at(self.recording(), stop, false));
-        QuestionDraft { stop, situation, ask, answers, consequence, right_answers, play_on_to, ending, outlook }
-    }
+/// A new question at the playhead.
+pub(in crate::session) fn new_draft(shown: &Shown) -> QuestionDraft {
+    let stop = shown.playback.event;
+    let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
+    let situation = if stop == 0 { shown.run.title.clone() } else { telling::narrate(shown.recording(), stop) };
+    let (ask, consequence, right_answers, play_on_to, outlook) = Default::default();
+    let ending = Ok(Ending::at(shown.recording(), stop, false));
+    QuestionDraft { stop, situation, ask, answers, consequence, right_answers, play_on_to, ending, outlook }
+}
 
-    /// Conditions that the run can decide about its future.
-    pub(in crate::session) fn available_claims(&self) -> Vec<Claim> {
-        let run = self.recording();
-        let processes = || ProcessId::all(run.plan().processes).take(MAX_PROCESSES);
-        let mut claims = vec![Claim::Otherwise, Claim::AlwaysRight];
-        claims.extend(processes().map(Claim::Says));
-        for property in run.algorithm().properties() {
-            let final_statuses = match property.kind {
-                PropertyKind::Always => [ExpectedStatus::Holds, ExpectedStatus::Violated],
-                _ => [ExpectedStatus::Reached, ExpectedStatus::Waits],
+/// Conditions that the run can decide about its future.
+pub(in crate::session) fn available_claims(shown: &Shown) -> Vec<Claim> {
+    let run = shown.recording();
+    let processes = || ProcessId::all(run.plan().processes).take(MAX_PROCESSES);
+    let mut claims = vec![Claim::Otherwise, Claim::AlwaysRight];
+    claims.extend(processes().map(Claim::Says));
+    for property in run.algorithm().properties() {
+        let final_statuses = match property.kind {
+            PropertyKind::Always => [ExpectedStatus::Holds, ExpectedStatus::Violated],
+            _ => [ExpectedStatus::Reached, ExpectedStatus::Waits],
+        };
+        claims.extend(final_statuses.map(|is| Claim::Property(property.name.to_owned(), is)));
+    }
+    let world = shown.world();
+    for process in processes() {
+        let state = world.host(process).and_then(|host| host.state.as_ref());
+        let variables = state.map(|state| run.algorithm().variables(&**state)).unwrap_or_default();
+        for variable in variables {
+            let claim = Claim::Variable(process, variable.name.to_owned());
+            // A lower layer may have a variable of the same name; the first is meant.
+            if !claims.contains(&claim) {
+                claims.push(claim);
+            }
+        }
+    }
+    let reports = shown.questions.draft.iter().flat_map(|draft| &draft.outlook.reports);
+    let names: Set<&str> = reports.map(|report| report.name).collect();
+    claims.extend(names.iter().map(|name| Claim::Variable(NO_PROCESS, (*name).to_owned())));
+    claims
+}
+
+/// Sentence with the indications or the value that would make this claim true after the event `stop`.
+pub(crate) fn claim_hint(shown: &Shown, claim: &Claim, stop: u32) -> Option<String> {
+    let outlook = match shown.questions.draft.as_ref().filter(|draft| draft.stop == stop) {
+        Some(draft) => draft.outlook.clone(),
+        None => Outlook::after(shown, stop).0,
+    };
+    match claim {
+        Claim::Says(process) => {
+            let reports = outlook.reports.iter().filter(|report| report.process == *process);
+            let names: Set<&str> = reports.map(|report| report.name).collect();
+            let indications: Vec<String> = names.iter().map(|word| format!("“{word}”")).collect();
+            let indications = if indications.is_empty() { "nothing".to_owned() } else { indications.join(", ") };
+            Some(format!("After step {stop}, {process} says {indications} in this run."))
+        }
+        Claim::Variable(NO_PROCESS, name) => {
+            let report = outlook.reports.iter().find(|report| report.name == name)?;
+            Some(format!("At step {} of this run, {} {}.", report.event, report.process, report.sentence))
+        }
+        Claim::Variable(process, name) => {
+            let mut run = shown.recording().clone();
+            let is_at_process = |event: &u32| {
+                run.record_to(event + 1);
+                run.row(*event).and_then(|row| row.at_process()) == Some(*process)
             };
-            claims.extend(final_statuses.map(|is| Claim::Property(property.name.to_owned(), is)));
+            let next_event = (stop + 1..stop.saturating_add(MAX_EVENTS_AFTER_QUESTION)).find(is_at_process)?;
+            let world = run.world_at(next_event);
+            let variables = run.algorithm().variables(&**world.host(*process)?.state.as_ref()?);
+            let variable = variables.iter().find(|variable| variable.name == name)?;
+            Some(format!("In this run it is “{}” then.", variable.value))
         }
-        let world = self.world();
-        for process in processes() {
-            let state = world.host(process).and_then(|host| host.state.as_ref());
-            let variables = state.map(|state| run.algorithm().variables(&**state)).unwrap_or_default();
-            for variable in variables {
-                let claim = Claim::Variable(process, variable.name.to_owned());
-                // A lower layer may have a variable of the same name; the first is meant.
-                if !claims.contains(&claim) {
-                    claims.push(claim);
-                }
-            }
-        }
-        let reports = self.questions.draft.iter().flat_map(|draft| &draft.outlook.reports);
-        let names: Set<&str> = reports.map(|report| report.name).collect();
-        claims.extend(names.iter().map(|name| Claim::Variable(NO_PROCESS, (*name).to_owned())));
-        claims
-    }
-
-    /// Sentence with the indications or the value that would make this claim true after the event `stop`.
-    pub fn claim_hint(&self, claim: &Claim, stop: u32) -> Option<String> {
-        let outlook = match self.questions.draft.as_ref().filter(|draft| draft.stop == stop) {
-            Some(draft) => draft.outlook.clone(),
-            None => Outlook::after(self, stop).0,
-        };
-        match claim {
-            Claim::Says(process) => {
-                let reports = outlook.reports.iter().filter(|report| report.process == *process);
-                let names: Set<&str> = reports.map(|report| report.name).collect();
-                let indications: Vec<String> = names.iter().map(|word| format!("“{word}”")).collect();
-                let indications = if indications.is_empty() { "nothing".to_owned() } else { indications.join(", ") };
-                Some(format!("After step {stop}, {process} says {indications} in this run."))
-            }
-            Claim::Variable(NO_PROCESS, name) => {
-                let report = outlook.reports.iter().find(|report| report.name == name)?;
-                Some(format!("At step {} of this run, {} {}.", report.event, report.process, report.sentence))
-            }
-            Claim::Variable(process, name) => {
-                let mut run = self.recording().clone();
-                let is_at_process = |event: &u32| {
-                    run.record_to(event + 1);
-                    run.row(*event).and_then(|row| row.at_process()) == Some(*process)
-                };
-                let next_event = (stop + 1..stop.saturating_add(MAX_EVENTS_AFTER_QUESTION)).find(is_at_process)?;
-                let world = run.world_at(next_event);
-                let variables = run.algorithm().variables(&**world.host(*process)?.state.as_ref()?);
-                let variable = variables.iter().find(|variable| variable.name == name)?;
-                Some(format!("In this run it is “{}” then.", variable.value))
-            }
-            _ => None,
-        }
-    }
-
-    /// The draft as a question, or the reason why it is incomplete.
-    pub(in crate::session) fn validate_draft(&self, draft: &QuestionDraft) -> Result<Question, String> {
-        let question = draft.to_question(self);
-        let incomplete_index =
-            draft.answers.iter().position(|answer| answer.claim.needs_word() && answer.word.trim().is_empty());
-        if let Some(index) = incomplete_index {
-            return Err(format!("Answer {}: say what must be said, or the value.", index + 1));
-        }
-        if draft.ask.trim().is_empty() {
-            return Err("Write the question itself.".to_owned());
-        }
-        if let Some(index) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
-            return Err(format!("Answer {} has no text yet.", index + 1));
-        }
-        if draft.has_no_condition() {
-            return Err("Choose under “is right when” which answer is right, or what in the run decides it.".to_owned());
-        }
-        if draft.right_answers.is_empty() {
-            return Err("As the run goes, none of these answers is right. Change one, or add another.".to_owned());
-        }
-        draft.ending.clone()?;
-        question.check().map_err(|error| format!("{error}."))?;
-        Ok(question)
-    }
-
-    /// The question that is being written, as a form shows it.
-    pub fn draft_view(&self) -> Option<DraftView> {
-        let draft = self.questions.draft.clone()?;
-        let mut claims = self.available_claims();
-        // A claim that an answer uses stays in the list, even if the run no longer offers it.
-        for answer in &draft.answers {
-            if !claims.contains(&answer.claim) {
-                claims.push(answer.claim.clone());
-            }
-        }
-        let answer = |(index, answer): (u16, &AnswerDraft)| AnswerDraftView {
-            draft: answer.clone(),
-            claim: claims.iter().position(|claim| *claim == answer.claim).unwrap_or_default(),
-            is_right: draft.right_answers.contains(&index) && !draft.has_no_condition(),
-        };
-        let answers = (0..).zip(&draft.answers).map(answer).collect();
-        let missing = self.validate_draft(&draft).err();
-        let indications: Set<&str> = draft.outlook.reports.iter().map(|report| report.name).collect();
-        let words = indications.iter().map(ToString::to_string).collect();
-        let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(), claim }).collect();
-        Some(DraftView { draft, answers, claims, words, missing })
+        _ => None,
     }
 }
 
-impl Session {
-    /// Finds out which answers of the draft are right in the run, and how far the run plays after the answer.
-    pub(in crate::session) fn grade_draft(&mut self) {
-        let Some(mut draft) = self.questions.draft.take() else { return };
-        let (outlook, mut run) = Outlook::after(self, draft.stop);
-        let question = Question { decides: None, ..draft.to_question(self) };
-        let judgement = question.judge(&run, draft.stop, &GivenAnswer::Choice(0));
-        (draft.right_answers, draft.outlook) = (judgement.right, outlook);
-        draft.ending = draft.find_ending(&mut run, judgement.decides);
-        self.questions.draft = Some(draft);
+/// The draft as a question, or the reason why it is incomplete.
+pub(in crate::session) fn validate_draft(shown: &Shown, draft: &QuestionDraft) -> Result<Question, String> {
+    let question = draft.to_question(shown);
+    let incomplete_index =
+        draft.answers.iter().position(|answer| answer.claim.needs_word() && answer.word.trim().is_empty());
+    if let Some(index) = incomplete_index {
+        return Err(format!("Answer {}: say what must be said, or the value.", index + 1));
     }
+    if draft.ask.trim().is_empty() {
+        return Err("Write the question itself.".to_owned());
+    }
+    if let Some(index) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
+        return Err(format!("Answer {} has no text yet.", index + 1));
+    }
+    if draft.has_no_condition() {
+        return Err("Choose under “is right when” which answer is right, or what in the run decides it.".to_owned());
+    }
+    if draft.right_answers.is_empty() {
+        return Err("As the run goes, none of these answers is right. Change one, or add another.".to_owned());
+    }
+    draft.ending.clone()?;
+    question.check().map_err(|error| format!("{error}."))?;
+    Ok(question)
+}
 
-    pub(in crate::session) fn set_draft_ending(&mut self, text: String) {
-        if let Some(draft) = &mut self.questions.draft {
-            draft.play_on_to = text;
+/// The question that is being written, as a form shows it.
+pub(crate) fn draft_view(shown: &Shown) -> Option<DraftView> {
+    let draft = shown.questions.draft.clone()?;
+    let mut claims = available_claims(shown);
+    // A claim that an answer uses stays in the list, even if the run no longer offers it.
+    for answer in &draft.answers {
+        if !claims.contains(&answer.claim) {
+            claims.push(answer.claim.clone());
         }
-        self.grade_draft();
-        let workspace = &mut self.workspace;
-        workspace.work.questions.save(None, &workspace.shown);
     }
+    let answer = |(index, answer): (u16, &AnswerDraft)| AnswerDraftView {
+        draft: answer.clone(),
+        claim: claims.iter().position(|claim| *claim == answer.claim).unwrap_or_default(),
+        is_right: draft.right_answers.contains(&index) && !draft.has_no_condition(),
+    };
+    let answers = (0..).zip(&draft.answers).map(answer).collect();
+    let missing = validate_draft(shown, &draft).err();
+    let indications: Set<&str> = draft.outlook.reports.iter().map(|report| report.name).collect();
+    let words = indications.iter().map(ToString::to_string).collect();
+    let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(), claim }).collect();
+    Some(DraftView { draft, answers, claims, words, missing })
+}
+
+/// Finds out which answers of the draft are right in the run, and how far the run plays after the answer.
+pub(in crate::session) fn grade_draft(stage: &mut Stage<'_>) {
+    let Some(mut draft) = stage.questions.draft.take() else { return };
+    let (outlook, mut run) = Outlook::after(stage, draft.stop);
+    let question = Question { decides: None, ..draft.to_question(stage) };
+    let judgement = question.judge(&run, draft.stop, &GivenAnswer::Choice(0));
+    (draft.right_answers, draft.outlook) = (judgement.right, outlook);
+    draft.ending = draft.find_ending(&mut run, judgement.decides);
+    stage.questions.draft = Some(draft);
+}
+
+pub(in crate::session) fn set_draft_ending(stage: &mut Stage<'_>, text: String) {
+    if let Some(draft) = &mut stage.questions.draft {
+        draft.play_on_to = text;
+    }
+    grade_draft(stage);
 }

@@ -1,7 +1,8 @@
 //! Tests of how far a new question plays on, and of its condition on the chosen value.
 
 use crate::question::GivenAnswer;
-use crate::session::input::Input;
+use crate::session::message::Input;
+use crate::session::questions::draft::draft_view;
 use crate::session::{
     DraftField, DraftView, ExerciseMessage, PlaybackMessage, QuestionMessage, QuestionView, RunMessage, Session,
 };
@@ -11,7 +12,7 @@ fn write(session: &mut Session, field: DraftField, text: &str) {
 }
 
 fn form(session: &Session) -> DraftView {
-    session.draft_view().expect("a question is being written")
+    draft_view(&session).expect("a question is being written")
 }
 
 /// A question after the promises of Paxos. Its first answer is right under the condition of this kind.

@@ -4,9 +4,9 @@ use crate::causality::Frontier;
 use crate::model::ProcessId;
 use crate::question::{AnswerRule, GivenAnswer};
 use crate::session::lookup::last_in_cut;
-use crate::session::questions::asked::{ActiveQuestion, Phase};
-use crate::session::session::Session;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
+use crate::session::state::question::{ActiveQuestion, Phase};
 
 /// A cut as it is drawn: where it passes each process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,41 +28,37 @@ impl ActiveQuestion {
     }
 }
 
-impl Shown {
-    /// The cut that is drawn as the answer, if the question asks for one. At first it is at the question's stop.
-    pub(in crate::session) fn answer_cut(&self, active: &ActiveQuestion) -> Option<DrawnCut> {
-        let order = self.recording().causal_order();
-        let full_cut = order.frontier_at(active.stop_event);
-        let cut = match &active.given_answer {
-            // Under a lens there is no whole run to cut.
-            _ if !active.wants_cut() || self.lens.viewpoint().is_some() => return None,
-            Some(GivenAnswer::Cut(lanes)) => Frontier(lanes.clone()),
-            // An answer that was chosen from the list has no drawn cut.
-            Some(_) => return None,
-            None => active.cut.clone().unwrap_or_else(|| full_cut.clone()),
-        };
-        let last = |process| last_in_cut(&order, &cut, process);
-        let last = ProcessId::all(order.processes()).map(last).collect();
-        let is_consistent = (active.phase == Phase::Told).then(|| order.is_consistent(&cut));
-        Some(DrawnCut { lanes: cut.0, most: full_cut.0, last, is_consistent })
-    }
+/// The cut that is drawn as the answer, if the question asks for one. At first it is at the question's stop.
+pub(in crate::session) fn answer_cut(shown: &Shown, active: &ActiveQuestion) -> Option<DrawnCut> {
+    let order = shown.recording().causal_order();
+    let full_cut = order.frontier_at(active.stop_event);
+    let cut = match &active.given_answer {
+        // Under a lens there is no whole run to cut.
+        _ if !active.wants_cut() || shown.lens.viewpoint().is_some() => return None,
+        Some(GivenAnswer::Cut(lanes)) => Frontier(lanes.clone()),
+        // An answer that was chosen from the list has no drawn cut.
+        Some(_) => return None,
+        None => active.cut.clone().unwrap_or_else(|| full_cut.clone()),
+    };
+    let last = |process| last_in_cut(&order, &cut, process);
+    let last = ProcessId::all(order.processes()).map(last).collect();
+    let is_consistent = (active.phase == Phase::Told).then(|| order.is_consistent(&cut));
+    Some(DrawnCut { lanes: cut.0, most: full_cut.0, last, is_consistent })
 }
 
-impl Session {
-    /// Sets the number of this process's events that lie inside the cut, its start included.
-    pub(in crate::session) fn move_answer_cut(&mut self, process: ProcessId, event_count: u32) {
-        let Some(active) =
-            self.questions.active.as_ref().filter(|active| active.phase == Phase::Open && active.wants_cut())
-        else {
-            return self.refuse("No question asks for a cut now.".to_owned());
-        };
-        let full_cut = self.recording().causal_order().frontier_at(active.stop_event);
-        let mut cut = active.cut.clone().unwrap_or_else(|| full_cut.clone());
-        if let Some(count) = cut.0.get_mut(process.index()) {
-            *count = event_count.clamp(1, full_cut.of(process).max(1));
-        }
-        if let Some(active) = &mut self.questions.active {
-            active.cut = Some(cut);
-        }
+/// Sets the number of this process's events that lie inside the cut, its start included.
+pub(in crate::session) fn move_answer_cut(stage: &mut Stage<'_>, process: ProcessId, event_count: u32) {
+    let Some(active) =
+        stage.questions.active.as_ref().filter(|active| active.phase == Phase::Open && active.wants_cut())
+    else {
+        return stage.refuse("No question asks for a cut now.".to_owned());
+    };
+    let full_cut = stage.recording().causal_order().frontier_at(active.stop_event);
+    let mut cut = active.cut.clone().unwrap_or_else(|| full_cut.clone());
+    if let Some(count) = cut.0.get_mut(process.index()) {
+        *count = event_count.clamp(1, full_cut.of(process).max(1));
+    }
+    if let Some(active) = &mut stage.questions.active {
+        active.cut = Some(cut);
     }
 }

@@ -2,9 +2,10 @@
 
 use crate::model::ProcessId;
 use crate::question::{AnswerRule, AnswerTarget, GivenAnswer, QuestionRef};
-use crate::session::questions::asked::Phase;
-use crate::session::questions::drawn_cut::DrawnCut;
+use crate::session::questions::asked::next_question;
+use crate::session::questions::drawn_cut::{DrawnCut, answer_cut};
 use crate::session::shown::Shown;
+use crate::session::state::question::Phase;
 use crate::sim::Action;
 
 /// Kind of answer. Every kind of question has answers on offer, too.
@@ -85,18 +86,18 @@ fn target_process(action: &Action) -> Option<ProcessId> {
     }
 }
 
-impl Shown {
-    /// Number of the question, from 1, and of all: the person's own questions in this run, else those of the scenario.
-    pub fn question_progress(&self) -> (usize, usize) {
-        let Some(active) = &self.questions.active else { return (0, 0) };
-        let scenario = &active.question.scenario;
-        let question_count = match scenario.is_empty() {
-            true => self.questions.exercise.questions.len(),
-            false => self.view.questions.of_scenario(self.run.entry.card.id, scenario).count(),
-        };
-        (usize::from(active.index) + 1, question_count)
-    }
+/// Number of the question, from 1, and of all: the person's own questions in this run, else those of the scenario.
+pub(crate) fn question_progress(shown: &Shown) -> (usize, usize) {
+    let Some(active) = &shown.questions.active else { return (0, 0) };
+    let scenario = &active.question.scenario;
+    let question_count = match scenario.is_empty() {
+        true => shown.questions.exercise.questions.len(),
+        false => shown.view.questions.of_scenario(shown.run.entry.card.id, scenario).count(),
+    };
+    (usize::from(active.index) + 1, question_count)
+}
 
+impl Shown {
     /// The question that is asked in the shown run.
     pub fn question_view(&self) -> Option<QuestionView> {
         let active = self.questions.active.as_ref()?;
@@ -146,7 +147,7 @@ impl Shown {
             answers: answers.collect(),
             given: active.given_answer.clone(),
             vote: active.vote,
-            cut: self.answer_cut(active).filter(|_| turn.is_none()),
+            cut: answer_cut(self, active).filter(|_| turn.is_none()),
             is_right: revealed.and_then(|judgement| judgement.is_right),
             consequence: revealed
                 .map(|judgement| active.turn_consequence.clone().unwrap_or_else(|| judgement.sentence.clone())),
@@ -161,8 +162,8 @@ impl Shown {
                 .and(question.turn.as_ref())
                 .and_then(|turn| target_process(&turn.change.acts.first()?.action)),
             turned: active.turn_consequence.is_some(),
-            has_next: self.next_question().is_some(),
-            is_last: revealed.is_some() && !question.scenario.is_empty() && self.next_question().is_none(),
+            has_next: next_question(self).is_some(),
+            is_last: revealed.is_some() && !question.scenario.is_empty() && next_question(self).is_none(),
         })
     }
 }

@@ -1,8 +1,9 @@
 //! Commands that run ahead: they end where nothing more happens by itself, and say so.
 
 use crate::session::lookup::first_interesting_event;
-use crate::session::session::Session;
-use crate::session::shown::Shown;
+use crate::session::run::playback::NextStop;
+use crate::session::run::stage::Stage;
+use crate::session::shown::{RECORDED_AHEAD, Shown};
 use crate::trace::{MAX_EVENTS, Recording};
 
 /// Most events that are recorded in search of the next one of some kind.
@@ -25,7 +26,7 @@ impl Shown {
     }
 }
 
-impl Session {
+impl Stage<'_> {
     /// Records ahead until `find` returns an event. `find` looks for the first match from a given event on.
     pub(in crate::session) fn search_ahead(
         &mut self,
@@ -78,10 +79,10 @@ impl Session {
         self.seek(event);
     }
 
-    pub(in crate::session) fn toggle_play(&mut self) {
+    pub(in crate::session) fn toggle_play(&mut self, next_stop: NextStop) {
         self.playback.playing = !self.playback.playing;
         let is_watched = self.playback.playing && self.is_watched();
-        self.playback.play_range = is_watched.then(|| (self.playback.event, self.next_milestone()));
+        self.playback.play_range = is_watched.then(|| (self.playback.event, next_stop(self)));
         // Playing on after the notice that only heartbeats follow must not stop again.
         self.playback.steady_state_at =
             self.playback.steady_state_at.filter(|position| *position == (self.run.branch, self.playback.event));
@@ -125,6 +126,18 @@ impl Session {
             "Nothing more happens by itself: all that could waits for you. Release, resume, or step back.".to_owned()
         };
         self.notify(text);
+    }
+
+    /// Records the shown branch until it has `events` events, or nothing more can happen.
+    pub(in crate::session) fn record_to(&mut self, events: u32) {
+        self.recording_mut().record_to(events);
+    }
+
+    /// Records ahead of the playhead, far enough to show the future as a preview.
+    pub(in crate::session) fn record_ahead(&mut self) {
+        let scenario_len = self.run.shipped.as_ref().map_or(0, |scenario_len| scenario_len.events);
+        let target_len = scenario_len.max(self.playback.event + RECORDED_AHEAD);
+        self.recording_mut().record_to(target_len);
     }
 }
 

@@ -4,31 +4,19 @@ use crate::document::MAX_NAME;
 use crate::model::Set;
 use crate::scene::overview::scrubber::BranchTrack;
 use crate::session::ComparisonSetup;
-use crate::session::session::Session;
+use crate::session::message::BranchMessage;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::trace::{BranchFuture, Recording, RemovedBranch};
 
 /// Most forks that have a track of their own; the others are in the list.
 const MAX_TRACKS: usize = 3;
+
 /// Most entries of the undo stack.
 const MAX_UNDO_ENTRIES: usize = 200;
 /// Refusal of an act that needs a fork when the tree is full.
 pub(in crate::session) const TOO_MANY_FORKS: &str =
     "There are too many forks to add another; share this one and start from its link.";
-
-/// Messages about branches, and undo.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BranchMessage {
-    /// Shows another branch.
-    Switch(usize),
-    Rename(usize, String),
-    /// Toggles the star of a branch.
-    Star(usize),
-    Remove(usize),
-    /// Undoes the last act. If the act made a fork, the fork is kept.
-    Undo,
-    Redo,
-}
 
 /// Entry of the undo stack.
 pub(in crate::session) enum UndoEntry {
@@ -151,7 +139,7 @@ impl Shown {
     }
 }
 
-impl Session {
+impl Stage<'_> {
     /// Goes to another fork: the playhead stays at its step, or at the first one that differs when it is later.
     pub(in crate::session) fn switch_branch(&mut self, branch: usize) {
         if branch >= self.run.branches.list().len() {
@@ -339,13 +327,13 @@ impl Session {
             .and_then(|compare| Some(ComparisonSetup { other: new_index(compare.other)?, ..compare }));
         self.caches.comparison.take();
     }
+}
 
-    /// Name of the fork that undo would restore, if the last change removed one.
-    pub fn last_removed_fork(&self) -> Option<&str> {
-        match self.undo_stack.undo_entries.last()? {
-            UndoEntry::ForkRemoved(removed) => Some(removed.name()),
-            _ => None,
-        }
+/// Name of the fork that undo would restore, if the last change removed one.
+pub(in crate::session) fn last_removed_fork(undo_stack: &UndoStack) -> Option<&str> {
+    match undo_stack.undo_entries.last()? {
+        UndoEntry::ForkRemoved(removed) => Some(removed.name()),
+        _ => None,
     }
 }
 
@@ -360,6 +348,7 @@ mod tests {
     use super::*;
     use crate::faults::Fault;
     use crate::model::ProcessId;
+    use crate::session::Session;
     use crate::session::message::SessionMessage;
     use crate::session::{ActMessage, PlaybackMessage, RunMessage};
     use crate::sim::Action;

@@ -3,10 +3,15 @@
 use std::sync::Arc;
 
 use crate::catalog;
-use crate::document::{Document, DocumentView};
+use crate::document::{Document, DocumentView, Exercise};
 use crate::model::{ProcessId, digest_of};
-use crate::session::session::{RECORDED_AHEAD, Session};
-use crate::session::shown::Shown;
+use crate::question::QuestionRef;
+use crate::scene::input::timestamps::TimestampKind;
+use crate::session::run::branches::UndoStack;
+use crate::session::run::sharing::document_to_share;
+use crate::session::run::stage::Stage;
+use crate::session::shown::{RECORDED_AHEAD, Shown};
+use crate::session::state::question::Phase;
 use crate::sim::Plan;
 
 impl Shown {
@@ -59,17 +64,50 @@ impl Shown {
             self.run.branches.get_mut(branch).recording.record_to(target_len);
         }
     }
-}
 
-impl Session {
-    /// The name and text of the file that holds this run. A document that cannot be written says why.
-    pub fn file(&self) -> Result<(String, String), String> {
-        let text =
-            self.document_to_share().to_json_with(&self.exercise_to_share()).map_err(|error| format!("{error}."))?;
-        let origin = self.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
-        Ok((format!("{}-{origin}.orrery.json", self.run.entry.card.id), text))
+    /// Exercise of the run, for its link and its file.
+    pub fn exercise(&self) -> Exercise {
+        let exercise = self.questions.exercise.clone();
+        let open = self.questions.active.as_ref().filter(|active| active.phase != Phase::Told);
+        let shipped = open.filter(|active| !active.question.scenario.is_empty());
+        let asks = shipped.map(|active| QuestionRef {
+            algorithm: None,
+            scenario: active.question.scenario.clone(),
+            index: active.index,
+        });
+        Exercise { asks: asks.or(exercise.asks), ..exercise }
     }
 
+    /// Kind of timestamps that a run of this algorithm opens with.
+    pub(in crate::session) fn default_stamp_kind(&self) -> TimestampKind {
+        TimestampKind::default_for(&**self.recording().algorithm())
+    }
+
+    /// Kind of timestamps for the run that replaces this one: that run's default, or else the person's choice.
+    pub(in crate::session) fn stamp_kind_for(&self, next: &Shown) -> TimestampKind {
+        match next.default_stamp_kind() {
+            // This run's default is not carried over to the next run.
+            TimestampKind::None if self.view.looks.stamp == self.default_stamp_kind() => TimestampKind::None,
+            TimestampKind::None => self.view.looks.stamp,
+            default_kind => default_kind,
+        }
+    }
+}
+
+/// The name and text of the file that holds this run. A document that cannot be written says why.
+pub(in crate::session) fn file(
+    shown: &Shown,
+    undo_stack: &UndoStack,
+    shares_undone: bool,
+) -> Result<(String, String), String> {
+    let text = document_to_share(shown, undo_stack, shares_undone)
+        .to_json_with(&shown.exercise_to_share())
+        .map_err(|error| format!("{error}."))?;
+    let origin = shown.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
+    Ok((format!("{}-{origin}.orrery.json", shown.run.entry.card.id), text))
+}
+
+impl Stage<'_> {
     /// Opens a scenario, or a run that nobody has scripted.
     pub(in crate::session) fn load_scenario(&mut self, algorithm: &str, scenario: Option<&str>) {
         let Some(entry) = catalog::find(algorithm) else {

@@ -3,11 +3,10 @@
 pub(in crate::session) mod ahead;
 pub(in crate::session) mod branches;
 pub(in crate::session) mod document;
-pub(in crate::session) mod opening;
+pub(in crate::session) mod other_fork;
 pub(in crate::session) mod playback;
+pub(in crate::session) mod policy;
 pub(in crate::session) mod run;
-pub(in crate::session) mod script;
-pub(in crate::session) mod setup;
 pub(in crate::session) mod sharing;
-#[cfg(test)]
-mod tests;
+pub(in crate::session) mod spoken;
+pub(in crate::session) mod stage;

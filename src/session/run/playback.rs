@@ -1,27 +1,8 @@
 //! The playhead, and whether it moves by itself.
 
-use crate::session::session::{SPEEDS, Session};
-
-/// Messages that move the playhead.
-#[derive(Clone, Debug, PartialEq)]
-pub enum PlaybackMessage {
-    /// Steps forward by this number of events, or back when negative.
-    Step(i32),
-    /// To this event.
-    Seek(u32),
-    Start,
-    Newest,
-    /// To the next (or previous) decision, role change, fault or violation.
-    NextInteresting,
-    PreviousInteresting,
-    TogglePlay,
-    /// Plays this number of further events.
-    Tick(u32),
-    Faster,
-    Slower,
-    /// By index in [`crate::session::SPEEDS`].
-    SetSpeed(usize),
-}
+use crate::session::message::PlaybackMessage;
+use crate::session::run::stage::Stage;
+use crate::session::shown::{SPEEDS, Shown};
 
 /// Playhead: the newest event that has happened, and whether it moves by itself.
 #[derive(Clone, Debug, Default)]
@@ -37,8 +18,8 @@ pub struct Playback {
     pub jumps: u32,
 }
 
-impl Session {
-    pub(in crate::session) fn update_playback(&mut self, message: PlaybackMessage) {
+impl Stage<'_> {
+    pub(in crate::session) fn update_playback(&mut self, message: PlaybackMessage, next_stop: NextStop) {
         match message {
             PlaybackMessage::Step(steps) => self.step(steps),
             PlaybackMessage::Seek(event) => self.seek_or_notify_end(event),
@@ -51,7 +32,7 @@ impl Session {
                 let event = index.checked_sub(1).map_or(0, |index| events[index]);
                 self.seek(event);
             }
-            PlaybackMessage::TogglePlay => self.toggle_play(),
+            PlaybackMessage::TogglePlay => self.toggle_play(next_stop),
             PlaybackMessage::Tick(events) => self.play_events(events),
             PlaybackMessage::Faster => self.set_speed(self.view.speed + 1),
             PlaybackMessage::Slower => self.set_speed(self.view.speed.saturating_sub(1)),
@@ -83,3 +64,6 @@ impl Session {
         self.playback.jumps += 1;
     }
 }
+
+/// Finds the event at which *Play* stops in a run that is watched.
+pub(in crate::session) type NextStop = fn(&Shown) -> u32;

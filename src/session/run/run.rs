@@ -1,45 +1,14 @@
 //! The run that is shown: its algorithm, its plan, its branches.
 
 use crate::catalog::CatalogEntry;
+use crate::document::{DocumentReplay, Exercise, Warning};
 use crate::links::Network;
 use crate::scene::input::scene_input::Selection;
-use crate::session::run::opening::{OpenMessage, Opening};
-use crate::session::session::{RECORDED_AHEAD, Session};
-use crate::session::shown::Shown;
-use crate::sim::BuiltinScenario;
-use crate::sim::{CURRENT_RULES, Plan};
+use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
+use crate::session::run::stage::Stage;
+use crate::session::shown::{RECORDED_AHEAD, Shown};
+use crate::sim::{BuiltinScenario, CURRENT_RULES, Plan};
 use crate::trace::BranchTree;
-
-/// Messages that open runs and change their plan.
-#[derive(Clone, Debug, PartialEq)]
-pub enum RunMessage {
-    /// Opens an algorithm: one of its shipped scenarios, or a free run when there is none with this id.
-    Load { algorithm: String, scenario: Option<String> },
-    /// Opens a link's fragment, a whole link or the text of a file.
-    Open(String),
-    /// Messages to a document that is opened in slices, because it takes long.
-    Opening(OpenMessage),
-    /// Starts the run again with one thing changed.
-    Configure(SetupMessage),
-    /// Restarts, under the current rules, a run that was made before its algorithm was corrected.
-    CurrentRules,
-}
-
-/// Change of the run's plan.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SetupMessage {
-    Processes(u16),
-    Seed(u64),
-    /// A preset's id.
-    Network(String),
-    Parameter(String, i64),
-    /// A rule of the algorithm, switched off (`true`) or on again.
-    Variant(String, bool),
-    /// Removes the overrides of single links.
-    Alike,
-    /// Removes all clock offsets and drifts.
-    PerfectClocks,
-}
 
 /// The run that is shown.
 pub struct Run {
@@ -77,25 +46,8 @@ impl Run {
     }
 }
 
-impl Session {
-    pub(in crate::session) fn update_run(&mut self, message: RunMessage) {
-        match message {
-            RunMessage::Load { algorithm, scenario } => self.load_scenario(&algorithm, scenario.as_deref()),
-            RunMessage::Configure(setting) => self.configure(setting),
-            RunMessage::CurrentRules if self.missing_corrections().is_empty() => {
-                self.notify("This run follows the current rules of its algorithm.".to_owned());
-            }
-            RunMessage::CurrentRules => {
-                let mut plan = (**self.recording().plan()).clone();
-                plan.set_rules_version(CURRENT_RULES);
-                self.restart_with_plan(plan);
-            }
-            RunMessage::Open(text) => self.open_text(&text),
-            RunMessage::Opening(message) => self.update_opening(message),
-        }
-    }
-
-    fn configure(&mut self, setting: SetupMessage) {
+impl Stage<'_> {
+    pub(in crate::session) fn configure(&mut self, setting: SetupMessage) {
         let mut plan = (**self.recording().plan()).clone();
         match setting {
             SetupMessage::Processes(processes) => {
@@ -147,5 +99,61 @@ impl Session {
         (next.selection.selection, next.lens.process) = (selection, lens);
         next.causality.explained = self.causality.explained;
         self.replace_run_with_undo(next);
+    }
+
+    pub(in crate::session) fn use_current_rules(&mut self) {
+        if self.missing_corrections().is_empty() {
+            return self.notify("This run follows the current rules of its algorithm.".to_owned());
+        }
+        let mut plan = (**self.recording().plan()).clone();
+        plan.set_rules_version(CURRENT_RULES);
+        self.restart_with_plan(plan);
+    }
+}
+
+impl Shown {
+    /// Whether this variant is on, so that its rule is off.
+    pub fn has_variant(&self, id: &str) -> bool {
+        self.recording().plan().variants.contains(id)
+    }
+
+    /// Reason why this variant changes nothing in this run.
+    pub fn idle_variant(&self, id: &str) -> Option<&'static str> {
+        self.recording().algorithm().idle_variant(id, self.recording().plan())
+    }
+
+    /// Corrections of the algorithm that this run does not have, because it keeps the rules that it was made with.
+    pub fn missing_corrections(&self) -> Vec<&'static str> {
+        self.recording().algorithm().corrections(self.recording().plan().rules_version())
+    }
+
+    pub fn parameter(&self, name: &str) -> i64 {
+        let given = self.recording().plan().parameters.get(name).copied();
+        let default = self.card().parameters.iter().find(|parameter| parameter.name == name);
+        given.or(default.map(|parameter| parameter.default)).unwrap_or(0)
+    }
+
+    /// The message that toggles a variant.
+    pub fn toggle_variant_message(&self, id: &str) -> SessionMessage {
+        SessionMessage::Run(RunMessage::Configure(SetupMessage::Variant(id.to_owned(), !self.has_variant(id))))
+    }
+
+    /// The names of the layers from the top down: the algorithm's own, then those of the algorithms that it uses.
+    pub fn layers(&self) -> Vec<&str> {
+        self.recording().algorithm().layers()
+    }
+}
+
+/// A document whose run is being replayed.
+pub struct Opening {
+    pub(in crate::session) replay: DocumentReplay,
+    pub(in crate::session) warnings: Vec<Warning>,
+    pub(in crate::session) exercise: Exercise,
+}
+
+impl Opening {
+    /// Number of recorded events, and the most that there will be.
+    pub fn progress(&self) -> (u64, u64) {
+        self.replay.progress()
     }
 }

@@ -2,8 +2,7 @@
 
 use crate::document::{Density, Document, DocumentBranch, Exercise};
 use crate::model::{Map, Set};
-use crate::question::QuestionRef;
-use crate::session::session::Session;
+use crate::session::run::branches::UndoStack;
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 
@@ -14,14 +13,6 @@ impl Shown {
         let exercise = self.exercise();
         let default_density = (!exercise.questions.is_empty()).then_some(Density::Simple);
         Exercise { density: exercise.density.or(default_density), ..exercise }
-    }
-
-    /// The fragment that asks a question of the person's own once more.
-    pub fn own_question_fragment(&self) -> Option<String> {
-        let active = self.questions.active.as_ref().filter(|active| active.question.scenario.is_empty())?;
-        let mut document = self.document();
-        document.view.event = active.stop_event;
-        document.to_link_with(&self.exercise_to_share()).ok()
     }
 
     /// The short URL fragment that opens the unchanged shipped scenario.
@@ -35,7 +26,7 @@ impl Shown {
     }
 
     /// Whether the first branch is the shipped scenario, whatever forks there are beside it.
-    fn begins_as_shipped(&self) -> bool {
+    pub(in crate::session) fn begins_as_shipped(&self) -> bool {
         let first = &self.run.branches.get(0).recording;
         let is_same = |shipped: &BuiltinScenario| shipped.plan == **first.plan() && shipped.title == self.run.title;
         self.run.shipped.as_ref().is_some_and(is_same)
@@ -44,55 +35,31 @@ impl Shown {
     }
 }
 
-impl Session {
-    /// The question that is asked, if its name alone reopens what is shown, which requires an unchanged scenario.
-    pub fn linkable_question(&self) -> Option<QuestionRef> {
-        let is_left_out =
-            |branch: usize| self.undo_stack.undone_forks.contains(&branch) && !self.workspace.shares_undone;
-        let has_no_shared_fork = self.run.branch == 0 && (1..self.run.branches.list().len()).all(is_left_out);
-        self.question_view()?.place.filter(|_| has_no_shared_fork && self.begins_as_shipped())
+/// The document as it is given to others: without forks that were undone, unless they are wanted, and open where
+/// its first question is asked, not where the author is.
+pub(in crate::session) fn document_to_share(shown: &Shown, undo_stack: &UndoStack, shares_undone: bool) -> Document {
+    let mut document = shown.document();
+    let first = shown.questions.exercise.questions.first();
+    if let Some(stop) = first.and_then(|question| question.stop_in(shown.recording())) {
+        document.view.event = stop;
     }
+    if shares_undone { document } else { without_branches(document, &undo_stack.undone_forks) }
+}
 
-    /// The fragment that asks the shown question in the calm view, answered or not. It holds no other question, so that
-    /// its QR code is as coarse as can be.
-    pub fn question_fragment(&self) -> Option<String> {
-        let active = self.questions.active.as_ref()?;
-        let scenario = active.question.scenario.clone();
-        let (questions, asks) = match scenario.is_empty() {
-            true => (vec![(*active.question).clone()], None),
-            false => (Vec::new(), Some(QuestionRef { algorithm: None, scenario, index: active.index })),
-        };
-        let mut document = without_branches(self.document(), &(1..self.run.branches.list().len()).collect());
-        document.view.event = active.stop_event;
-        document.to_link_with(&Exercise { questions, asks, density: Some(Density::Simple), ..self.exercise() }).ok()
-    }
+/// The fragment of the link that is given to others; empty when the run is too large for a link.
+pub(in crate::session) fn fragment_to_share(shown: &Shown, undo_stack: &UndoStack, shares_undone: bool) -> String {
+    document_to_share(shown, undo_stack, shares_undone).to_link_with(&shown.exercise_to_share()).unwrap_or_default()
+}
 
-    /// The document as it is given to others: without forks that were undone, unless they are wanted, and open where
-    /// its first question is asked, not where the author is.
-    pub fn document_to_share(&self) -> Document {
-        let mut document = self.document();
-        let first = self.questions.exercise.questions.first();
-        if let Some(stop) = first.and_then(|question| question.stop_in(self.recording())) {
-            document.view.event = stop;
-        }
-        if self.workspace.shares_undone { document } else { without_branches(document, &self.undo_stack.undone_forks) }
-    }
-
-    /// The fragment of the link that is given to others; empty when the run is too large for a link.
-    pub fn fragment_to_share(&self) -> String {
-        self.document_to_share().to_link_with(&self.exercise_to_share()).unwrap_or_default()
-    }
-
-    /// Number of undone forks. They are left out of a shared run unless they are wanted.
-    pub fn undone_fork_count(&self) -> usize {
-        let document = self.document();
-        let branch_count = document.branches.len();
-        branch_count - without_branches(document, &self.undo_stack.undone_forks).branches.len()
-    }
+/// Number of undone forks. They are left out of a shared run unless they are wanted.
+pub(in crate::session) fn undone_fork_count(shown: &Shown, undo_stack: &UndoStack) -> usize {
+    let document = shown.document();
+    let branch_count = document.branches.len();
+    branch_count - without_branches(document, &undo_stack.undone_forks).branches.len()
 }
 
 /// Removes these branches, except the shown one, starred ones, and ancestors of branches that stay.
-fn without_branches(mut document: Document, unwanted: &Set<usize>) -> Document {
+pub(in crate::session) fn without_branches(mut document: Document, unwanted: &Set<usize>) -> Document {
     let mut stays = vec![false; document.branches.len()];
     for (index, branch) in document.branches.iter().enumerate().rev() {
         stays[index] |= !unwanted.contains(&index) || branch.starred || index == document.view.branch as usize;
@@ -114,9 +81,9 @@ fn without_branches(mut document: Document, unwanted: &Set<usize>) -> Document {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use crate::faults::Fault;
     use crate::model::ProcessId;
+    use crate::session::Session;
     use crate::session::{ActMessage, BranchMessage, PlaybackMessage, RunMessage};
     use crate::sim::Action;
 

@@ -10,8 +10,9 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::path::pt;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport};
 use crate::scene::input::scene_input::SceneInput;
-use crate::session::session::Session;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
+use crate::session::view::code::check_not_comparing;
 
 /// Samples for the charts, with the run that they belong to.
 #[derive(Default)]
@@ -103,10 +104,8 @@ impl Shown {
     }
 }
 
-impl Session {
-    pub(in crate::session) fn toggle_charts(&mut self) {
-        if self.check_not_comparing("charts") {
-            self.view.looks.charts = !self.view.looks.charts;
-        }
+pub(in crate::session) fn toggle_charts(stage: &mut Stage<'_>) {
+    if check_not_comparing(stage, "charts") {
+        stage.view.looks.charts = !stage.view.looks.charts;
     }
 }

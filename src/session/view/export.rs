@@ -9,9 +9,11 @@ use crate::scene::overview::legend::LegendMark;
 use crate::scene::overview::page_frame;
 use crate::scene::words::sentence;
 use crate::session::Density;
-use crate::session::field::{FieldId, FieldView, TWO_DECIMALS, choice_field, number_field, parse_decimal, to_strings};
-use crate::session::session::Session;
+use crate::session::field::{FieldView, TWO_DECIMALS, choice_field, number_field, parse_decimal, to_strings};
+use crate::session::message::{ExportField, FieldId};
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
+use crate::session::view::legend::legend;
 
 /// Options of an exported picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,29 +52,14 @@ pub enum ExportColours {
     Greys,
 }
 
-/// Field of [`ExportOptions`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExportField {
-    Views,
-    Ink,
-    Format,
-    Width,
-    Height,
-    Sharpness,
-    Words,
-    Legend,
-    /// Background: filled or transparent.
-    Ground,
-    From,
-    To,
-    Pace,
-}
-
 const VIEW_LABELS: [&str; 3] = ["network and diagram", "diagram", "network"];
+
 /// First choice while the calm view is shown.
 const AS_SHOWN_LABEL: &str = "as shown";
 const COLOUR_LABELS: [&str; 4] = ["light", "dark", "projector", "greys, for print"];
+
 const SHARPNESS_LABELS: [&str; 3] = ["1×", "2×", "3×"];
+
 /// Preset sizes: label, width and height in px.
 const SIZE_PRESETS: [(&str, u32, u32); 5] = [
     ("a column of text", 1046, 640),
@@ -81,8 +68,10 @@ const SIZE_PRESETS: [(&str, u32, u32); 5] = [
     ("full screen", 1920, 1080),
     ("page across", 1120, 760),
 ];
+
 /// Range of width and height, px. Smaller pictures show nothing; larger ones exceed a canvas at the highest sharpness.
 pub const EXPORT_SIZE_RANGE: std::ops::RangeInclusive<u32> = 200..=4000;
+
 /// Range of a film's speed, in hundredths of an event a second.
 const FILM_SPEED_RANGE: std::ops::RangeInclusive<u32> = 10..=6000;
 
@@ -116,246 +105,238 @@ impl ExportOptions {
     }
 }
 
-impl Shown {
-    /// The exported picture at this moment.
-    pub fn figure(&self, options: &ExportOptions, moment: f32) -> DisplayList {
-        self.figure_with(options, moment, |diagram| diagram)
-    }
+/// The exported picture at this moment.
+pub(crate) fn figure(shown: &Shown, options: &ExportOptions, moment: f32) -> DisplayList {
+    figure_with(shown, options, moment, |diagram| diagram)
+}
 
-    /// Like [`Shown::figure`], with a diagram that was changed by `finish`.
-    pub fn figure_with(
-        &self,
-        options: &ExportOptions,
-        moment: f32,
-        finish: impl FnOnce(DisplayList) -> DisplayList,
-    ) -> DisplayList {
-        let (width, height) = (options.width as f32, options.height as f32);
-        let input = self.scene_input(moment, None, options.colours().enlargement());
-        let mut list = DisplayList::new(width, height);
-        let [header, footer] = self.header_and_footer(options, input.event);
-        let available_height = (height - header.height - footer.height).max(80.0);
-        let (top, arena_origin, footer_origin) =
-            (header.height, pt(0.0, header.height), pt(0.0, height - footer.height));
-        let arena_fraction = match options.views {
-            ExportViews::Both => 0.37,
-            ExportViews::Diagram => 0.0,
-            ExportViews::Arena => 1.0,
-        };
-        list.place(header, pt(0.0, 0.0));
-        let divider_y = top + available_height * arena_fraction;
-        if arena_fraction > 0.0 {
-            list.place(arena(&input, width, available_height * arena_fraction), arena_origin);
-        }
-        if arena_fraction < 1.0 {
-            let size = (width, available_height * (1.0 - arena_fraction));
-            let diagram = self.diagram(&input, self.viewport(&input, size.0, size.1), size.0, size.1);
-            list.place(finish(diagram), pt(0.0, divider_y));
-        }
-        if options.views == ExportViews::Both {
-            list.line(pt(0.0, divider_y), pt(width, divider_y), Stroke::new(Tone::Hairline, 1.0));
-        }
-        list.place(footer, footer_origin);
-        list
+/// Like [`figure`], with a diagram that was changed by `finish`.
+pub(crate) fn figure_with(
+    shown: &Shown,
+    options: &ExportOptions,
+    moment: f32,
+    finish: impl FnOnce(DisplayList) -> DisplayList,
+) -> DisplayList {
+    let (width, height) = (options.width as f32, options.height as f32);
+    let input = shown.scene_input(moment, None, options.colours().enlargement());
+    let mut list = DisplayList::new(width, height);
+    let [header, footer] = header_and_footer(shown, options, input.event);
+    let available_height = (height - header.height - footer.height).max(80.0);
+    let (top, arena_origin, footer_origin) = (header.height, pt(0.0, header.height), pt(0.0, height - footer.height));
+    let arena_fraction = match options.views {
+        ExportViews::Both => 0.37,
+        ExportViews::Diagram => 0.0,
+        ExportViews::Arena => 1.0,
+    };
+    list.place(header, pt(0.0, 0.0));
+    let divider_y = top + available_height * arena_fraction;
+    if arena_fraction > 0.0 {
+        list.place(arena(&input, width, available_height * arena_fraction), arena_origin);
     }
-
-    /// The header with title and sentence, and the footer with the legend.
-    fn header_and_footer(&self, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
-        let (width, scale) = (options.width as f32, options.colours().enlargement());
-        let header = if options.words {
-            let title = full_title(self.card().name, &self.run.title);
-            let sentence = format!("Step {event}. {}", sentence::event(self.recording(), event));
-            page_frame::head(&title, &sentence, width, scale)
-        } else {
-            page_frame::head("", "", width, scale)
-        };
-        let mut marks = if options.legend { self.legend() } else { Vec::new() };
-        // An exported picture does not show the status of properties.
-        marks.retain(|entry| entry.mark < LegendMark::Holds);
-        [header, page_frame::foot(&marks, width, scale)]
+    if arena_fraction < 1.0 {
+        let size = (width, available_height * (1.0 - arena_fraction));
+        let diagram = shown.diagram(&input, shown.viewport(&input, size.0, size.1), size.0, size.1);
+        list.place(finish(diagram), pt(0.0, divider_y));
     }
-
-    /// Height of the title, the sentence and the legend of a picture, px.
-    pub fn figure_frame_height(&self, options: &ExportOptions) -> f32 {
-        self.header_and_footer(options, self.playback.event).iter().map(|part| part.height).sum()
+    if options.views == ExportViews::Both {
+        list.line(pt(0.0, divider_y), pt(width, divider_y), Stroke::new(Tone::Hairline, 1.0));
     }
+    list.place(footer, footer_origin);
+    list
+}
 
-    /// The name of a file with this picture, without its ending.
-    pub fn figure_name(&self, options: &ExportOptions) -> String {
-        self.export_file_name(options, &self.playback.event.to_string())
-    }
+/// The header with title and sentence, and the footer with the legend.
+fn header_and_footer(shown: &Shown, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
+    let (width, scale) = (options.width as f32, options.colours().enlargement());
+    let header = if options.words {
+        let title = full_title(shown.card().name, &shown.run.title);
+        let sentence = format!("Step {event}. {}", sentence::event(shown.recording(), event));
+        page_frame::head(&title, &sentence, width, scale)
+    } else {
+        page_frame::head("", "", width, scale)
+    };
+    let mut marks = if options.legend { legend(shown) } else { Vec::new() };
+    // An exported picture does not show the status of properties.
+    marks.retain(|entry| entry.mark < LegendMark::Holds);
+    [header, page_frame::foot(&marks, width, scale)]
+}
 
-    /// The name of a file with a film of these steps.
-    pub fn film_name(&self, options: &ExportOptions, (from, to): (u32, u32)) -> String {
-        self.export_file_name(options, &format!("{from}-to-{to}"))
-    }
+/// Height of the title, the sentence and the legend of a picture, px.
+pub(crate) fn figure_frame_height(shown: &Shown, options: &ExportOptions) -> f32 {
+    header_and_footer(shown, options, shown.playback.event).iter().map(|part| part.height).sum()
+}
 
-    fn export_file_name(&self, options: &ExportOptions, steps: &str) -> String {
-        let origin = self.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
-        let view = match options.views {
-            _ if self.exports_calm_view() => "",
-            ExportViews::Both => "",
-            ExportViews::Diagram => "-diagram",
-            ExportViews::Arena => "-arena",
-        };
-        format!("{}-{origin}-step-{steps}{view}", self.run.entry.card.id)
-    }
+/// The name of a file with this picture, without its ending.
+pub(crate) fn figure_name(shown: &Shown, options: &ExportOptions) -> String {
+    export_file_name(shown, options, &shown.playback.event.to_string())
+}
 
-    /// The steps from which and to which a film goes.
-    pub fn film_range(&self) -> (u32, u32) {
-        let last = self.recording().last();
-        let to = self.view.picture.to.unwrap_or(last).min(last);
-        (self.view.picture.from.unwrap_or(0).min(to), to)
-    }
+/// The name of a file with a film of these steps.
+pub(crate) fn film_name(shown: &Shown, options: &ExportOptions, (from, to): (u32, u32)) -> String {
+    export_file_name(shown, options, &format!("{from}-to-{to}"))
+}
 
-    /// Length of the film in milliseconds: the steps at their speed. A film of a single step lasts a second.
-    pub fn film_length(&self) -> u32 {
-        let (from, to) = self.film_range();
-        match u64::from(to - from) * 100_000 / u64::from(self.view.picture.pace.max(1)) {
-            0 => 1_000,
-            length => u32::try_from(length).unwrap_or(u32::MAX),
-        }
-    }
+fn export_file_name(shown: &Shown, options: &ExportOptions, steps: &str) -> String {
+    let origin = shown.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
+    let view = match options.views {
+        _ if exports_calm_view(shown) => "",
+        ExportViews::Both => "",
+        ExportViews::Diagram => "-diagram",
+        ExportViews::Arena => "-arena",
+    };
+    format!("{}-{origin}-step-{steps}{view}", shown.run.entry.card.id)
+}
 
-    /// Fields for the picture itself.
-    pub fn figure_fields(&self) -> Vec<FieldView> {
-        let options = &self.view.picture;
-        let format = SIZE_PRESETS.iter().position(|format| (format.1, format.2) == (options.width, options.height));
-        let mut formats: Vec<String> = SIZE_PRESETS.iter().map(|format| format.0.to_owned()).collect();
-        formats.push("other".to_owned());
-        let field_id = FieldId::Figure;
-        let ink = match options.ink {
-            ExportColours::Theme(theme) => theme as usize,
-            ExportColours::Greys => 3,
-        };
-        let no_yes = ["no", "yes"];
-        let is_calm = self.view.density == Density::Simple;
-        let views: Vec<&str> = is_calm.then_some(AS_SHOWN_LABEL).into_iter().chain(VIEW_LABELS).collect();
-        let view = if self.exports_calm_view() { 0 } else { options.views as usize + usize::from(is_calm) };
-        let mut fields = vec![
-            choice_field("what", "which picture", field_id(ExportField::Views), to_strings(&views), view),
-            choice_field(
-                "colours",
-                "shapes tell all that hues tell",
-                field_id(ExportField::Ink),
-                to_strings(&COLOUR_LABELS),
-                ink,
-            ),
-            choice_field(
-                "size",
-                "for what",
-                field_id(ExportField::Format),
-                formats,
-                format.unwrap_or(SIZE_PRESETS.len()),
-            ),
-            number_field("width", "px, 200 to 4000", field_id(ExportField::Width), i64::from(options.width), 0),
-            number_field("height", "px, 200 to 4000", field_id(ExportField::Height), i64::from(options.height), 0),
-            choice_field(
-                "sharpness",
-                "of PNG and film",
-                field_id(ExportField::Sharpness),
-                to_strings(&SHARPNESS_LABELS),
-                options.sharpness as usize - 1,
-            ),
-            choice_field(
-                "title and step",
-                "over the picture",
-                field_id(ExportField::Words),
-                to_strings(&no_yes),
-                options.words.into(),
-            ),
-            choice_field(
-                "ground",
-                "behind the picture",
-                field_id(ExportField::Ground),
-                to_strings(&["filled", "transparent"]),
-                options.clear.into(),
-            ),
-        ];
-        // The calm picture labels its marks, so it needs no legend.
-        if !self.exports_calm_view() {
-            let legend = choice_field(
-                "legend",
-                "under the picture",
-                field_id(ExportField::Legend),
-                to_strings(&no_yes),
-                options.legend.into(),
-            );
-            fields.insert(fields.len() - 1, legend);
-        }
-        fields
-    }
+/// The steps from which and to which a film goes.
+pub(crate) fn film_range(shown: &Shown) -> (u32, u32) {
+    let last = shown.recording().last();
+    let to = shown.view.picture.to.unwrap_or(last).min(last);
+    (shown.view.picture.from.unwrap_or(0).min(to), to)
+}
 
-    /// Fields for a film.
-    pub fn film_fields(&self) -> Vec<FieldView> {
-        let (from, to) = self.film_range();
-        let field_id = FieldId::Figure;
-        vec![
-            number_field("from step", "as recorded", field_id(ExportField::From), i64::from(from), 0),
-            number_field("to step", "as recorded", field_id(ExportField::To), i64::from(to), 0),
-            number_field(
-                "speed",
-                "events a second, 0.1 to 60",
-                field_id(ExportField::Pace),
-                i64::from(self.view.picture.pace),
-                TWO_DECIMALS,
-            ),
-        ]
+/// Length of the film in milliseconds: the steps at their speed. A film of a single step lasts a second.
+pub(crate) fn film_length(shown: &Shown) -> u32 {
+    let (from, to) = film_range(shown);
+    match u64::from(to - from) * 100_000 / u64::from(shown.view.picture.pace.max(1)) {
+        0 => 1_000,
+        length => u32::try_from(length).unwrap_or(u32::MAX),
     }
 }
 
-impl Session {
-    /// Sets an option of the exported picture. An invalid value is refused, and nothing changes.
-    pub(in crate::session) fn set_export_field(&mut self, field_id: ExportField, text: &str) {
-        let decimals = if field_id == ExportField::Pace { TWO_DECIMALS } else { 0 };
-        let Some(mut value) = parse_decimal(text, decimals).and_then(|value| u32::try_from(value).ok()) else {
-            return self.refuse(format!("“{text}” is no number that can stand here."));
-        };
-        if field_id == ExportField::Views && self.view.density == Density::Simple {
-            self.view.exports_tools_view = value > 0;
-            let Some(index) = value.checked_sub(1) else { return };
-            value = index;
+/// Fields for the picture itself.
+pub(crate) fn figure_fields(shown: &Shown) -> Vec<FieldView> {
+    let options = &shown.view.picture;
+    let format = SIZE_PRESETS.iter().position(|format| (format.1, format.2) == (options.width, options.height));
+    let mut formats: Vec<String> = SIZE_PRESETS.iter().map(|format| format.0.to_owned()).collect();
+    formats.push("other".to_owned());
+    let field_id = FieldId::Figure;
+    let ink = match options.ink {
+        ExportColours::Theme(theme) => theme as usize,
+        ExportColours::Greys => 3,
+    };
+    let no_yes = ["no", "yes"];
+    let is_calm = shown.view.density == Density::Simple;
+    let views: Vec<&str> = is_calm.then_some(AS_SHOWN_LABEL).into_iter().chain(VIEW_LABELS).collect();
+    let view = if exports_calm_view(shown) { 0 } else { options.views as usize + usize::from(is_calm) };
+    let mut fields = vec![
+        choice_field("what", "which picture", field_id(ExportField::Views), to_strings(&views), view),
+        choice_field(
+            "colours",
+            "shapes tell all that hues tell",
+            field_id(ExportField::Ink),
+            to_strings(&COLOUR_LABELS),
+            ink,
+        ),
+        choice_field("size", "for what", field_id(ExportField::Format), formats, format.unwrap_or(SIZE_PRESETS.len())),
+        number_field("width", "px, 200 to 4000", field_id(ExportField::Width), i64::from(options.width), 0),
+        number_field("height", "px, 200 to 4000", field_id(ExportField::Height), i64::from(options.height), 0),
+        choice_field(
+            "sharpness",
+            "of PNG and film",
+            field_id(ExportField::Sharpness),
+            to_strings(&SHARPNESS_LABELS),
+            options.sharpness as usize - 1,
+        ),
+        choice_field(
+            "title and step",
+            "over the picture",
+            field_id(ExportField::Words),
+            to_strings(&no_yes),
+            options.words.into(),
+        ),
+        choice_field(
+            "ground",
+            "behind the picture",
+            field_id(ExportField::Ground),
+            to_strings(&["filled", "transparent"]),
+            options.clear.into(),
+        ),
+    ];
+    // The calm picture labels its marks, so it needs no legend.
+    if !exports_calm_view(shown) {
+        let legend = choice_field(
+            "legend",
+            "under the picture",
+            field_id(ExportField::Legend),
+            to_strings(&no_yes),
+            options.legend.into(),
+        );
+        fields.insert(fields.len() - 1, legend);
+    }
+    fields
+}
+
+/// Fields for a film.
+pub(crate) fn film_fields(shown: &Shown) -> Vec<FieldView> {
+    let (from, to) = film_range(shown);
+    let field_id = FieldId::Figure;
+    vec![
+        number_field("from step", "as recorded", field_id(ExportField::From), i64::from(from), 0),
+        number_field("to step", "as recorded", field_id(ExportField::To), i64::from(to), 0),
+        number_field(
+            "speed",
+            "events a second, 0.1 to 60",
+            field_id(ExportField::Pace),
+            i64::from(shown.view.picture.pace),
+            TWO_DECIMALS,
+        ),
+    ]
+}
+
+/// Whether exports show the calm view.
+pub(crate) fn exports_calm_view(shown: &Shown) -> bool {
+    shown.view.density == Density::Simple && !shown.view.exports_tools_view
+}
+
+/// Sets an option of the exported picture. An invalid value is refused, and nothing changes.
+pub(in crate::session) fn set_export_field(stage: &mut Stage<'_>, field_id: ExportField, text: &str) {
+    let decimals = if field_id == ExportField::Pace { TWO_DECIMALS } else { 0 };
+    let Some(mut value) = parse_decimal(text, decimals).and_then(|value| u32::try_from(value).ok()) else {
+        return stage.refuse(format!("“{text}” is no number that can stand here."));
+    };
+    if field_id == ExportField::Views && stage.view.density == Density::Simple {
+        stage.view.exports_tools_view = value > 0;
+        let Some(index) = value.checked_sub(1) else { return };
+        value = index;
+    }
+    let is_within = |range: &std::ops::RangeInclusive<u32>| range.contains(&value);
+    let last = stage.recording().last();
+    let (from, to) = film_range(stage);
+    let options = &mut stage.view.picture;
+    match field_id {
+        ExportField::Views => {
+            options.views = [ExportViews::Both, ExportViews::Diagram, ExportViews::Arena][value.min(2) as usize]
         }
-        let is_within = |range: &std::ops::RangeInclusive<u32>| range.contains(&value);
-        let last = self.recording().last();
-        let (from, to) = self.film_range();
-        let options = &mut self.view.picture;
-        match field_id {
-            ExportField::Views => {
-                options.views = [ExportViews::Both, ExportViews::Diagram, ExportViews::Arena][value.min(2) as usize]
-            }
-            ExportField::Ink => {
-                options.ink =
-                    Theme::ALL.get(value as usize).map_or(ExportColours::Greys, |theme| ExportColours::Theme(*theme));
-            }
-            ExportField::Format => {
-                if let Some((_, width, height)) = SIZE_PRESETS.get(value as usize) {
-                    (options.width, options.height) = (*width, *height);
-                }
-            }
-            ExportField::Width if is_within(&EXPORT_SIZE_RANGE) => options.width = value,
-            ExportField::Height if is_within(&EXPORT_SIZE_RANGE) => options.height = value,
-            ExportField::Sharpness => options.sharpness = value.min(2) + 1,
-            ExportField::Words => options.words = value == 1,
-            ExportField::Legend => options.legend = value == 1,
-            ExportField::Ground => options.clear = value == 1,
-            ExportField::From if value <= to => options.from = Some(value),
-            ExportField::To if value >= from && value <= last => options.to = Some(value),
-            ExportField::Pace if is_within(&FILM_SPEED_RANGE) => options.pace = value,
-            ExportField::Width | ExportField::Height => {
-                self.refuse(format!(
-                    "A picture is {} to {} px wide and high.",
-                    EXPORT_SIZE_RANGE.start(),
-                    EXPORT_SIZE_RANGE.end()
-                ));
-            }
-            ExportField::From => self.refuse(format!("The film ends at step {to}; it cannot begin later.")),
-            ExportField::To => {
-                self.refuse(format!(
-                    "The film begins at step {from}, and {last} are recorded; it cannot end at {value}."
-                ));
-            }
-            ExportField::Pace => self.refuse("A film shows 0.1 to 60 events a second.".to_owned()),
+        ExportField::Ink => {
+            options.ink =
+                Theme::ALL.get(value as usize).map_or(ExportColours::Greys, |theme| ExportColours::Theme(*theme));
         }
+        ExportField::Format => {
+            if let Some((_, width, height)) = SIZE_PRESETS.get(value as usize) {
+                (options.width, options.height) = (*width, *height);
+            }
+        }
+        ExportField::Width if is_within(&EXPORT_SIZE_RANGE) => options.width = value,
+        ExportField::Height if is_within(&EXPORT_SIZE_RANGE) => options.height = value,
+        ExportField::Sharpness => options.sharpness = value.min(2) + 1,
+        ExportField::Words => options.words = value == 1,
+        ExportField::Legend => options.legend = value == 1,
+        ExportField::Ground => options.clear = value == 1,
+        ExportField::From if value <= to => options.from = Some(value),
+        ExportField::To if value >= from && value <= last => options.to = Some(value),
+        ExportField::Pace if is_within(&FILM_SPEED_RANGE) => options.pace = value,
+        ExportField::Width | ExportField::Height => {
+            stage.refuse(format!(
+                "A picture is {} to {} px wide and high.",
+                EXPORT_SIZE_RANGE.start(),
+                EXPORT_SIZE_RANGE.end()
+            ));
+        }
+        ExportField::From => stage.refuse(format!("The film ends at step {to}; it cannot begin later.")),
+        ExportField::To => {
+            stage.refuse(format!("The film begins at step {from}, and {last} are recorded; it cannot end at {value}."));
+        }
+        ExportField::Pace => stage.refuse("A film shows 0.1 to 60 events a second.".to_owned()),
     }
 }
 
@@ -363,6 +344,7 @@ impl Session {
 mod tests {
     use super::*;
     use crate::scene::draw::display_list::DrawItem;
+    use crate::session::Session;
     use crate::session::SessionMessage;
 
     fn texts(list: &DisplayList) -> String {
@@ -376,10 +358,10 @@ mod tests {
     #[test]
     fn a_figure_holds_what_was_asked_for() {
         let session = Session::landing();
-        let all = session.figure(&ExportOptions::default(), session.playback.event as f32);
+        let all = figure(&session, &ExportOptions::default(), session.playback.event as f32);
         assert!(texts(&all).contains(&session.run.title) && texts(&all).contains("thinks it leads"), "{}", texts(&all));
         let bare = ExportOptions { words: false, legend: false, ..ExportOptions::default() };
-        let bare = session.figure(&bare, session.playback.event as f32);
+        let bare = figure(&session, &bare, session.playback.event as f32);
         assert!(!texts(&bare).contains(&session.run.title) && !texts(&bare).contains("thinks it leads"));
         assert_eq!((bare.width, bare.height), (1280.0, 720.0));
     }
@@ -404,6 +386,6 @@ mod tests {
         assert_eq!(session.view.picture.pace, 250);
         session.update(SessionMessage::Field(FieldId::Figure(ExportField::From), "3".to_owned()));
         session.update(SessionMessage::Field(FieldId::Figure(ExportField::To), "9".to_owned()));
-        assert_eq!(session.film_range(), (3, 9));
+        assert_eq!(film_range(&session), (3, 9));
     }
 }

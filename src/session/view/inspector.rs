@@ -3,11 +3,10 @@
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{ProcessId, Set, Value, Variable, interned};
 use crate::scene::input::scene_input::Selection;
-use crate::scene::words::sentence;
-use crate::scene::words::{diff, forged, knowledge};
-use crate::session::message::SessionMessage;
+use crate::scene::words::{diff, forged, sentence};
+use crate::session::field::QuickActionView;
+use crate::session::message::{ActMessage, Panel, PanelMessage, QuickAction, SessionMessage};
 use crate::session::shown::Shown;
-use crate::session::{ActMessage, Panel, PanelMessage, QuickAction, RunMessage, SetupMessage};
 use crate::sim::{Action, EventRow, Host, ProcessStatus, PropertyKind, PropertyStatus, World, flags};
 use crate::trace::NEVER;
 
@@ -33,16 +32,6 @@ pub struct PropertyView {
     pub sentence: String,
     /// Event that violated the property.
     pub event: Option<u32>,
-}
-
-/// Button for an action on the selection.
-#[derive(Clone, Debug, PartialEq)]
-pub struct QuickActionView {
-    pub name: String,
-    pub key: &'static str,
-    pub message: SessionMessage,
-    /// Reason of a refusal. `None`: the action is possible.
-    pub refused: Option<String>,
 }
 
 /// A variable with its value, and its previous value if this step changed it.
@@ -131,310 +120,271 @@ impl Shown {
             })
             .collect()
     }
+}
 
-    /// The state of a process in one line, as far as it is shown.
-    pub(in crate::session) fn process_sentence(&self, world: &World, process: ProcessId) -> String {
-        match self.lens.viewpoint() {
-            Some(viewpoint) => knowledge::known_status_line(viewpoint, world, process),
-            None => sentence::status_line(world, process),
-        }
+/// Details of the selection; without one, of the process at which the last step happened.
+pub(crate) fn inspector(shown: &Shown) -> InspectorView {
+    let event = match shown.selection.selection {
+        Selection::Event(event) => event,
+        _ => shown.playback.event,
+    };
+    let replayed = shown.recording().replayed(event.min(shown.playback.event));
+    let event_process = replayed.step.row.at_process();
+    let mut view = InspectorView {
+        title: sentence::event(shown.recording(), event.min(shown.playback.event)),
+        step: format!("step {}", event.min(shown.playback.event)),
+        changes: sentence::changes(&replayed, shown.view.looks.folded),
+        ..InspectorView::default()
+    };
+    if let Selection::Message(serial) = shown.selection.selection {
+        inspect_message(shown, serial, &mut view);
+        return view;
     }
-
-    /// Details of the selection; without one, of the process at which the last step happened.
-    pub fn inspector(&self) -> InspectorView {
-        let event = match self.selection.selection {
-            Selection::Event(event) => event,
-            _ => self.playback.event,
-        };
-        let replayed = self.recording().replayed(event.min(self.playback.event));
-        let event_process = replayed.step.row.at_process();
-        let mut view = InspectorView {
-            title: sentence::event(self.recording(), event.min(self.playback.event)),
-            step: format!("step {}", event.min(self.playback.event)),
-            changes: sentence::changes(&replayed, self.view.looks.folded),
-            ..InspectorView::default()
-        };
-        if let Selection::Message(serial) = self.selection.selection {
-            self.inspect_message(serial, &mut view);
-            return view;
-        }
-        if let Selection::Link(from, to) = self.selection.selection {
-            self.inspect_link(from, to, &mut view);
-            return view;
-        }
-        let process = match self.selection.selection {
-            Selection::Process(process) => Some(process),
-            _ => event_process,
-        };
-        let Some(process) = process.filter(|process| process.0 < self.recording().plan().processes) else {
-            return view;
-        };
-        view.process = Some(process);
-        if event_process == Some(process) && self.lens.viewpoint().is_none() {
-            view.fields = self.logged_fields(&replayed.step.row);
-        }
-        // A selected event shows the state right after it; anything else, the state at the playhead.
-        let world = match self.selection.selection {
-            Selection::Event(_) => replayed.after.clone(),
-            _ => self.world(),
-        };
-        view.standing = self.process_sentence(&world, process);
-        view.verbs = self.process_buttons(process);
-        if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) {
-            return view;
-        }
-        let before = if event_process == Some(process) { replayed.before } else { world.clone() };
-        let old_variables = self.visible_variables(&before, process);
-        let new_variables = self.visible_variables(&world, process);
-        view.variables = variable_views(&old_variables, &new_variables);
-        if world.host(process).is_some_and(|host| host.state.is_none()) {
-            let lost = old_variables.iter().filter(|variable| !variable.durable);
-            view.variables.extend(lost.map(|variable| VariableView {
-                name: variable.name,
-                value: String::new(),
-                was: Some(abridged_text(&variable.value)),
-                durable: false,
-                layer: variable.layer,
-                lost: true,
-            }));
-        }
-        let changed = diff::changes(&old_variables, &new_variables);
-        view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
-        if self.lens.viewpoint().is_some() {
-            return view;
-        }
-        let others = ProcessId::all(world.plan().processes).filter(|other| *other != process);
-        let link =
-            |other| LinkView { other, cut_to: world.is_cut(process, other), cut_from: world.is_cut(other, process) };
-        view.links = others.take(12).map(link).collect();
-        view
+    if let Selection::Link(from, to) = shown.selection.selection {
+        inspect_link(shown, from, to, &mut view);
+        return view;
     }
-
-    /// What the program of a recorded run has logged beside an event.
-    fn logged_fields(&self, row: &EventRow) -> Vec<VariableView> {
-        let run = self.recording().algorithm().recorded().filter(|_| !row.has(flags::JOINED));
-        let logged = run.map_or(Vec::new(), |run| run.logged_fields(row.timer));
-        let field = |(name, value): (String, String)| VariableView {
-            name: interned(&name),
-            value,
-            was: None,
+    let process = match shown.selection.selection {
+        Selection::Process(process) => Some(process),
+        _ => event_process,
+    };
+    let Some(process) = process.filter(|process| process.0 < shown.recording().plan().processes) else {
+        return view;
+    };
+    view.process = Some(process);
+    if event_process == Some(process) && shown.lens.viewpoint().is_none() {
+        view.fields = logged_fields(shown, &replayed.step.row);
+    }
+    // A selected event shows the state right after it; anything else, the state at the playhead.
+    let world = match shown.selection.selection {
+        Selection::Event(_) => replayed.after.clone(),
+        _ => shown.world(),
+    };
+    view.standing = shown.process_sentence(&world, process);
+    view.verbs = process_buttons(shown, process);
+    if shown.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) {
+        return view;
+    }
+    let before = if event_process == Some(process) { replayed.before } else { world.clone() };
+    let old_variables = shown.visible_variables(&before, process);
+    let new_variables = shown.visible_variables(&world, process);
+    view.variables = variable_views(&old_variables, &new_variables);
+    if world.host(process).is_some_and(|host| host.state.is_none()) {
+        let lost = old_variables.iter().filter(|variable| !variable.durable);
+        view.variables.extend(lost.map(|variable| VariableView {
+            name: variable.name,
+            value: String::new(),
+            was: Some(abridged_text(&variable.value)),
             durable: false,
-            layer: 0,
-            lost: false,
-        };
-        logged.into_iter().map(field).collect()
+            layer: variable.layer,
+            lost: true,
+        }));
     }
-
-    /// Description of the selection for screen readers.
-    pub(in crate::session) fn selection_sentence(&self) -> String {
-        match self.selection.selection {
-            Selection::Nothing => "Nothing is selected.".to_owned(),
-            Selection::Process(process) => format!("Selected: {}.", self.process_sentence(&self.world(), process)),
-            Selection::Event(event) => format!("Selected: step {event}. {}", sentence::event(self.recording(), event)),
-            Selection::Message(serial) => format!("Selected: {}", self.message_title(serial)),
-            Selection::Link(from, to) => format!("Selected: {}", self.link_title(from, to)),
-        }
+    let changed = diff::changes(&old_variables, &new_variables);
+    view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
+    if shown.lens.viewpoint().is_some() {
+        return view;
     }
+    let others = ProcessId::all(world.plan().processes).filter(|other| *other != process);
+    let link = |other| LinkView { other, cut_to: world.is_cut(process, other), cut_from: world.is_cut(other, process) };
+    view.links = others.take(12).map(link).collect();
+    view
+}
 
-    fn message_title(&self, serial: u32) -> String {
-        sentence::message(&self.scene_input(self.playback.event as f32, None, 1.0), serial)
+/// What the program of a recorded run has logged beside an event.
+fn logged_fields(shown: &Shown, row: &EventRow) -> Vec<VariableView> {
+    let run = shown.recording().algorithm().recorded().filter(|_| !row.has(flags::JOINED));
+    let logged = run.map_or(Vec::new(), |run| run.logged_fields(row.timer));
+    let field = |(name, value): (String, String)| VariableView {
+        name: interned(&name),
+        value,
+        was: None,
+        durable: false,
+        layer: 0,
+        lost: false,
+    };
+    logged.into_iter().map(field).collect()
+}
+
+/// Description of the selection for screen readers.
+pub(in crate::session) fn selection_sentence(shown: &Shown) -> String {
+    match shown.selection.selection {
+        Selection::Nothing => "Nothing is selected.".to_owned(),
+        Selection::Process(process) => format!("Selected: {}.", shown.process_sentence(&shown.world(), process)),
+        Selection::Event(event) => format!("Selected: step {event}. {}", sentence::event(shown.recording(), event)),
+        Selection::Message(serial) => format!("Selected: {}", message_title(shown, serial)),
+        Selection::Link(from, to) => format!("Selected: {}", link_title(shown, from, to)),
     }
+}
 
-    fn link_title(&self, from: ProcessId, to: ProcessId) -> String {
-        let world = self.world();
-        let state = match (world.is_cut(from, to), world.is_cut(to, from)) {
-            _ if self.lens.viewpoint().is_some() => "what it does is out of sight".to_owned(),
-            (true, true) => "cut in both directions".to_owned(),
-            (true, false) => format!("cut from {from} to {to}"),
-            (false, true) => format!("cut from {to} to {from}"),
-            (false, false) => "whole".to_owned(),
-        };
-        format!("Link between {from} and {to}: {state}.")
-    }
+fn message_title(shown: &Shown, serial: u32) -> String {
+    sentence::message(&shown.scene_input(shown.playback.event as f32, None, 1.0), serial)
+}
 
+fn link_title(shown: &Shown, from: ProcessId, to: ProcessId) -> String {
+    let world = shown.world();
+    let state = match (world.is_cut(from, to), world.is_cut(to, from)) {
+        _ if shown.lens.viewpoint().is_some() => "what it does is out of sight".to_owned(),
+        (true, true) => "cut in both directions".to_owned(),
+        (true, false) => format!("cut from {from} to {to}"),
+        (false, true) => format!("cut from {to} to {from}"),
+        (false, false) => "whole".to_owned(),
+    };
+    format!("Link between {from} and {to}: {state}.")
+}
+
+impl Shown {
     pub(in crate::session) fn visible_variables(&self, world: &World, process: ProcessId) -> Vec<Variable> {
         let mut variables = world.variables(process);
         variables.retain(|variable| !self.view.looks.folded || variable.layer == 0);
         variables
     }
+}
 
-    fn inspect_message(&self, serial: u32, view: &mut InspectorView) {
-        let recording = self.recording();
-        let Some(row) = recording.message(serial) else { return };
-        let input = self.scene_input(self.playback.event as f32, None, 1.0);
-        view.title = self.message_title(serial);
-        view.changes.clear();
-        let ended = if input.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
-        view.step = format!("sent at step {}{ended}", row.sent);
-        view.fields = self.message_fields(serial);
-        let is_in_flight = row.sent <= self.playback.event && !(row.ended != NEVER && row.ended <= self.playback.event);
-        let refused = |verb: QuickAction| {
-            let action = self.action_for(verb).err();
-            action.or_else(|| (!is_in_flight).then(|| "It is not in flight at this moment.".to_owned()))
-        };
-        let held = self.world().message(row.id).is_some_and(|message| message.held);
-        let verb = |name: &str, key, verb| QuickActionView {
-            name: name.to_owned(),
-            key,
-            message: SessionMessage::Act(ActMessage::Quick(verb)),
-            refused: refused(verb),
-        };
-        view.verbs = vec![
-            verb("Deliver now", "Enter", QuickAction::Now),
-            verb("Drop", "X", QuickAction::Kill),
-            verb(if held { "Release" } else { "Hold" }, "H", QuickAction::Hold),
-            verb("Delay 20 ms", "L", QuickAction::Slow),
-            verb("Duplicate", "U", QuickAction::Double),
-        ];
-        let world = self.world();
-        view.verbs.push(fault_button(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
-        if self.lens.viewpoint().is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
-            let forgeries = world.algorithm().forgeries().iter().zip(0..);
-            view.verbs.extend(forgeries.map(|(name, forgery)| {
-                fault_button(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
-            }));
-        }
-    }
-
-    /// Fields of a message: read from the world while it is in flight, else found by replaying its sending. A forged
-    /// message also shows its original values.
-    fn message_fields(&self, serial: u32) -> Vec<VariableView> {
-        let recording = self.recording();
-        let Some(row) = recording.message(serial) else { return Vec::new() };
-        let algorithm = recording.algorithm();
-        // Use the last world in which the message is in flight: it may have been forged after it was sent.
-        let last_world = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
-        let world = self.world();
-        let in_flight = world.message(row.id).or_else(|| last_world.message(row.id));
-        let original = (row.forged && self.lens.viewpoint().is_none() || in_flight.is_none())
-            .then(|| forged::original_message(recording, row));
-        let original = original.flatten().map(|(message, _)| algorithm.fields(&*message));
-        let actual = in_flight.map(|message| algorithm.fields(&*message.payload));
-        let original_value = |field: &(&'static str, Value)| {
-            let before = original.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
-            before.map(|before| abridged_text(&before.1))
-        };
-        let field = |field: &(&'static str, Value)| VariableView {
-            name: field.0,
-            value: field.1.to_phrase(),
-            was: original_value(field),
-            durable: false,
-            layer: 0,
-            lost: false,
-        };
-        actual.as_ref().or(original.as_ref()).map_or(Vec::new(), |fields| fields.iter().map(field).collect())
-    }
-
-    fn inspect_link(&self, from: ProcessId, to: ProcessId, view: &mut InspectorView) {
-        let world = self.world();
-        view.title = self.link_title(from, to);
-        view.step = String::new();
-        view.changes.clear();
-        let button = |name: String, key, fault: Fault| fault_button(&world, name, key, fault);
-        view.verbs = vec![
-            button("Cut".into(), "X", Fault::Cut { from, to, both: true }),
-            button("Heal".into(), "R", Fault::Heal { from, to, both: true }),
-            button(format!("Cut {from}→{to} only"), "", Fault::Cut { from, to, both: false }),
-            button(format!("Cut {to}→{from} only"), "", Fault::Cut { from: to, to: from, both: false }),
-            button(format!("Heal {from}→{to} only"), "", Fault::Heal { from, to, both: false }),
-            button(format!("Heal {to}→{from} only"), "", Fault::Heal { from: to, to: from, both: false }),
-            more_faults_button(),
-        ];
-    }
-
-    fn process_buttons(&self, process: ProcessId) -> Vec<QuickActionView> {
-        let world = self.world();
-        let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
-        let is_slowed = world.host(process).is_some_and(|host| host.percent != 100);
-        let button = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
-        let fault = |name: &str, key, fault| button(name, key, Action::Fault(fault));
-        let mut buttons = Vec::new();
-        match status {
-            ProcessStatus::Crashed => buttons.push(fault("Recover", "R", Fault::Recover { process })),
-            _ => buttons.push(fault("Crash", "X", Fault::Crash { process })),
-        }
-        if status == ProcessStatus::Crashed && world.host(process).is_some_and(|host| host.stable.is_some()) {
-            buttons.push(fault("New disk", "F8", Fault::NewDisk { process }));
-        }
-        match status {
-            ProcessStatus::Paused => buttons.push(fault("Resume", "H", Fault::Resume { process })),
-            _ => buttons.push(fault("Pause", "H", Fault::Pause { process })),
-        }
-        let percent = if is_slowed { 100 } else { 200 };
-        let name = if is_slowed { "Full speed" } else { "Half speed" };
-        buttons.push(fault(name, "L", Fault::Slow { process, percent }));
-        let timers = world.host(process).map(|host| host.timers.clone()).unwrap_or_default();
-        for armed in timers {
-            let name = match world.algorithm().recorded() {
-                Some(_) => "Go on now".to_owned(),
-                None => format!("Fire {} timer", world.algorithm().timer_name(armed.timer)),
-            };
-            buttons.push(button(&name, "T", Action::Fire { process, timer: armed.timer }));
-        }
-        for (index, (offer, kind)) in world.offers_at(process).enumerate() {
-            let argument = kind.argument.map_or(0, |argument| argument.default);
-            let action = self.with_fresh_argument(Action::Request { process, offer, argument });
-            let name = sentence::action(&**world.algorithm(), &action);
-            buttons.push(button(&name, if index == 0 { "W" } else { "" }, action));
-        }
-        buttons.push(more_faults_button());
-        let mut group: Set<ProcessId> = self.selection.group.clone();
-        group.insert(process);
-        let colluders: Vec<ProcessId> = group.into_iter().collect();
-        let isolate = Fault::Isolate { group: colluders.clone() };
-        buttons.push(fault(&sentence::capital(&sentence::split(&colluders, world.plan().processes)), "", isolate));
-        // Chosen processes collude.
-        let byzantine =
-            |strategy| Fault::Byzantine { processes: colluders.clone(), to: Vec::new(), kind: None, strategy };
+fn inspect_message(shown: &Shown, serial: u32, view: &mut InspectorView) {
+    let recording = shown.recording();
+    let Some(row) = recording.message(serial) else { return };
+    let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
+    view.title = message_title(shown, serial);
+    view.changes.clear();
+    let ended = if input.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
+    view.step = format!("sent at step {}{ended}", row.sent);
+    view.fields = message_fields(shown, serial);
+    let is_in_flight = row.sent <= shown.playback.event && !(row.ended != NEVER && row.ended <= shown.playback.event);
+    let refused = |verb: QuickAction| {
+        let action = shown.action_for(verb).err();
+        action.or_else(|| (!is_in_flight).then(|| "It is not in flight at this moment.".to_owned()))
+    };
+    let held = shown.world().message(row.id).is_some_and(|message| message.held);
+    let verb = |name: &str, key, verb| QuickActionView {
+        name: name.to_owned(),
+        key,
+        message: SessionMessage::Act(ActMessage::Quick(verb)),
+        refused: refused(verb),
+    };
+    view.verbs = vec![
+        verb("Deliver now", "Enter", QuickAction::Now),
+        verb("Drop", "X", QuickAction::Kill),
+        verb(if held { "Release" } else { "Hold" }, "H", QuickAction::Hold),
+        verb("Delay 20 ms", "L", QuickAction::Slow),
+        verb("Duplicate", "U", QuickAction::Double),
+    ];
+    let world = shown.world();
+    view.verbs.push(fault_button(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
+    if shown.lens.viewpoint().is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
         let forgeries = world.algorithm().forgeries().iter().zip(0..);
-        let mut strategies: Vec<(String, ByzantineStrategy)> = forgeries
-            .map(|(name, forgery)| (format!("Byzantine: send {name}"), ByzantineStrategy::Forge(forgery)))
-            .collect();
-        if !strategies.is_empty() {
-            strategies.push(("Byzantine: send anything".to_owned(), ByzantineStrategy::Arbitrary));
-            strategies.push(("Byzantine: send nothing".to_owned(), ByzantineStrategy::Silent));
-        }
-        if self.lens.viewpoint().is_none() && world.host(process).is_some_and(Host::is_byzantine) {
-            strategies.push(("Follow the algorithm again".to_owned(), ByzantineStrategy::Honest));
-        }
-        buttons.extend(strategies.into_iter().map(|(name, strategy)| fault(&name, "", byzantine(strategy))));
-        for sends in 1..=3u32 {
-            let name = if sends == 1 { "Crash after next send".to_owned() } else { format!("after {sends} sends") };
-            buttons.push(fault(&name, "", Fault::CrashAfterSends { process, sends, kind: None }));
-        }
-        buttons
+        view.verbs.extend(forgeries.map(|(name, forgery)| {
+            fault_button(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
+        }));
     }
+}
 
-    /// Whether this variant is on, so that its rule is off.
-    pub fn has_variant(&self, id: &str) -> bool {
-        self.recording().plan().variants.contains(id)
-    }
+/// Fields of a message: read from the world while it is in flight, else found by replaying its sending. A forged
+/// message also shows its original values.
+fn message_fields(shown: &Shown, serial: u32) -> Vec<VariableView> {
+    let recording = shown.recording();
+    let Some(row) = recording.message(serial) else { return Vec::new() };
+    let algorithm = recording.algorithm();
+    // Use the last world in which the message is in flight: it may have been forged after it was sent.
+    let last_world = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
+    let world = shown.world();
+    let in_flight = world.message(row.id).or_else(|| last_world.message(row.id));
+    let original = (row.forged && shown.lens.viewpoint().is_none() || in_flight.is_none())
+        .then(|| forged::original_message(recording, row));
+    let original = original.flatten().map(|(message, _)| algorithm.fields(&*message));
+    let actual = in_flight.map(|message| algorithm.fields(&*message.payload));
+    let original_value = |field: &(&'static str, Value)| {
+        let before = original.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
+        before.map(|before| abridged_text(&before.1))
+    };
+    let field = |field: &(&'static str, Value)| VariableView {
+        name: field.0,
+        value: field.1.to_phrase(),
+        was: original_value(field),
+        durable: false,
+        layer: 0,
+        lost: false,
+    };
+    actual.as_ref().or(original.as_ref()).map_or(Vec::new(), |fields| fields.iter().map(field).collect())
+}
 
-    /// Reason why this variant changes nothing in this run.
-    pub fn idle_variant(&self, id: &str) -> Option<&'static str> {
-        self.recording().algorithm().idle_variant(id, self.recording().plan())
-    }
+fn inspect_link(shown: &Shown, from: ProcessId, to: ProcessId, view: &mut InspectorView) {
+    let world = shown.world();
+    view.title = link_title(shown, from, to);
+    view.step = String::new();
+    view.changes.clear();
+    let button = |name: String, key, fault: Fault| fault_button(&world, name, key, fault);
+    view.verbs = vec![
+        button("Cut".into(), "X", Fault::Cut { from, to, both: true }),
+        button("Heal".into(), "R", Fault::Heal { from, to, both: true }),
+        button(format!("Cut {from}→{to} only"), "", Fault::Cut { from, to, both: false }),
+        button(format!("Cut {to}→{from} only"), "", Fault::Cut { from: to, to: from, both: false }),
+        button(format!("Heal {from}→{to} only"), "", Fault::Heal { from, to, both: false }),
+        button(format!("Heal {to}→{from} only"), "", Fault::Heal { from: to, to: from, both: false }),
+        more_faults_button(),
+    ];
+}
 
-    /// Corrections of the algorithm that this run does not have, because it keeps the rules that it was made with.
-    pub fn missing_corrections(&self) -> Vec<&'static str> {
-        self.recording().algorithm().corrections(self.recording().plan().rules_version())
+fn process_buttons(shown: &Shown, process: ProcessId) -> Vec<QuickActionView> {
+    let world = shown.world();
+    let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
+    let is_slowed = world.host(process).is_some_and(|host| host.percent != 100);
+    let button = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
+    let fault = |name: &str, key, fault| button(name, key, Action::Fault(fault));
+    let mut buttons = Vec::new();
+    match status {
+        ProcessStatus::Crashed => buttons.push(fault("Recover", "R", Fault::Recover { process })),
+        _ => buttons.push(fault("Crash", "X", Fault::Crash { process })),
     }
-
-    pub fn parameter(&self, name: &str) -> i64 {
-        let given = self.recording().plan().parameters.get(name).copied();
-        let default = self.card().parameters.iter().find(|parameter| parameter.name == name);
-        given.or(default.map(|parameter| parameter.default)).unwrap_or(0)
+    if status == ProcessStatus::Crashed && world.host(process).is_some_and(|host| host.stable.is_some()) {
+        buttons.push(fault("New disk", "F8", Fault::NewDisk { process }));
     }
-
-    /// The message that toggles a variant.
-    pub fn toggle_variant_message(&self, id: &str) -> SessionMessage {
-        SessionMessage::Run(RunMessage::Configure(SetupMessage::Variant(id.to_owned(), !self.has_variant(id))))
+    match status {
+        ProcessStatus::Paused => buttons.push(fault("Resume", "H", Fault::Resume { process })),
+        _ => buttons.push(fault("Pause", "H", Fault::Pause { process })),
     }
-
-    /// The names of the layers from the top down: the algorithm's own, then those of the algorithms that it uses.
-    pub fn layers(&self) -> Vec<&str> {
-        self.recording().algorithm().layers()
+    let percent = if is_slowed { 100 } else { 200 };
+    let name = if is_slowed { "Full speed" } else { "Half speed" };
+    buttons.push(fault(name, "L", Fault::Slow { process, percent }));
+    let timers = world.host(process).map(|host| host.timers.clone()).unwrap_or_default();
+    for armed in timers {
+        let name = match world.algorithm().recorded() {
+            Some(_) => "Go on now".to_owned(),
+            None => format!("Fire {} timer", world.algorithm().timer_name(armed.timer)),
+        };
+        buttons.push(button(&name, "T", Action::Fire { process, timer: armed.timer }));
     }
+    for (index, (offer, kind)) in world.offers_at(process).enumerate() {
+        let argument = kind.argument.map_or(0, |argument| argument.default);
+        let action = shown.with_fresh_argument(Action::Request { process, offer, argument });
+        let name = sentence::action(&**world.algorithm(), &action);
+        buttons.push(button(&name, if index == 0 { "W" } else { "" }, action));
+    }
+    buttons.push(more_faults_button());
+    let mut group: Set<ProcessId> = shown.selection.group.clone();
+    group.insert(process);
+    let colluders: Vec<ProcessId> = group.into_iter().collect();
+    let isolate = Fault::Isolate { group: colluders.clone() };
+    buttons.push(fault(&sentence::capital(&sentence::split(&colluders, world.plan().processes)), "", isolate));
+    // Chosen processes collude.
+    let byzantine = |strategy| Fault::Byzantine { processes: colluders.clone(), to: Vec::new(), kind: None, strategy };
+    let forgeries = world.algorithm().forgeries().iter().zip(0..);
+    let mut strategies: Vec<(String, ByzantineStrategy)> = forgeries
+        .map(|(name, forgery)| (format!("Byzantine: send {name}"), ByzantineStrategy::Forge(forgery)))
+        .collect();
+    if !strategies.is_empty() {
+        strategies.push(("Byzantine: send anything".to_owned(), ByzantineStrategy::Arbitrary));
+        strategies.push(("Byzantine: send nothing".to_owned(), ByzantineStrategy::Silent));
+    }
+    if shown.lens.viewpoint().is_none() && world.host(process).is_some_and(Host::is_byzantine) {
+        strategies.push(("Follow the algorithm again".to_owned(), ByzantineStrategy::Honest));
+    }
+    buttons.extend(strategies.into_iter().map(|(name, strategy)| fault(&name, "", byzantine(strategy))));
+    for sends in 1..=3u32 {
+        let name = if sends == 1 { "Crash after next send".to_owned() } else { format!("after {sends} sends") };
+        buttons.push(fault(&name, "", Fault::CrashAfterSends { process, sends, kind: None }));
+    }
+    buttons
 }
 
 fn fault_button(world: &World, name: String, key: &'static str, fault: Fault) -> QuickActionView {

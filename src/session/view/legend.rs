@@ -19,137 +19,134 @@ const MAX_EXAMINED_EVENTS: usize = 2_500;
 /// Most kinds of message that are named for one family.
 const MAX_KIND_NAMES: usize = 4;
 
-impl Shown {
-    /// The marks that can be seen round the playhead, most important first.
-    pub fn legend(&self) -> Vec<LegendEntry> {
-        let mut marks = Set::new();
-        let input = self.scene_input(self.playback.event as f32, None, 1.0);
-        let (from, to, level) = self.visible_range_and_level(&input);
-        self.add_overlay_marks(&mut marks);
-        let recording = self.recording();
-        if level == DetailLevel::Density {
-            marks.insert(LegendMark::Density);
-            let events = recording.interesting();
-            let first = events.partition_point(|event| *event < from);
-            let visible = events[first..].iter().take_while(|event| **event <= to).take(MAX_EXAMINED_EVENTS);
-            visible.filter_map(|event| recording.row(*event)).for_each(|row| add_pin_marks(&mut marks, row));
-        } else {
-            for (_, row) in recording.rows(from, to).filter(|(_, row)| input.shows(row)) {
-                add_pin_marks(&mut marks, row);
-                add_milestone_marks(&mut marks, row);
-                match level {
-                    DetailLevel::Ticks => _ = marks.insert(LegendMark::Tick),
-                    _ => add_detail_marks(&mut marks, row),
-                }
+/// The marks that can be seen round the playhead, most important first.
+pub(crate) fn legend(shown: &Shown) -> Vec<LegendEntry> {
+    let mut marks = Set::new();
+    let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
+    let (from, to, level) = visible_range_and_level(shown, &input);
+    add_overlay_marks(shown, &mut marks);
+    let recording = shown.recording();
+    if level == DetailLevel::Density {
+        marks.insert(LegendMark::Density);
+        let events = recording.interesting();
+        let first = events.partition_point(|event| *event < from);
+        let visible = events[first..].iter().take_while(|event| **event <= to).take(MAX_EXAMINED_EVENTS);
+        visible.filter_map(|event| recording.row(*event)).for_each(|row| add_pin_marks(&mut marks, row));
+    } else {
+        for (_, row) in recording.rows(from, to).filter(|(_, row)| input.shows(row)) {
+            add_pin_marks(&mut marks, row);
+            add_milestone_marks(&mut marks, row);
+            match level {
+                DetailLevel::Ticks => _ = marks.insert(LegendMark::Tick),
+                _ => add_detail_marks(&mut marks, row),
             }
         }
-        let kinds = recording.algorithm().kinds();
-        let mut add_family_mark = |row: &MessageRow| marks.extend(family_mark(family_of(kinds, row)));
-        // The arena shows messages in flight at any zoom of the diagram.
-        let in_flight = messages_in_flight(&input.world).filter_map(|message| recording.message(message.serial));
-        in_flight.for_each(&mut add_family_mark);
-        if level >= DetailLevel::Marks {
-            let sent = || recording.sent_between(from, to).filter_map(|serial| recording.message(serial));
-            sent().for_each(&mut add_family_mark);
-            sent().for_each(|row| add_delivery_marks(&mut marks, row));
-        }
-        add_state_marks(&mut marks, &input);
-        marks.extend((self.playback.event < to).then_some(LegendMark::NotYet));
-        marks
-            .into_iter()
-            .map(|mark| LegendEntry { mark, words: self.mark_name(mark, &input.world, (from, to)) })
-            .collect()
     }
+    let kinds = recording.algorithm().kinds();
+    let mut add_family_mark = |row: &MessageRow| marks.extend(family_mark(family_of(kinds, row)));
+    // The arena shows messages in flight at any zoom of the diagram.
+    let in_flight = messages_in_flight(&input.world).filter_map(|message| recording.message(message.serial));
+    in_flight.for_each(&mut add_family_mark);
+    if level >= DetailLevel::Marks {
+        let sent = || recording.sent_between(from, to).filter_map(|serial| recording.message(serial));
+        sent().for_each(&mut add_family_mark);
+        sent().for_each(|row| add_delivery_marks(&mut marks, row));
+    }
+    add_state_marks(&mut marks, &input);
+    marks.extend((shown.playback.event < to).then_some(LegendMark::NotYet));
+    marks
+        .into_iter()
+        .map(|mark| LegendEntry { mark, words: mark_name(shown, mark, &input.world, (from, to)) })
+        .collect()
+}
 
-    /// The first and the last event that the diagram shows, and its level of detail.
-    fn visible_range_and_level(&self, input: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
-        let Some(extent) = self.last_extent() else {
-            return (
-                self.playback.event.saturating_sub(EVENTS_BEFORE),
-                self.playback.event.saturating_add(EVENTS_AFTER),
-                DetailLevel::Words,
-            );
-        };
-        let geometry = DiagramGeometry::of(input, extent.view, extent.size.0, extent.size.1);
-        let (from, to) = input.time_scale().visible_events(&geometry);
-        let level = geometry.level(input.time_scale().steps_between(from, to));
-        (from, to, if geometry.is_crowded() { level.min(DetailLevel::Ticks) } else { level })
-    }
+/// The first and the last event that the diagram shows, and its level of detail.
+fn visible_range_and_level(shown: &Shown, input: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
+    let Some(extent) = shown.last_extent() else {
+        return (
+            shown.playback.event.saturating_sub(EVENTS_BEFORE),
+            shown.playback.event.saturating_add(EVENTS_AFTER),
+            DetailLevel::Words,
+        );
+    };
+    let geometry = DiagramGeometry::of(input, extent.view, extent.size.0, extent.size.1);
+    let (from, to) = input.time_scale().visible_events(&geometry);
+    let level = geometry.level(input.time_scale().steps_between(from, to));
+    (from, to, if geometry.is_crowded() { level.min(DetailLevel::Ticks) } else { level })
+}
 
-    /// Adds the marks of views that the person has turned on: causality, cuts, forks, a process's lens.
-    fn add_overlay_marks(&self, marks: &mut Set<LegendMark>) {
-        if self.view.looks.cone {
-            marks.extend([LegendMark::Past, LegendMark::Future, LegendMark::Concurrent]);
-        }
-        if let Some(overlay) = self.causal_overlay() {
-            marks.extend(overlay.pair.is_some().then_some(LegendMark::Pinned));
-            marks.extend(overlay.cut.as_ref().filter(|cut| !cut.torn.is_empty()).map(|_| LegendMark::Torn));
-        }
-        marks.extend(self.comparison.abandoned_branch().is_some().then_some(LegendMark::Ghost));
-        marks.extend(self.lens.process.is_some().then_some(LegendMark::Unknown));
-        marks.extend(self.view.looks.quiet.then_some(LegendMark::Folded));
-        if self.comparison.compare.is_some() {
-            marks.extend([LegendMark::OnlyHere, LegendMark::Differs, LegendMark::Shared]);
-        }
-        marks.insert(LegendMark::Now);
-        // No process can judge the whole.
-        if self.lens.viewpoint().is_none() {
-            marks.extend(self.world().property_statuses().iter().filter_map(|status| match status {
-                PropertyStatus::Holds | PropertyStatus::Reached => Some(LegendMark::Holds),
-                PropertyStatus::Open(_) => Some(LegendMark::Unsure),
-                PropertyStatus::Blocked(_) => Some(LegendMark::Blocked),
-                PropertyStatus::Broken { .. } => None,
-            }));
-        }
+/// Adds the marks of views that the person has turned on: causality, cuts, forks, a process's lens.
+fn add_overlay_marks(shown: &Shown, marks: &mut Set<LegendMark>) {
+    if shown.view.looks.cone {
+        marks.extend([LegendMark::Past, LegendMark::Future, LegendMark::Concurrent]);
     }
+    if let Some(overlay) = shown.causal_overlay() {
+        marks.extend(overlay.pair.is_some().then_some(LegendMark::Pinned));
+        marks.extend(overlay.cut.as_ref().filter(|cut| !cut.torn.is_empty()).map(|_| LegendMark::Torn));
+    }
+    marks.extend(shown.comparison.abandoned_branch().is_some().then_some(LegendMark::Ghost));
+    marks.extend(shown.lens.process.is_some().then_some(LegendMark::Unknown));
+    marks.extend(shown.view.looks.quiet.then_some(LegendMark::Folded));
+    if shown.comparison.compare.is_some() {
+        marks.extend([LegendMark::OnlyHere, LegendMark::Differs, LegendMark::Shared]);
+    }
+    marks.insert(LegendMark::Now);
+    // No process can judge the whole.
+    if shown.lens.viewpoint().is_none() {
+        marks.extend(shown.world().property_statuses().iter().filter_map(|status| match status {
+            PropertyStatus::Holds | PropertyStatus::Reached => Some(LegendMark::Holds),
+            PropertyStatus::Open(_) => Some(LegendMark::Unsure),
+            PropertyStatus::Blocked(_) => Some(LegendMark::Blocked),
+            PropertyStatus::Broken { .. } => None,
+        }));
+    }
+}
 
-    /// Name of a mark in this run: messages and roles have the names that the algorithm gives them.
-    fn mark_name(&self, mark: LegendMark, world: &World, (from, to): (u32, u32)) -> String {
-        let family = match mark {
-            LegendMark::Ask => Some(MessageFamily::Ask),
-            LegendMark::Answer => Some(MessageFamily::Answer),
-            LegendMark::Payload => Some(MessageFamily::Payload),
-            LegendMark::Special => Some(MessageFamily::Special),
-            LegendMark::Control => Some(MessageFamily::Control),
-            _ => None,
+/// Name of a mark in this run: messages and roles have the names that the algorithm gives them.
+fn mark_name(shown: &Shown, mark: LegendMark, world: &World, (from, to): (u32, u32)) -> String {
+    let family = match mark {
+        LegendMark::Ask => Some(MessageFamily::Ask),
+        LegendMark::Answer => Some(MessageFamily::Answer),
+        LegendMark::Payload => Some(MessageFamily::Payload),
+        LegendMark::Special => Some(MessageFamily::Special),
+        LegendMark::Control => Some(MessageFamily::Control),
+        _ => None,
+    };
+    if let Some(family) = family {
+        let kinds = world.algorithm().kinds().iter().filter(|kind| kind.family == family);
+        let names: Vec<&str> = kinds.map(|kind| kind.name).collect();
+        return match names.len() {
+            0 => mark.words().to_owned(),
+            1..=MAX_KIND_NAMES => names.join(", "),
+            count => format!("{} and {} more", names[..MAX_KIND_NAMES - 1].join(", "), count + 1 - MAX_KIND_NAMES),
         };
-        if let Some(family) = family {
-            let kinds = world.algorithm().kinds().iter().filter(|kind| kind.family == family);
-            let names: Vec<&str> = kinds.map(|kind| kind.name).collect();
-            return match names.len() {
-                0 => mark.words().to_owned(),
-                1..=MAX_KIND_NAMES => names.join(", "),
-                count => format!("{} and {} more", names[..MAX_KIND_NAMES - 1].join(", "), count + 1 - MAX_KIND_NAMES),
-            };
-        }
-        let role_name = |host: &Host, style| {
-            let role = world.algorithm().role(&**host.state.as_ref()?);
-            (role.style == style).then_some(role.name)
-        };
-        // If no process has this role now, its name comes from a visible event at which one has it.
-        let name_at_visible_event = |style| {
-            let (event, row) = self.recording().rows(from, to).find(|(_, row)| row.role == style)?;
-            role_name(self.recording().world_at(event).host(row.at_process()?)?, style)
-        };
-        let role = |style| {
-            world.hosts().iter().find_map(|host| role_name(host, style)).or_else(|| name_at_visible_event(style))
-        };
-        let style = match mark {
-            LegendMark::Asks => RoleStyle::Candidate,
-            LegendMark::Leads => RoleStyle::Leader,
-            LegendMark::Informed => RoleStyle::Informed,
-            LegendMark::Coordinates => RoleStyle::Coordinator,
-            LegendMark::Retired => RoleStyle::Retired,
-            LegendMark::Term => {
-                let states = world.hosts().iter().filter_map(|host| host.state.as_ref());
-                let badge = states.filter_map(|state| world.algorithm().badge(&**state)).next();
-                let letter = badge.map_or('T', |badge| badge.letter);
-                return format!("band: {letter}1, {letter}2 …, a colour each");
-            }
-            _ => return mark.words().to_owned(),
-        };
-        role(style).map_or_else(|| mark.words().to_owned(), |name| format!("bar: {name}"))
     }
+    let role_name = |host: &Host, style| {
+        let role = world.algorithm().role(&**host.state.as_ref()?);
+        (role.style == style).then_some(role.name)
+    };
+    // If no process has this role now, its name comes from a visible event at which one has it.
+    let name_at_visible_event = |style| {
+        let (event, row) = shown.recording().rows(from, to).find(|(_, row)| row.role == style)?;
+        role_name(shown.recording().world_at(event).host(row.at_process()?)?, style)
+    };
+    let role =
+        |style| world.hosts().iter().find_map(|host| role_name(host, style)).or_else(|| name_at_visible_event(style));
+    let style = match mark {
+        LegendMark::Asks => RoleStyle::Candidate,
+        LegendMark::Leads => RoleStyle::Leader,
+        LegendMark::Informed => RoleStyle::Informed,
+        LegendMark::Coordinates => RoleStyle::Coordinator,
+        LegendMark::Retired => RoleStyle::Retired,
+        LegendMark::Term => {
+            let states = world.hosts().iter().filter_map(|host| host.state.as_ref());
+            let badge = states.filter_map(|state| world.algorithm().badge(&**state)).next();
+            let letter = badge.map_or('T', |badge| badge.letter);
+            return format!("band: {letter}1, {letter}2 …, a colour each");
+        }
+        _ => return mark.words().to_owned(),
+    };
+    role(style).map_or_else(|| mark.words().to_owned(), |name| format!("bar: {name}"))
 }
 
 fn family_mark(family: ArrowFamily) -> Option<LegendMark> {

@@ -5,56 +5,9 @@ use std::cell::Cell;
 use crate::model::ProcessId;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport, follow};
 use crate::scene::input::scene_input::SceneInput;
+use crate::session::message::DiagramMessage;
 use crate::session::shown::Shown;
-
-/// Messages that scroll and zoom the diagram. No text on the page depends on them.
-#[derive(Clone, Debug, PartialEq)]
-pub enum DiagramMessage {
-    /// Zooms in by this number of levels, or out when negative.
-    Zoom(i32),
-    /// Zooms by the factor `times`. The position `at` on the time axis stays where it is.
-    ZoomAt { times: f32, at: f32 },
-    /// Shifts the diagram along its time axis by this distance, px.
-    Pan(f32),
-    /// Scrolls by this number of quarters of the visible part.
-    Page(i32),
-    /// Brings an event to the middle of the diagram.
-    Centre(u32),
-    /// Shows the whole run, or the usual size again.
-    Fit,
-    /// The usual size, and the playhead in sight.
-    Follow,
-}
-
-/// Zoom of the diagram, in pixels for each step of the time axis.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub enum Zoom {
-    /// Fitted to the picture, as long as marks and arrows can be told apart.
-    #[default]
-    Usual,
-    /// The whole run, however long.
-    Whole,
-    At(f32),
-}
-
-impl Zoom {
-    /// Zoom as a link keeps it: millionths of a pixel, 0 for the whole run, `None` for the usual zoom.
-    pub(in crate::session) fn to_link_value(self) -> Option<u32> {
-        match self {
-            Zoom::Usual => None,
-            Zoom::Whole => Some(0),
-            Zoom::At(pixels) => Some(((pixels.clamp(0.0, MAX_STEP_PX) * 1e6) as u32).max(1)),
-        }
-    }
-
-    pub(in crate::session) fn from_link_value(value: Option<u32>) -> Zoom {
-        match value {
-            None => Zoom::Usual,
-            Some(0) => Zoom::Whole,
-            Some(millionths) => Zoom::At(millionths as f32 / 1e6),
-        }
-    }
-}
+use crate::session::state::looks::{MAX_STEP_PX, Zoom};
 
 /// Zoom and scroll position of the diagram.
 #[derive(Clone, Debug, Default)]
@@ -66,8 +19,6 @@ pub struct DiagramState {
     pub(in crate::session) last_extent: Cell<Option<DiagramExtent>>,
 }
 
-/// Largest zoom, in pixels a step.
-pub const MAX_STEP_PX: f32 = 240.0;
 /// Least distance between steps when a run opens, px.
 const MIN_STEP_PX: f32 = 16.0;
 /// Least distance between steps on a touch screen, px.
@@ -324,6 +275,7 @@ impl Shown {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::view::options::option_groups;
     use crate::session::{PlaybackMessage, RunMessage, Session, ViewMessage};
 
     const SIZE: (f32, f32) = (1046.0, 384.0);
@@ -438,7 +390,7 @@ mod tests {
         };
         assert!(is_vertical_on_phone(&session), "as the screen's shape suggests");
         let time_direction = |session: &Session| {
-            let views = session.option_groups();
+            let views = option_groups(&session);
             let view = views.iter().find(|view| view.name == "Time runs").expect("a choice");
             view.options.iter().find(|option| option.chosen).map(|option| option.name.clone())
         };

@@ -8,8 +8,8 @@ use std::rc::Rc;
 use crate::faults::When;
 use crate::model::{ProcessId, RoleStyle, Time, digest_of};
 use crate::session::cache::Cache;
-use crate::session::session::RECORDED_AHEAD;
-use crate::session::shown::Shown;
+use crate::session::shown::{RECORDED_AHEAD, Shown};
+use crate::session::watch::changed::last_change_of;
 use crate::session::watch::marks::last_key_event;
 use crate::sim::{LivenessProgress, ScriptEntryStatus, Step, World};
 use crate::trace::Recording;
@@ -56,15 +56,13 @@ pub(in crate::session) struct Ending {
 #[derive(Default)]
 pub(in crate::session) struct EndingCache([Cache<(usize, u64, u32), Ending>; 2]);
 
-impl Shown {
-    /// How a branch ends. That doesn't depend on how far it has been recorded.
-    pub(super) fn ending_of(&self, branch: usize) -> Rc<Ending> {
-        let recording = &self.run.branches.get(branch).recording;
-        let change = self.last_change_of(branch).unwrap_or(0);
-        let key = (Rc::as_ptr(recording.plan()).addr(), digest_of(&recording.decisions()), change);
-        let cache = &self.caches.endings.0[usize::from(branch == self.run.branch)];
-        cache.get_or_compute(key, || Ending::of(recording.clone(), change))
-    }
+/// How a branch ends. That doesn't depend on how far it has been recorded.
+pub(super) fn ending_of(shown: &Shown, branch: usize) -> Rc<Ending> {
+    let recording = &shown.run.branches.get(branch).recording;
+    let change = last_change_of(shown, branch).unwrap_or(0);
+    let key = (Rc::as_ptr(recording.plan()).addr(), digest_of(&recording.decisions()), change);
+    let cache = &shown.caches.endings.0[usize::from(branch == shown.run.branch)];
+    cache.get_or_compute(key, || Ending::of(recording.clone(), change))
 }
 
 impl Ending {

@@ -2,12 +2,13 @@
 
 use std::ops::RangeInclusive;
 
-use crate::document::Density;
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle, Set};
 use crate::session::lookup::first_interesting_event;
-use crate::session::session::Session;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
+use crate::session::watch::changed::last_change;
+use crate::session::watch::ending::ending_of;
 use crate::sim::{EventKind, EventRow, Plan, flags};
 use crate::trace::Recording;
 
@@ -20,93 +21,85 @@ const ROLE_CHANGE_WEIGHT: u8 = 3;
 /// Longest playback from one milestone to the next, in seconds.
 const MAX_PLAY_SECONDS: f32 = 5.0;
 
+/// Story of the shown run, as long as nobody has changed it.
+pub(in crate::session) fn shown_story(shown: &Shown) -> Option<Story> {
+    story_of(shown, shown.run.branch)
+}
+
+/// Story of a branch. Only the first branch of a shipped scenario has one, and only while it is still the run that
+/// the story describes: with other settings or an earlier action, it may end differently.
+pub(super) fn story_of(shown: &Shown, branch: usize) -> Option<Story> {
+    let shipped = shown.run.shipped.as_ref().filter(|_| branch == 0)?;
+    let story = explore::story(shown.run.entry.card.id, shipped.id)?;
+    let recording = &shown.run.branches.get(branch).recording;
+    let is_untouched = recording.decisions().iter().all(|decision| decision.after >= story.ends_at);
+    (is_untouched && follows_plan(recording, &shipped.plan)).then_some(story)
+}
+
 impl Shown {
-    /// Story of the shown run, as long as nobody has changed it.
-    pub(in crate::session) fn shown_story(&self) -> Option<Story> {
-        self.story_of(self.run.branch)
-    }
-
-    /// Story of a branch. Only the first branch of a shipped scenario has one, and only while it is still the run that
-    /// the story describes: with other settings or an earlier action, it may end differently.
-    pub(super) fn story_of(&self, branch: usize) -> Option<Story> {
-        let shipped = self.run.shipped.as_ref().filter(|_| branch == 0)?;
-        let story = explore::story(self.run.entry.card.id, shipped.id)?;
-        let recording = &self.run.branches.get(branch).recording;
-        let is_untouched = recording.decisions().iter().all(|decision| decision.after >= story.ends_at);
-        (is_untouched && follows_plan(recording, &shipped.plan)).then_some(story)
-    }
-
     /// Event at which the story ends. In a changed run it is the one that shows the outcome of the change, and in any
     /// other run without a story it is the last interesting event.
     pub(in crate::session) fn story_end(&self) -> u32 {
-        if self.last_change().is_some() {
-            return self.ending_of(self.run.branch).shown_at;
+        if last_change(self).is_some() {
+            return ending_of(self, self.run.branch).shown_at;
         }
         let recording = self.recording();
-        match self.shown_story() {
+        match shown_story(self) {
             Some(story) => story.ends_at.min(recording.last()),
             None => recording.interesting().last().copied().unwrap_or_else(|| recording.last()),
         }
     }
+}
 
-    /// Milestones of the story, ascending: the start, the most important events, and the end.
-    pub fn story_milestones(&self) -> Vec<u32> {
-        let (recording, end) = (self.recording(), self.story_end());
-        let requests =
-            (1..=end).filter(|event| recording.row(*event).is_some_and(|row| row.kind == EventKind::Request));
-        let events: Set<u32> =
-            recording.interesting().iter().copied().filter(|event| *event <= end).chain(requests).collect();
-        let mut ranked: Vec<(u8, u32)> = Vec::new();
-        let mut seen_leaders = Set::new();
-        for event in events {
-            let Some(row) = recording.row(event) else { continue };
-            // Further steps of the same leader in the same term do not count as a new leader.
-            let is_new_leader = row.role != RoleStyle::Leader || seen_leaders.insert((row.process, row.badge));
-            ranked.push((milestone_weight(row, is_new_leader), event));
-        }
-        ranked.sort_by_key(|(weight, event)| (std::cmp::Reverse(*weight), *event));
-        let strongest =
-            ranked.into_iter().filter(|(weight, _)| *weight > 0).take(MAX_MILESTONES - 1).map(|(_, event)| event);
-        let mut milestones: Vec<u32> = strongest.chain([0, end]).collect();
-        milestones.sort_unstable();
-        milestones.dedup();
-        milestones
+/// Milestones of the story, ascending: the start, the most important events, and the end.
+pub(crate) fn story_milestones(shown: &Shown) -> Vec<u32> {
+    let (recording, end) = (shown.recording(), shown.story_end());
+    let requests = (1..=end).filter(|event| recording.row(*event).is_some_and(|row| row.kind == EventKind::Request));
+    let events: Set<u32> =
+        recording.interesting().iter().copied().filter(|event| *event <= end).chain(requests).collect();
+    let mut ranked: Vec<(u8, u32)> = Vec::new();
+    let mut seen_leaders = Set::new();
+    for event in events {
+        let Some(row) = recording.row(event) else { continue };
+        // Further steps of the same leader in the same term do not count as a new leader.
+        let is_new_leader = row.role != RoleStyle::Leader || seen_leaders.insert((row.process, row.badge));
+        ranked.push((milestone_weight(row, is_new_leader), event));
     }
+    ranked.sort_by_key(|(weight, event)| (std::cmp::Reverse(*weight), *event));
+    let strongest =
+        ranked.into_iter().filter(|(weight, _)| *weight > 0).take(MAX_MILESTONES - 1).map(|(_, event)| event);
+    let mut milestones: Vec<u32> = strongest.chain([0, end]).collect();
+    milestones.sort_unstable();
+    milestones.dedup();
+    milestones
+}
 
-    /// Speed at which the current playback reaches its milestone in time, in events a second.
-    pub(in crate::session) fn pace_to_milestone(&self) -> Option<f32> {
-        let (from, to) = self.playback.play_range?;
-        Some(to.saturating_sub(from) as f32 / MAX_PLAY_SECONDS)
+/// Speed at which the current playback reaches its milestone in time, in events a second.
+pub(in crate::session) fn pace_to_milestone(shown: &Shown) -> Option<f32> {
+    let (from, to) = shown.playback.play_range?;
+    Some(to.saturating_sub(from) as f32 / MAX_PLAY_SECONDS)
+}
+
+/// Records a changed run up to its outcome, so that the key events on the way there can be shown and played.
+pub(in crate::session) fn record_to_outcome(stage: &mut Stage<'_>) {
+    if stage.is_watched() && last_change(stage).is_some() {
+        let end = stage.story_end();
+        stage.record_to(end.saturating_add(1));
     }
 }
 
-impl Session {
-    /// Whether the run is shown in the calm view, without a question or a lesson.
-    pub fn is_watched(&self) -> bool {
-        self.view.density == Density::Simple && self.questions.active.is_none() && !self.is_in_lesson()
+/// The event at which *Play* stops next: a milestone, or beyond the story the next interesting event.
+pub(in crate::session) fn next_milestone(shown: &Shown) -> u32 {
+    let event = shown.playback.event;
+    if last_change(shown) == Some(event) {
+        // After a change, play straight to its outcome.
+        return shown.story_end().max(event + 1);
     }
-
-    /// Records a changed run up to its outcome, so that the key events on the way there can be shown and played.
-    pub(in crate::session) fn record_to_outcome(&mut self) {
-        if self.is_watched() && self.last_change().is_some() {
-            let end = self.story_end();
-            self.record_to(end.saturating_add(1));
-        }
+    if let Some(milestone) = story_milestones(shown).into_iter().find(|milestone| *milestone > event) {
+        return milestone;
     }
-
-    /// The event at which *Play* stops next: a milestone, or beyond the story the next interesting event.
-    pub(in crate::session) fn next_milestone(&mut self) -> u32 {
-        let event = self.playback.event;
-        if self.last_change() == Some(event) {
-            // After a change, play straight to its outcome.
-            return self.story_end().max(event + 1);
-        }
-        if let Some(milestone) = self.story_milestones().into_iter().find(|milestone| *milestone > event) {
-            return milestone;
-        }
-        let next_interesting = first_interesting_event(self.recording(), event + 1);
-        next_interesting.unwrap_or_else(|| event.saturating_add(crate::session::session::RECORDED_AHEAD))
-    }
+    let next_interesting = first_interesting_event(shown.recording(), event + 1);
+    next_interesting.unwrap_or_else(|| event.saturating_add(crate::session::shown::RECORDED_AHEAD))
 }
 
 /// Whether the recording runs this plan. An older version of the rules counts if the algorithm wasn't corrected since.

@@ -2,9 +2,8 @@
 
 pub(in crate::session) mod changed;
 pub(in crate::session) mod ending;
-pub(in crate::session) mod marks;
-mod outcome;
-mod picture;
+pub(crate) mod marks;
+pub(in crate::session) mod outcome;
 pub(in crate::session) mod summary;
-pub(in crate::session) mod touch;
-pub(in crate::session) mod view;
+pub(crate) mod touch;
+pub(crate) mod view;

@@ -3,9 +3,11 @@
 use crate::catalog;
 use crate::lab::LabKind;
 use crate::question::QuestionRef;
-use crate::session::session::Session;
+use crate::session::Phase;
+use crate::session::message::{QuestionMessage, SessionMessage};
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::{Phase, QuestionMessage, SessionMessage};
+use crate::session::watch::marks::shown_story;
 
 /// Number of runs of one algorithm after which its summary is offered.
 const RUNS_BEFORE_SUMMARY: usize = 3;
@@ -69,77 +71,70 @@ pub struct SummaryView {
     pub laboratory: Option<LabKind>,
 }
 
-impl Shown {
-    fn playhead_key(&self) -> (u32, usize, u32) {
-        (self.run.opened, self.run.branch, self.playback.event)
-    }
+fn playhead_key(shown: &Shown) -> (u32, usize, u32) {
+    (shown.run.opened, shown.run.branch, shown.playback.event)
+}
 
-    /// The summary, as long as nothing else was done since it was asked for.
-    pub(in crate::session) fn summary_view(&self) -> Option<SummaryView> {
-        self.view.viewing_history.summary_at.filter(|key| *key == self.playhead_key())?;
-        let (card, algorithm) = (self.run.entry.card, self.recording().algorithm());
-        let seen: Vec<(String, bool)> = self
-            .view
-            .viewing_history
-            .of_algorithm(card.id)
-            .map(|item| (item.sentence.clone(), item.was_wrong))
-            .collect();
-        let next = catalog::find(algorithm.next_algorithm()).and_then(|entry| {
-            let first = (entry.scenarios)().first()?.id.to_owned();
-            let next = QuestionRef { algorithm: Some(entry.card.id.to_owned()), scenario: first, index: 0 };
-            Some((entry.card.name.to_owned(), QuestionMessage::Open(next).into()))
-        });
-        Some(SummaryView {
-            name: card.name.to_owned(),
-            takeaway: algorithm.takeaway().to_owned(),
-            outcomes: seen[seen.len().saturating_sub(MAX_SENTENCES)..].to_vec(),
-            next_algorithm: next,
-            laboratory: LabKind::for_algorithm(card.id),
-        })
-    }
+/// The summary, as long as nothing else was done since it was asked for.
+pub(in crate::session) fn summary_view(shown: &Shown) -> Option<SummaryView> {
+    shown.view.viewing_history.summary_at.filter(|key| *key == playhead_key(shown))?;
+    let (card, algorithm) = (shown.run.entry.card, shown.recording().algorithm());
+    let seen: Vec<(String, bool)> =
+        shown.view.viewing_history.of_algorithm(card.id).map(|item| (item.sentence.clone(), item.was_wrong)).collect();
+    let next = catalog::find(algorithm.next_algorithm()).and_then(|entry| {
+        let first = (entry.scenarios)().first()?.id.to_owned();
+        let next = QuestionRef { algorithm: Some(entry.card.id.to_owned()), scenario: first, index: 0 };
+        Some((entry.card.name.to_owned(), QuestionMessage::Open(next).into()))
+    });
+    Some(SummaryView {
+        name: card.name.to_owned(),
+        takeaway: algorithm.takeaway().to_owned(),
+        outcomes: seen[seen.len().saturating_sub(MAX_SENTENCES)..].to_vec(),
+        next_algorithm: next,
+        laboratory: LabKind::for_algorithm(card.id),
+    })
+}
 
-    /// Were enough runs of this algorithm seen to sum them up?
-    pub(in crate::session) fn is_summary_due(&self) -> bool {
-        self.view
-            .viewing_history
-            .of_algorithm(self.run.entry.card.id)
-            .filter(|item| item.question_index.is_none())
-            .count()
-            >= RUNS_BEFORE_SUMMARY
-    }
+/// Were enough runs of this algorithm seen to sum them up?
+pub(in crate::session) fn is_summary_due(shown: &Shown) -> bool {
+    shown
+        .view
+        .viewing_history
+        .of_algorithm(shown.run.entry.card.id)
+        .filter(|item| item.question_index.is_none())
+        .count()
+        >= RUNS_BEFORE_SUMMARY
+}
 
-    /// The run or the question that ends here, if one does.
-    fn item_ending_here(&self) -> Option<SeenItem> {
-        let shipped = self.run.shipped.as_ref()?;
-        let (algorithm, scenario) = (self.run.entry.card.id.to_owned(), shipped.id.to_owned());
-        if let Some(active) = &self.questions.active {
-            let judgement = active.judgement.as_ref().filter(|_| active.phase == Phase::Told)?;
-            let (sentence, was_wrong) = (judgement.sentence.clone(), judgement.is_right == Some(false));
-            return Some(SeenItem { algorithm, scenario, question_index: Some(active.index), sentence, was_wrong });
-        }
-        let story = self.shown_story()?;
-        let is_end = self.playback.event == story.ends_at && self.playback.event > 0;
-        let sentence = story.ending.to_owned();
-        is_end.then_some(SeenItem { algorithm, scenario, question_index: None, sentence, was_wrong: false })
+/// The run or the question that ends here, if one does.
+fn item_ending_here(shown: &Shown) -> Option<SeenItem> {
+    let shipped = shown.run.shipped.as_ref()?;
+    let (algorithm, scenario) = (shown.run.entry.card.id.to_owned(), shipped.id.to_owned());
+    if let Some(active) = &shown.questions.active {
+        let judgement = active.judgement.as_ref().filter(|_| active.phase == Phase::Told)?;
+        let (sentence, was_wrong) = (judgement.sentence.clone(), judgement.is_right == Some(false));
+        return Some(SeenItem { algorithm, scenario, question_index: Some(active.index), sentence, was_wrong });
+    }
+    let story = shown_story(shown)?;
+    let is_end = shown.playback.event == story.ends_at && shown.playback.event > 0;
+    let sentence = story.ending.to_owned();
+    is_end.then_some(SeenItem { algorithm, scenario, question_index: None, sentence, was_wrong: false })
+}
+
+/// Adds the run or question that ends at the playhead to the viewing history.
+pub(in crate::session) fn record_seen(stage: &mut Stage<'_>) {
+    if let Some(item) = item_ending_here(stage) {
+        stage.view.viewing_history.add(item);
     }
 }
 
-impl Session {
-    /// Adds the run or question that ends at the playhead to the viewing history.
-    pub(in crate::session) fn record_seen(&mut self) {
-        if let Some(item) = self.item_ending_here() {
-            self.view.viewing_history.add(item);
-        }
-    }
-
-    /// Shows the summary of the algorithm.
-    pub(in crate::session) fn show_summary(&mut self) {
-        self.questions.active = None;
-        self.playback.playing = false;
-        self.view.viewing_history.summary_at = Some(self.playhead_key());
-        if !self.is_watched() {
-            let (name, takeaway) = (self.run.entry.card.name, self.recording().algorithm().takeaway().to_owned());
-            self.notify(format!("That was {name}. {takeaway}"));
-        }
+/// Shows the summary of the algorithm.
+pub(in crate::session) fn show_summary(stage: &mut Stage<'_>) {
+    stage.questions.active = None;
+    stage.playback.playing = false;
+    stage.view.viewing_history.summary_at = Some(playhead_key(stage));
+    if !stage.is_watched() {
+        let (name, takeaway) = (stage.run.entry.card.name, stage.recording().algorithm().takeaway().to_owned());
+        stage.notify(format!("That was {name}. {takeaway}"));
     }
 }

@@ -9,9 +9,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::lookup::messages_in_flight;
-use crate::session::message::SessionMessage;
+use crate::session::message::{ActMessage, LensMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage};
 use crate::session::shown::Shown;
-use crate::session::{ActMessage, LensMessage, RunMessage, SelectionMessage, SetupMessage};
 use crate::sim::{Action, ProcessStatus};
 use crate::trace::MessageRow;
 
@@ -92,242 +91,238 @@ impl MenuChoice {
     }
 }
 
-impl Shown {
-    /// Choices for the process or the message that is selected.
-    pub fn selection_menu(&self) -> Option<SelectionMenu> {
-        match self.selection.selection {
-            Selection::Process(process) => Some(self.process_menu(process)),
-            Selection::Message(serial) => self.message_menu(serial),
-            Selection::Link(from, to) => Some(self.link_menu(from, to)),
-            _ => None,
+/// Choices for the process or the message that is selected.
+pub(crate) fn selection_menu(shown: &Shown) -> Option<SelectionMenu> {
+    match shown.selection.selection {
+        Selection::Process(process) => Some(process_menu(shown, process)),
+        Selection::Message(serial) => message_menu(shown, serial),
+        Selection::Link(from, to) => Some(link_menu(shown, from, to)),
+        _ => None,
+    }
+}
+
+/// For a message that has arrived: the last event after which something could be done to it.
+pub(crate) fn last_event_in_flight(shown: &Shown, mark: HitTarget) -> Option<u32> {
+    let HitTarget::Message(serial) = mark else { return None };
+    let row = shown.recording().message(serial).filter(|_| shown.lens.process.is_none())?;
+    (row.sent < row.ended && row.ended <= shown.playback.event).then(|| row.ended - 1)
+}
+
+/// A choice that lets something happen in the run.
+pub(in crate::session) fn action_choice(shown: &Shown, name: String, icon: GlyphKind, action: Action) -> MenuChoice {
+    let refused = shown.world().refusal(&action).map(|refusal| refusal.to_string());
+    MenuChoice { refusal: refused, ..MenuChoice::new(name, icon, ActMessage::Action(action).into()).then_play() }
+}
+
+/// Adds a keyboard shortcut to a choice. `key` is the default key; a custom one replaces it.
+fn with_shortcut(shown: &Shown, choice: MenuChoice, key: &str) -> MenuChoice {
+    MenuChoice { shortcut: Some(shown.view.keymap.key_label(key)).filter(|label| !label.is_empty()), ..choice }
+}
+
+fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
+    let world = shown.world();
+    let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
+    let fault = |name: String, icon, key, fault| {
+        with_shortcut(shown, action_choice(shown, name, icon, Action::Fault(fault)), key)
+    };
+    let crash = || {
+        let choice = fault(format!("Crash {process}"), GlyphKind::Crash, "x", Fault::Crash { process });
+        choice.with_effect(crash_loss_text(shown, process))
+    };
+    let faults = match status {
+        ProcessStatus::Crashed => {
+            let recover =
+                fault(format!("Let {process} come back"), GlyphKind::Recover, "r", Fault::Recover { process });
+            let new_disk = world.host(process).is_some_and(|host| host.stable.is_some()).then(|| {
+                fault(format!("Give {process} a new disk"), GlyphKind::Recover, "F8", Fault::NewDisk { process })
+                    .with_effect(Some(format!("{process} would come back with nothing that it has stored.")))
+            });
+            [recover].into_iter().chain(new_disk).collect()
         }
-    }
-
-    /// For a message that has arrived: the last event after which something could be done to it.
-    pub fn last_event_in_flight(&self, mark: HitTarget) -> Option<u32> {
-        let HitTarget::Message(serial) = mark else { return None };
-        let row = self.recording().message(serial).filter(|_| self.lens.process.is_none())?;
-        (row.sent < row.ended && row.ended <= self.playback.event).then(|| row.ended - 1)
-    }
-
-    /// A choice that lets something happen in the run.
-    pub(in crate::session) fn action_choice(&self, name: String, icon: GlyphKind, action: Action) -> MenuChoice {
-        let refused = self.world().refusal(&action).map(|refusal| refusal.to_string());
-        MenuChoice { refusal: refused, ..MenuChoice::new(name, icon, ActMessage::Action(action).into()).then_play() }
-    }
-
-    /// Adds a keyboard shortcut to a choice. `key` is the default key; a custom one replaces it.
-    fn with_shortcut(&self, choice: MenuChoice, key: &str) -> MenuChoice {
-        MenuChoice { shortcut: Some(self.view.keymap.key_label(key)).filter(|label| !label.is_empty()), ..choice }
-    }
-
-    fn process_menu(&self, process: ProcessId) -> SelectionMenu {
-        let world = self.world();
-        let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
-        let fault = |name: String, icon, key, fault| {
-            self.with_shortcut(self.action_choice(name, icon, Action::Fault(fault)), key)
-        };
-        let crash = || {
-            let choice = fault(format!("Crash {process}"), GlyphKind::Crash, "x", Fault::Crash { process });
-            choice.with_effect(self.crash_loss_text(process))
-        };
-        let faults = match status {
-            ProcessStatus::Crashed => {
-                let recover =
-                    fault(format!("Let {process} come back"), GlyphKind::Recover, "r", Fault::Recover { process });
-                let new_disk = world.host(process).is_some_and(|host| host.stable.is_some()).then(|| {
-                    fault(format!("Give {process} a new disk"), GlyphKind::Recover, "F8", Fault::NewDisk { process })
-                        .with_effect(Some(format!("{process} would come back with nothing that it has stored.")))
-                });
-                [recover].into_iter().chain(new_disk).collect()
-            }
-            ProcessStatus::Paused => {
-                vec![fault(format!("Let {process} go on"), GlyphKind::Resume, "r", Fault::Resume { process }), crash()]
-            }
-            ProcessStatus::Up => vec![
-                crash(),
-                fault(format!("Pause {process}"), GlyphKind::Pause, "h", Fault::Pause { process }),
-                fault(
-                    format!("Cut {process} off from the others"),
-                    GlyphKind::IconKnife,
-                    "i",
-                    Fault::Isolate { group: vec![process] },
-                ),
-            ],
-        };
-        let heals = world.has_obstacles().then(|| {
-            self.action_choice(
-                "Let all links work again".to_owned(),
-                GlyphKind::IconRelease,
-                Action::Fault(Fault::HealAll),
-            )
-        });
-        let see_as = LensMessage::SeeAs(Some(process));
-        let see_as =
-            MenuChoice::new(format!("See only what {process} knows"), GlyphKind::IconEye, SessionMessage::Lens(see_as));
-        let see_as = self.with_shortcut(see_as, "Shift+e");
-        let requests = if status == ProcessStatus::Up { self.request_choices(process) } else { Vec::new() };
-        let groups = [requests, faults.into_iter().chain(heals).collect(), vec![see_as]];
-        SelectionMenu {
-            name: process.to_string(),
-            description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
-            groups: groups.into_iter().filter(|group: &Vec<MenuChoice>| !group.is_empty()).collect(),
+        ProcessStatus::Paused => {
+            vec![fault(format!("Let {process} go on"), GlyphKind::Resume, "r", Fault::Resume { process }), crash()]
         }
-    }
-
-    /// What a client can ask of this process.
-    pub(in crate::session) fn request_choices(&self, process: ProcessId) -> Vec<MenuChoice> {
-        let world = self.world();
-        let offers = world.offers_at(process).take(MAX_REQUESTS);
-        let request = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
-            let argument = kind.argument.map_or(0, |argument| argument.default);
-            let mut action = self.with_fresh_argument(Action::Request { process, offer, argument });
-            let mut value = None;
-            if let (Some(bounds), Action::Request { argument, .. }) = (kind.argument, &mut action) {
-                let typed = self.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
-                *argument = typed.map_or(*argument, |(_, typed)| typed.clamp(bounds.min, bounds.max));
-                value = Some(RequestValue {
-                    offer,
-                    name: bounds.name.to_owned(),
-                    range: bounds.min..=bounds.max,
-                    current: *argument,
-                });
-            }
-            let request_text = sentence::action(&**world.algorithm(), &action);
-            let suffix = format!(" at {process}");
-            let name = sentence::capital(request_text.strip_suffix(&suffix).unwrap_or(&request_text));
-            MenuChoice { request_value: value, ..self.action_choice(name, GlyphKind::Invoke, action) }
-        };
-        // A refused request is listed only if none is possible, and then only the first.
-        let (possible, mut refused): (Vec<_>, Vec<_>) =
-            offers.map(request).partition(|choice| choice.refusal.is_none());
-        refused.truncate(1);
-        if possible.is_empty() { refused } else { possible }
-    }
-
-    /// Choices of the menu *What if…?*, in groups with a heading.
-    pub fn what_if_choices(&self) -> Vec<(&'static str, Vec<MenuChoice>)> {
-        let (world, plan, card) = (self.world(), self.recording().plan(), self.run.entry.card);
-        let up = ProcessId::all(plan.processes)
-            .filter(|process| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed));
-        let crash = |process| {
-            self.action_choice(format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
-        };
-        let next_message = messages_in_flight(&world).next_back().map(|message| message.id);
-        let lost = next_message.map(|message| {
-            (
-                format!("the message from {} to {} is lost", message.from, message.to),
-                GlyphKind::Lost,
-                Fault::Drop { message },
-            )
-        });
-        let last_active =
-            self.recording().row(self.playback.event).and_then(|row| row.at_process()).unwrap_or(ProcessId(0));
-        let others = lost.into_iter().chain([
-            (format!("{last_active} is paused"), GlyphKind::Pause, Fault::Pause { process: last_active }),
-            (
-                format!("{last_active} is cut off from the others"),
+        ProcessStatus::Up => vec![
+            crash(),
+            fault(format!("Pause {process}"), GlyphKind::Pause, "h", Fault::Pause { process }),
+            fault(
+                format!("Cut {process} off from the others"),
                 GlyphKind::IconKnife,
-                Fault::Isolate { group: vec![last_active] },
+                "i",
+                Fault::Isolate { group: vec![process] },
             ),
-        ]);
-        let others = others.map(|(name, icon, fault)| self.action_choice(name, icon, Action::Fault(fault)));
-        let from_here = up.take(MAX_CRASH_CHOICES).map(crash).chain(others).collect();
-        let restart = |name: String, icon, setting| {
-            MenuChoice::new(name, icon, RunMessage::Configure(setting).into()).then_play()
+        ],
+    };
+    let heals = world.has_obstacles().then(|| {
+        action_choice(
+            shown,
+            "Let all links work again".to_owned(),
+            GlyphKind::IconRelease,
+            Action::Fault(Fault::HealAll),
+        )
+    });
+    let see_as = LensMessage::SeeAs(Some(process));
+    let see_as =
+        MenuChoice::new(format!("See only what {process} knows"), GlyphKind::IconEye, SessionMessage::Lens(see_as));
+    let see_as = with_shortcut(shown, see_as, "Shift+e");
+    let requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
+    let groups = [requests, faults.into_iter().chain(heals).collect(), vec![see_as]];
+    SelectionMenu {
+        name: process.to_string(),
+        description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
+        groups: groups.into_iter().filter(|group: &Vec<MenuChoice>| !group.is_empty()).collect(),
+    }
+}
+
+/// What a client can ask of this process.
+pub(in crate::session) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoice> {
+    let world = shown.world();
+    let offers = world.offers_at(process).take(MAX_REQUESTS);
+    let request = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
+        let argument = kind.argument.map_or(0, |argument| argument.default);
+        let mut action = shown.with_fresh_argument(Action::Request { process, offer, argument });
+        let mut value = None;
+        if let (Some(bounds), Action::Request { argument, .. }) = (kind.argument, &mut action) {
+            let typed = shown.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
+            *argument = typed.map_or(*argument, |(_, typed)| typed.clamp(bounds.min, bounds.max));
+            value = Some(RequestValue {
+                offer,
+                name: bounds.name.to_owned(),
+                range: bounds.min..=bounds.max,
+                current: *argument,
+            });
+        }
+        let request_text = sentence::action(&**world.algorithm(), &action);
+        let suffix = format!(" at {process}");
+        let name = sentence::capital(request_text.strip_suffix(&suffix).unwrap_or(&request_text));
+        MenuChoice { request_value: value, ..action_choice(shown, name, GlyphKind::Invoke, action) }
+    };
+    // A refused request is listed only if none is possible, and then only the first.
+    let (possible, mut refused): (Vec<_>, Vec<_>) = offers.map(request).partition(|choice| choice.refusal.is_none());
+    refused.truncate(1);
+    if possible.is_empty() { refused } else { possible }
+}
+
+/// Choices of the menu *What if…?*, in groups with a heading.
+pub(crate) fn what_if_choices(shown: &Shown) -> Vec<(&'static str, Vec<MenuChoice>)> {
+    let (world, plan, card) = (shown.world(), shown.recording().plan(), shown.run.entry.card);
+    let up = ProcessId::all(plan.processes)
+        .filter(|process| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed));
+    let crash = |process| {
+        action_choice(shown, format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
+    };
+    let next_message = messages_in_flight(&world).next_back().map(|message| message.id);
+    let lost = next_message.map(|message| {
+        (
+            format!("the message from {} to {} is lost", message.from, message.to),
+            GlyphKind::Lost,
+            Fault::Drop { message },
+        )
+    });
+    let last_active =
+        shown.recording().row(shown.playback.event).and_then(|row| row.at_process()).unwrap_or(ProcessId(0));
+    let others = lost.into_iter().chain([
+        (format!("{last_active} is paused"), GlyphKind::Pause, Fault::Pause { process: last_active }),
+        (
+            format!("{last_active} is cut off from the others"),
+            GlyphKind::IconKnife,
+            Fault::Isolate { group: vec![last_active] },
+        ),
+    ]);
+    let others = others.map(|(name, icon, fault)| action_choice(shown, name, icon, Action::Fault(fault)));
+    let from_here = up.take(MAX_CRASH_CHOICES).map(crash).chain(others).collect();
+    let restart =
+        |name: String, icon, setting| MenuChoice::new(name, icon, RunMessage::Configure(setting).into()).then_play();
+    let mut restarts = vec![restart(
+        "delays and timers are drawn anew".to_owned(),
+        GlyphKind::IconTurn,
+        SetupMessage::Seed(plan.seed.wrapping_add(1)),
+    )];
+    let range = card.processes;
+    if plan.processes < range.max {
+        let more = SetupMessage::Processes(plan.processes + 1);
+        restarts.push(restart("there is one process more".to_owned(), GlyphKind::IconPlus, more));
+    }
+    if plan.processes > range.min {
+        let fewer = SetupMessage::Processes(plan.processes - 1);
+        restarts.push(restart("there is one process less".to_owned(), GlyphKind::IconClose, fewer));
+    }
+    let rules = card.variants.iter().take(MAX_RULE_CHOICES).map(|variant| {
+        let is_rule_off = shown.has_variant(variant.id);
+        let name = if is_rule_off {
+            format!("with the rule “{}”", variant.rule)
+        } else {
+            format!("without “{}”", variant.rule)
         };
-        let mut restarts = vec![restart(
-            "delays and timers are drawn anew".to_owned(),
-            GlyphKind::IconTurn,
-            SetupMessage::Seed(plan.seed.wrapping_add(1)),
-        )];
-        let range = card.processes;
-        if plan.processes < range.max {
-            let more = SetupMessage::Processes(plan.processes + 1);
-            restarts.push(restart("there is one process more".to_owned(), GlyphKind::IconPlus, more));
-        }
-        if plan.processes > range.min {
-            let fewer = SetupMessage::Processes(plan.processes - 1);
-            restarts.push(restart("there is one process less".to_owned(), GlyphKind::IconClose, fewer));
-        }
-        let rules = card.variants.iter().take(MAX_RULE_CHOICES).map(|variant| {
-            let is_rule_off = self.has_variant(variant.id);
-            let name = if is_rule_off {
-                format!("with the rule “{}”", variant.rule)
-            } else {
-                format!("without “{}”", variant.rule)
-            };
-            restart(name, GlyphKind::IconTurn, SetupMessage::Variant(variant.id.to_owned(), !is_rule_off))
-        });
-        let all = [("From here on", from_here), ("From the start, if", restarts), ("From the start", rules.collect())];
-        all.into_iter().filter(|(_, choices): &(_, Vec<MenuChoice>)| !choices.is_empty()).collect()
-    }
+        restart(name, GlyphKind::IconTurn, SetupMessage::Variant(variant.id.to_owned(), !is_rule_off))
+    });
+    let all = [("From here on", from_here), ("From the start, if", restarts), ("From the start", rules.collect())];
+    all.into_iter().filter(|(_, choices): &(_, Vec<MenuChoice>)| !choices.is_empty()).collect()
+}
 
-    /// What a crash would lose besides the memory of the process.
-    fn crash_loss_text(&self, process: ProcessId) -> Option<String> {
-        let world = self.world();
-        let messages = messages_in_flight(&world).filter_map(|message| self.recording().message(message.serial));
-        match messages.filter(|row| row.id.to == process).count() {
-            0 => None,
-            1 => Some(format!("1 message on its way to {process} would be lost.")),
-            count => Some(format!("{count} messages on their way to {process} would be lost.")),
-        }
+/// What a crash would lose besides the memory of the process.
+fn crash_loss_text(shown: &Shown, process: ProcessId) -> Option<String> {
+    let world = shown.world();
+    let messages = messages_in_flight(&world).filter_map(|message| shown.recording().message(message.serial));
+    match messages.filter(|row| row.id.to == process).count() {
+        0 => None,
+        1 => Some(format!("1 message on its way to {process} would be lost.")),
+        count => Some(format!("{count} messages on their way to {process} would be lost.")),
     }
+}
 
-    /// Choices for the space between two processes: the network is split there.
-    fn link_menu(&self, from: ProcessId, to: ProcessId) -> SelectionMenu {
-        let process_count = self.recording().plan().processes;
-        let (group, others): (Vec<ProcessId>, Vec<ProcessId>) =
-            ProcessId::all(process_count).partition(|process| *process <= from.min(to));
-        let majority = [&group, &others].into_iter().find(|side| 2 * side.len() > usize::from(process_count));
-        let effect = match majority {
-            Some(side) if side.len() > 1 => format!("Only {} are a majority.", sentence::names(side)),
-            Some(side) => format!("Only {} is a majority.", sentence::names(side)),
-            None => "Neither side is a majority.".to_owned(),
-        };
-        let name = format!("Split here: {} | {}", sentence::names(&group), sentence::names(&others));
-        let split = self.action_choice(name, GlyphKind::IconKnife, Action::Fault(Fault::Isolate { group }));
-        let cut = Action::Fault(Fault::Cut { from, to, both: true });
-        let cut = self.action_choice(format!("Cut only {from} from {to}"), GlyphKind::IconKnife, cut);
-        SelectionMenu {
-            name: format!("Between {from} and {to}"),
-            description: String::new(),
-            groups: vec![vec![split.with_effect(Some(effect)), self.with_shortcut(cut, "x")]],
-        }
+/// Choices for the space between two processes: the network is split there.
+fn link_menu(shown: &Shown, from: ProcessId, to: ProcessId) -> SelectionMenu {
+    let process_count = shown.recording().plan().processes;
+    let (group, others): (Vec<ProcessId>, Vec<ProcessId>) =
+        ProcessId::all(process_count).partition(|process| *process <= from.min(to));
+    let majority = [&group, &others].into_iter().find(|side| 2 * side.len() > usize::from(process_count));
+    let effect = match majority {
+        Some(side) if side.len() > 1 => format!("Only {} are a majority.", sentence::names(side)),
+        Some(side) => format!("Only {} is a majority.", sentence::names(side)),
+        None => "Neither side is a majority.".to_owned(),
+    };
+    let name = format!("Split here: {} | {}", sentence::names(&group), sentence::names(&others));
+    let split = action_choice(shown, name, GlyphKind::IconKnife, Action::Fault(Fault::Isolate { group }));
+    let cut = Action::Fault(Fault::Cut { from, to, both: true });
+    let cut = action_choice(shown, format!("Cut only {from} from {to}"), GlyphKind::IconKnife, cut);
+    SelectionMenu {
+        name: format!("Between {from} and {to}"),
+        description: String::new(),
+        groups: vec![vec![split.with_effect(Some(effect)), with_shortcut(shown, cut, "x")]],
     }
+}
 
-    /// Delay after which a message arrives later than its receiver's next event, µs. A shorter one would change
-    /// nothing.
-    fn reordering_delay(&self, row: &MessageRow) -> Option<u64> {
-        let recording = self.recording();
-        let arrival = recording.row(row.ended)?;
-        let next = (row.ended + 1..=recording.last()).filter_map(|event| recording.row(event));
-        let next = next.into_iter().find(|other| other.process == row.id.to)?;
-        Some(next.at.since(arrival.at) + MILLISECOND)
-    }
+/// Delay after which a message arrives later than its receiver's next event, µs. A shorter one would change
+/// nothing.
+fn reordering_delay(shown: &Shown, row: &MessageRow) -> Option<u64> {
+    let recording = shown.recording();
+    let arrival = recording.row(row.ended)?;
+    let next = (row.ended + 1..=recording.last()).filter_map(|event| recording.row(event));
+    let next = next.into_iter().find(|other| other.process == row.id.to)?;
+    Some(next.at.since(arrival.at) + MILLISECOND)
+}
 
-    fn message_menu(&self, serial: u32) -> Option<SelectionMenu> {
-        let row = self.recording().message(serial)?;
-        let message = row.id;
-        let fault = |name: &str, icon, key, fault| {
-            self.with_shortcut(self.action_choice(name.to_owned(), icon, Action::Fault(fault)), key)
-        };
-        let deliver =
-            self.action_choice("Let it arrive now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
-        let delay = self
-            .reordering_delay(row)
-            .map(|micros| fault("Let it come later", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
-        let faults = [
-            fault("Lose it", GlyphKind::Lost, "x", Fault::Drop { message }),
-            fault("Hold it back", GlyphKind::IconHold, "h", Fault::Hold { message }),
-            fault("Let it come twice", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
-        ];
-        let group = [self.with_shortcut(deliver, "Enter")].into_iter().chain(delay).chain(faults);
-        let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();
-        (!group.is_empty()).then(|| SelectionMenu {
-            name: format!("{} to {}", message.from, message.to),
-            description: sentence::message_title(self.recording(), row),
-            groups: vec![group],
-        })
-    }
+fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
+    let row = shown.recording().message(serial)?;
+    let message = row.id;
+    let fault = |name: &str, icon, key, fault| {
+        with_shortcut(shown, action_choice(shown, name.to_owned(), icon, Action::Fault(fault)), key)
+    };
+    let deliver =
+        action_choice(shown, "Let it arrive now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
+    let delay = reordering_delay(shown, row)
+        .map(|micros| fault("Let it come later", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
+    let faults = [
+        fault("Lose it", GlyphKind::Lost, "x", Fault::Drop { message }),
+        fault("Hold it back", GlyphKind::IconHold, "h", Fault::Hold { message }),
+        fault("Let it come twice", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
+    ];
+    let group = [with_shortcut(shown, deliver, "Enter")].into_iter().chain(delay).chain(faults);
+    let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();
+    (!group.is_empty()).then(|| SelectionMenu {
+        name: format!("{} to {}", message.from, message.to),
+        description: sentence::message_title(shown.recording(), row),
+        groups: vec![group],
+    })
 }

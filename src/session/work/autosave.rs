@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use super::kinds::KINDS;
-use super::message::FileRequest;
-use crate::session::BranchMessage;
 use crate::session::drawing::saved::SavedDrawing;
-use crate::session::message::SessionMessage;
-use crate::session::questions::saved::QuestionDrafts;
+use crate::session::message::{BranchMessage, SessionMessage};
 use crate::session::session::Session;
+use crate::session::work::actions::FileRequest;
+use crate::session::work::kinds::KINDS;
+use crate::session::work::questions::QuestionDrafts;
+use crate::session::write::act::is_writing;
 use crate::store::{Backend, Shelf, StorageError, Store};
 
 /// The connection to the store, and the saved work that no other tool holds.
@@ -103,12 +103,16 @@ pub fn follow_message(session: &mut Session, message: &SessionMessage) {
             let workspace = &mut session.workspace;
             workspace.work.questions.follow(message, &workspace.shown);
         }
-        SessionMessage::Branch(BranchMessage::Undo | BranchMessage::Redo) if session.is_writing() => {
-            session.save_after_undo();
+        SessionMessage::Branch(BranchMessage::Undo | BranchMessage::Redo) if is_writing(session) => {
+            let (stage, features) = &mut session.parts();
+            features.writing.save_after_undo(stage);
         }
         // An example stays an example, even if the user has a draft that began as the same text.
         SessionMessage::Write(_) | SessionMessage::Check(_) => {}
-        _ if is_new_run => session.recognize_program(),
+        _ if is_new_run => {
+            let (stage, features) = &mut session.parts();
+            features.writing.recognize_program(stage)
+        }
         _ => {}
     }
 }

@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 use crate::lesson::{Lecture, Progress, clean_learner_name};
 use crate::model::digest_of;
 use crate::session::drawing::saved::SavedDrawing;
-use crate::session::questions::saved::SavedQuestion;
 use crate::session::session::{Session, Workspace};
+use crate::session::work::questions::SavedQuestion;
+use crate::session::write::act::is_writing;
 use crate::session::write::kept::StoredProgram;
 use crate::store::{Section, Shape};
 
@@ -99,8 +100,8 @@ fn read_lecture(item: &Value) -> Option<Value> {
 
 fn set_programs(session: &mut Session, value: &Value) {
     let changed = session.workspace.writing.load_programs(from_json(value));
-    if let Some(name) = changed.filter(|_| session.is_writing()) {
-        session.refuse(format!(
+    if let Some(name) = changed.filter(|_| is_writing(session)) {
+        session.stage().refuse(format!(
             "“{name}” was changed or deleted in another tab. If you keep editing here, your text is saved as a \
              separate program."
         ));

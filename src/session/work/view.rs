@@ -1,11 +1,11 @@
 //! The user's saved work as the page lists it, and the warning when it can't be saved.
 
-use super::autosave::Problems;
-use super::message::ItemKind;
 use crate::history::counted;
 use crate::scene::drawing::Blanks;
 use crate::session::drawing::saved::SavedDrawing;
+use crate::session::message::ItemKind;
 use crate::session::session::Session;
+use crate::session::work::autosave::Problems;
 use crate::store::StorageError;
 
 /// The saved items of one kind.

@@ -5,52 +5,19 @@ use std::rc::Rc;
 
 use crate::document::Density;
 use crate::program::{self, ProgramError};
-use crate::session::field::{FieldId, LinkField};
-use crate::session::message::SessionMessage;
-use crate::session::session::Session;
+use crate::session::analysis::check::CheckPanel;
+use crate::session::analysis::explanation::toggle_explanation;
+use crate::session::lesson::learning::Learning;
+use crate::session::message::{BranchMessage, FieldId, LinkField, Panel, SessionMessage, WriteMessage};
+use crate::session::opening::replay::open_document_text;
+use crate::session::response::Response;
+use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples::{EXAMPLE_PROGRAMS, algorithm_name_in};
+use crate::session::write::follow::with_other_program;
 use crate::session::write::kept::{SavedPrograms, StoredProgram};
-use crate::session::{BranchMessage, LessonMessage, Panel};
 use crate::sim::Plan;
-
-/// Messages to the page *Write*.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WriteMessage {
-    /// Shows the program that was open last, or programs to begin with.
-    Show,
-    /// Shows or hides the list of programs.
-    ToggleList,
-    /// The text as somebody has typed it.
-    SetText(String),
-    /// Applies the first correction that an error suggests.
-    ApplyCorrection,
-    /// Opens the example program with this index.
-    OpenExample(usize),
-    /// Opens the saved program with this index.
-    OpenSaved(usize),
-    DeleteSaved(usize),
-    /// Hides the list of programs, and keeps the open program.
-    CloseList,
-    /// Shows the run of a shipped algorithm with its algorithm as a program, if there is one.
-    ChangeAlgorithm,
-    /// Selects a line, counted from 1, to highlight its events; the same line again deselects it.
-    SelectLine(u16),
-    /// Deselects the line, and shows the lines of the current step again.
-    DeselectLine,
-    Undo,
-    /// Searches for a run that violates a property. The text is a budget of faults: “crashes=1”.
-    FindBug(String),
-    /// Lets messages of one link overtake each other, and searches again.
-    AllowOvertaking,
-    /// Leaves the run that the search has found.
-    BackToRun,
-    /// Explains the violated property with this index.
-    Explain(u8),
-    /// Programs that the browser has kept of earlier visits.
-    RestoreSaved(String),
-}
 
 /// Text that does not parse yet. The run keeps the last program that did.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,210 +58,221 @@ pub struct WritingPanel {
     pub(in crate::session) found_bug: Option<FoundBug>,
 }
 
-impl Shown {
-    /// Text of the program that the run follows; empty if it follows none.
-    pub(in crate::session) fn program_text(&self) -> &str {
-        self.recording().plan().program.as_ref().map_or("", |program| program.text.as_str())
-    }
-}
-
-impl Session {
-    /// Whether the page shows a program beside its run.
-    pub fn is_writing(&self) -> bool {
-        self.is_watched() && self.recording().plan().program.is_some()
-    }
-
+impl WritingPanel {
     /// Whether the page offers programs to begin with.
-    pub fn is_choosing_program(&self) -> bool {
-        self.workspace.writing.is_choosing_program && self.is_writing()
+    pub(crate) fn is_choosing_program(&self, shown: &Shown) -> bool {
+        self.is_choosing_program && is_writing(shown)
     }
 
     /// The draft, unless the run has another program by now.
-    pub(in crate::session) fn invalid_draft(&self) -> Option<&ProgramDraft> {
-        let draft = self.workspace.writing.draft.as_ref();
-        draft.filter(|draft| draft.running_text == self.program_text())
+    pub(in crate::session) fn invalid_draft(&self, shown: &Shown) -> Option<&ProgramDraft> {
+        let draft = self.draft.as_ref();
+        draft.filter(|draft| draft.running_text == program_text(shown))
     }
 
-    pub(in crate::session) fn update_writing(&mut self, message: WriteMessage) {
+    pub(in crate::session) fn update(
+        &mut self,
+        message: WriteMessage,
+        stage: &mut Stage<'_>,
+        learning: &mut Learning,
+        checks: &mut CheckPanel,
+    ) -> Response {
         match message {
-            WriteMessage::Show => self.show_writing(),
-            WriteMessage::ToggleList => {
-                self.workspace.writing.is_choosing_program = !self.workspace.writing.is_choosing_program
-            }
-            WriteMessage::CloseList => self.workspace.writing.is_choosing_program = false,
-            WriteMessage::ChangeAlgorithm => self.convert_to_program(),
-            WriteMessage::SetText(text) => self.set_program_text(text),
-            WriteMessage::ApplyCorrection => self.apply_correction(),
+            WriteMessage::Show => self.show_writing(stage, learning),
+            WriteMessage::ToggleList => self.is_choosing_program = !self.is_choosing_program,
+            WriteMessage::CloseList => self.is_choosing_program = false,
+            WriteMessage::ChangeAlgorithm => self.convert_to_program(stage, learning),
+            WriteMessage::SetText(text) => self.set_program_text(text, stage),
+            WriteMessage::ApplyCorrection => self.apply_correction(stage),
             WriteMessage::OpenExample(index) => {
                 if let Some(example) = EXAMPLE_PROGRAMS.get(index) {
-                    self.leave_program();
-                    self.workspace.writing.saved.open_name = None;
-                    self.open_program(example.text);
-                    self.workspace.writing.is_choosing_program = true;
+                    self.leave_program(stage);
+                    self.saved.open_name = None;
+                    self.open_program(example.text, stage);
+                    self.is_choosing_program = true;
                 }
             }
-            WriteMessage::OpenSaved(index) => self.open_saved_program(index),
+            WriteMessage::OpenSaved(index) => self.open_saved_program(index, stage),
             WriteMessage::DeleteSaved(index) => {
-                let removed = self.workspace.writing.saved.remove(index);
+                let removed = self.saved.remove(index);
                 if let Some(program) = removed {
-                    self.notify(format!("“{}” is deleted. Undo brings it back.", program.name));
-                    let writing = &mut self.workspace.writing;
-                    writing.last_deleted = Some((index, writing.with_draft(program)));
+                    stage.notify(format!("“{}” is deleted. Undo brings it back.", program.name));
+                    self.last_deleted = Some((index, self.with_draft(program)));
                 }
             }
             WriteMessage::SelectLine(line) => {
-                self.selection.program_line = Some(line).filter(|line| self.selection.program_line != Some(*line));
-                self.playback.playing = false;
+                stage.selection.program_line = Some(line).filter(|line| stage.selection.program_line != Some(*line));
+                stage.playback.playing = false;
             }
-            WriteMessage::DeselectLine => self.selection.program_line = None,
-            WriteMessage::Undo => self.undo_writing(),
-            WriteMessage::FindBug(faults) => self.find_bug(&faults),
+            WriteMessage::DeselectLine => stage.selection.program_line = None,
+            WriteMessage::Undo => self.undo_writing(stage),
+            WriteMessage::FindBug(faults) => self.find_bug(&faults, stage, checks),
             WriteMessage::AllowOvertaking => {
-                self.apply(SessionMessage::Field(FieldId::Links(None, LinkField::Order), "0".to_owned()));
-                self.find_bug("");
+                let allow = SessionMessage::Field(FieldId::Links(None, LinkField::Order), "0".to_owned());
+                return Response::apply(allow).then(WriteMessage::FindBug(String::new()));
             }
-            WriteMessage::BackToRun => self.close_found_bug(),
+            WriteMessage::BackToRun => self.close_found_bug(stage),
             WriteMessage::Explain(property) => {
-                self.causality.explained = None;
-                self.toggle_explanation(property);
+                stage.causality.explained = None;
+                toggle_explanation(stage, property);
             }
             WriteMessage::RestoreSaved(text) => {
-                self.workspace.writing.saved.load_json(&text);
-                self.workspace.writing.saved_drafts.clear();
+                self.saved.load_json(&text);
+                self.saved_drafts.clear();
             }
         }
+        Response::default()
     }
 
-    fn show_writing(&mut self) {
-        self.view.panel = Panel::None;
-        if self.workspace.learning.open.is_some() {
-            self.update_lesson(LessonMessage::Leave);
+    fn show_writing(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
+        stage.view.panel = Panel::None;
+        if learning.open.is_some() {
+            learning.leave_lesson(stage);
         }
-        if self.recording().plan().program.is_none() || self.questions.active.is_some() {
-            if self.workspace.writing.saved.list.is_empty() {
-                self.open_program(EXAMPLE_PROGRAMS[0].text);
-                self.workspace.writing.is_choosing_program = true;
+        if stage.recording().plan().program.is_none() || stage.questions.active.is_some() {
+            if self.saved.list.is_empty() {
+                self.open_program(EXAMPLE_PROGRAMS[0].text, stage);
+                self.is_choosing_program = true;
             } else {
-                self.open_saved_program(0);
+                self.open_saved_program(0, stage);
             }
         }
-        self.view.density = Density::Simple;
+        stage.view.density = Density::Simple;
     }
 
     /// Opens a program with its initial run.
-    fn open_program(&mut self, text: &str) {
-        self.open_text(text);
-        self.record_ahead();
-        self.show_program();
+    fn open_program(&mut self, text: &str, stage: &mut Stage<'_>) {
+        self.open_run_text(text, stage);
+        stage.record_ahead();
+        self.show_program(stage);
     }
 
     /// Shows the program of the run that has just been opened.
-    pub(in crate::session) fn show_program(&mut self) {
-        (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
-        let writing = &mut self.workspace.writing;
-        (writing.draft, writing.edited_line, writing.found_bug) = (None, None, None);
+    pub(in crate::session) fn show_program(&mut self, stage: &mut Stage<'_>) {
+        (stage.view.density, stage.view.panel) = (Density::Simple, Panel::None);
+        (self.draft, self.edited_line, self.found_bug) = (None, None, None);
     }
 
-    fn open_saved_program(&mut self, index: usize) {
-        let saved = &self.workspace.writing.saved;
+    fn open_saved_program(&mut self, index: usize, stage: &mut Stage<'_>) {
+        let saved = &self.saved;
         let Some(program) = saved.list.get(index).cloned() else { return };
-        if saved.open_name.as_ref() == Some(&program.name) && program.text().as_deref() == Some(self.program_text()) {
-            (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
-            self.workspace.writing.is_choosing_program = false;
+        if saved.open_name.as_ref() == Some(&program.name) && program.text().as_deref() == Some(program_text(stage)) {
+            (stage.view.density, stage.view.panel) = (Density::Simple, Panel::None);
+            self.is_choosing_program = false;
             return;
         }
-        self.leave_program();
-        let serial = self.run.opened;
-        self.open_text(&program.run);
+        self.leave_program(stage);
+        let serial = stage.run.opened;
+        self.open_run_text(&program.run, stage);
         // If its link is damaged, the previous program is still shown and must not be saved under this name.
-        if self.run.opened != serial {
-            self.record_ahead();
-            self.show_program();
-            self.continue_saved_program(program.name);
+        if stage.run.opened != serial {
+            stage.record_ahead();
+            self.show_program(stage);
+            self.continue_saved_program(program.name, stage);
         }
     }
 
-    fn set_program_text(&mut self, text: String) {
-        self.workspace.writing.is_choosing_program = false;
-        (self.workspace.writing.last_deleted, self.workspace.writing.left_draft) = (None, None);
-        if algorithm_name_in(&text) != algorithm_name_in(self.program_text()) {
+    pub(super) fn set_program_text(&mut self, text: String, stage: &mut Stage<'_>) {
+        self.is_choosing_program = false;
+        (self.last_deleted, self.left_draft) = (None, None);
+        if algorithm_name_in(&text) != algorithm_name_in(program_text(stage)) {
             // A counterexample does not apply to another algorithm.
-            self.close_found_bug();
+            self.close_found_bug(stage);
         }
-        if text != self.editor_text() {
-            self.keep_program_replaced_by(&text);
-            self.follow_text(text);
-            self.save_edit();
+        if text != self.editor_text(stage) {
+            self.keep_program_replaced_by(&text, stage);
+            self.follow_text(text, stage);
+            self.save_edit(stage);
         }
     }
 
     /// Makes the run follow this text, or makes the text a draft if that isn't possible.
-    pub(super) fn follow_text(&mut self, text: String) {
-        let running_text = self.program_text().to_owned();
+    pub(super) fn follow_text(&mut self, text: String, stage: &mut Stage<'_>) {
+        let running_text = program_text(stage).to_owned();
         if text == running_text {
-            self.workspace.writing.draft = None;
+            self.draft = None;
             return;
         }
         let line_mapping = LineMapping::between(&running_text, &text);
         let failure = match program::parse_program(&text) {
-            Ok(program) => match self.with_other_program(&program) {
+            Ok(program) => match with_other_program(stage, &program) {
                 Ok(next) => {
-                    self.adopt_edited_run(next, &line_mapping);
+                    self.adopt_edited_run(next, &line_mapping, stage);
                     None
                 }
                 Err(why) => {
-                    self.refuse(why);
+                    stage.refuse(why);
                     Some(Vec::new())
                 }
             },
             Err(errors) => Some(errors),
         };
         let draft = failure.map(|errors| ProgramDraft { text, errors, running_text });
-        self.workspace.writing.draft = draft;
+        self.draft = draft;
     }
 
     /// Replaces the run by that of the edited program. Consecutive edits in one line share an undo entry.
-    fn adopt_edited_run(&mut self, mut next: Shown, line_mapping: &LineMapping) {
-        next.selection.program_line = self.selection.program_line.and_then(|line| line_mapping.to_new(line));
+    fn adopt_edited_run(&mut self, mut next: Shown, line_mapping: &LineMapping, stage: &mut Stage<'_>) {
+        next.selection.program_line = stage.selection.program_line.and_then(|line| line_mapping.to_new(line));
         let line = line_mapping.first_changed().filter(|_| line_mapping.is_one_line_edit());
-        let writing = &mut self.workspace.writing;
-        let is_same_edit = line.is_some() && writing.edited_line == line && self.undo_stack.can_undo();
-        writing.edited_line = line;
+        let is_same_edit = line.is_some() && self.edited_line == line && stage.undo_stack.can_undo();
+        self.edited_line = line;
         if is_same_edit {
-            self.replace_run(next);
+            stage.replace_run(next);
         } else {
-            self.replace_run_with_undo(next);
+            stage.replace_run_with_undo(next);
         }
     }
 
-    fn apply_correction(&mut self) {
-        let corrected_text = self.invalid_draft().and_then(|draft| {
+    fn apply_correction(&mut self, stage: &mut Stage<'_>) {
+        let corrected_text = self.invalid_draft(stage).and_then(|draft| {
             let error = draft.errors.iter().find(|error| error.correction().is_some())?;
             with_correction(&draft.text, error)
         });
         if let Some(text) = corrected_text {
-            self.set_program_text(text);
+            self.set_program_text(text, stage);
         }
     }
 
     /// Takes back the last change, of the programs, the text or the run.
-    fn undo_writing(&mut self) {
-        let writing = &mut self.workspace.writing;
-        writing.edited_line = None;
-        if writing.undo_delete() {
+    fn undo_writing(&mut self, stage: &mut Stage<'_>) {
+        self.edited_line = None;
+        if self.undo_delete() {
             return;
         }
-        let left_draft = writing.left_draft.take();
-        if let Some(index) = writing.saved.list.iter().position(|program| Some(&program.name) == left_draft.as_ref()) {
-            return self.open_saved_program(index);
+        let left_draft = self.left_draft.take();
+        if let Some(index) = self.saved.list.iter().position(|program| Some(&program.name) == left_draft.as_ref()) {
+            return self.open_saved_program(index, stage);
         }
-        if self.invalid_draft().is_some() {
-            self.discard_draft();
+        if self.invalid_draft(stage).is_some() {
+            self.discard_draft(stage);
         } else {
-            self.update_branches(BranchMessage::Undo);
+            stage.update_branches(BranchMessage::Undo);
         }
-        self.save_after_undo();
+        self.save_after_undo(stage);
     }
+
+    pub(super) fn open_run_text(&mut self, text: &str, stage: &mut Stage<'_>) {
+        open_document_text(stage, text);
+        self.follow_opening(stage);
+    }
+
+    /// Forgets which saved program is open if another document has been opened. Opening a saved program sets it again.
+    pub(in crate::session) fn follow_opening(&mut self, stage: &mut Stage<'_>) {
+        if std::mem::take(&mut stage.run_changes.has_opened_document) {
+            self.saved.open_name = None;
+        }
+    }
+}
+
+/// Text of the program that the run follows; empty if it follows none.
+pub(in crate::session) fn program_text(shown: &Shown) -> &str {
+    shown.recording().plan().program.as_ref().map_or("", |program| program.text.as_str())
+}
+
+/// Whether the page shows a program beside its run.
+pub(crate) fn is_writing(shown: &Shown) -> bool {
+    shown.is_watched() && shown.recording().plan().program.is_some()
 }
 
 /// The text with the correction that an error suggests.

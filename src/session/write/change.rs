@@ -9,9 +9,11 @@ use crate::catalog::CatalogEntry;
 use crate::document::Document;
 use crate::model::{Map, Parameter, Variant};
 use crate::program::{self, ALGORITHM_ID, ParameterDeclaration, Program, ProgramText};
-use crate::session::LessonMessage;
-use crate::session::session::Session;
+use crate::session::lesson::learning::Learning;
+use crate::session::run::stage::Stage;
+use crate::session::write::act::WritingPanel;
 use crate::session::write::examples::equivalent_program;
+use crate::session::write::follow::replay_document;
 use crate::sim::{CURRENT_RULES, Plan};
 use crate::trace::Recording;
 
@@ -78,40 +80,39 @@ fn first_difference(one: &Recording, other: &Recording) -> Option<u32> {
     (0..one.len().min(other.len())).find(|event| event_key(one, *event) != event_key(other, *event))
 }
 
-impl Session {
+impl WritingPanel {
     /// Shows the same run at the same step with its algorithm as a program, which can be changed. Undo leads back.
-    pub(in crate::session) fn convert_to_program(&mut self) {
-        if self.reveal_limit().is_some() {
-            return self.refuse("A question is open: answer it first, then change the algorithm.".to_owned());
+    pub(in crate::session) fn convert_to_program(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
+        if stage.reveal_limit().is_some() {
+            return stage.refuse("A question is open: answer it first, then change the algorithm.".to_owned());
         }
-        if self.recording().plan().program.is_some() {
+        if stage.recording().plan().program.is_some() {
             return; // It is a program already.
         }
-        let entry = self.run.entry;
+        let entry = stage.run.entry;
         let Some(program) =
             equivalent_program(entry.card.id).and_then(|example| program::parse_program(example.text).ok())
         else {
-            let name = self.card().name.to_owned();
-            return self.refuse(format!("There is no program of “{name}” yet: begin with an example under Write."));
+            let name = stage.card().name.to_owned();
+            return stage.refuse(format!("There is no program of “{name}” yet: begin with an example under Write."));
         };
-        let (document, missing) = with_equivalent_program(self.document(), entry, &program);
-        let next = match self.replay_document(&document) {
+        let (document, missing) = with_equivalent_program(stage.document(), entry, &program);
+        let next = match replay_document(stage, &document) {
             Ok(next) => next,
-            Err(why) => return self.refuse(why),
+            Err(why) => return stage.refuse(why),
         };
-        let diverges_at = first_difference(self.recording(), next.recording());
-        if self.workspace.learning.open.is_some() {
-            self.update_lesson(LessonMessage::Leave);
+        let diverges_at = first_difference(stage.recording(), next.recording());
+        if learning.open.is_some() {
+            learning.leave_lesson(stage);
         }
-        self.replace_run_with_undo(next);
-        self.show_program();
-        let writing = &mut self.workspace.writing;
-        (writing.saved.open_name, writing.is_choosing_program) = (None, false);
+        stage.replace_run_with_undo(next);
+        self.show_program(stage);
+        (self.saved.open_name, self.is_choosing_program) = (None, false);
         if !missing.is_empty() {
             let missing: Vec<String> = missing.iter().map(ToString::to_string).collect();
-            self.notify(format!("The program differs from this run: {}.", missing.join("; ").trim_end_matches('.')));
+            stage.notify(format!("The program differs from this run: {}.", missing.join("; ").trim_end_matches('.')));
         } else if let Some(event) = diverges_at {
-            self.notify(format!("The program does something else here from step {event} on."));
+            stage.notify(format!("The program does something else here from step {event} on."));
         }
     }
 }

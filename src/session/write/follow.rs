@@ -4,6 +4,7 @@ use crate::document::Document;
 use crate::program::{Program, ProgramText};
 use crate::program_run::{default_plan, plan_title};
 use crate::session::shown::Shown;
+use crate::session::write::lines;
 use crate::sim::{Action, Plan, ScriptEntry};
 use crate::trace::Decision;
 
@@ -78,22 +79,20 @@ pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Doc
     document
 }
 
-impl Shown {
-    /// The same run with another program, at the same step if there is one. The error is a sentence for the person.
-    pub(in crate::session) fn with_other_program(&self, program: &Program) -> Result<Shown, String> {
-        let old = self.program().unwrap_or_default();
-        self.replay_document(&with_program(self.document(), &old, program))
-    }
+/// The same run with another program, at the same step if there is one. The error is a sentence for the person.
+pub(in crate::session) fn with_other_program(shown: &Shown, program: &Program) -> Result<Shown, String> {
+    let old = lines::program(shown).unwrap_or_default();
+    replay_document(shown, &with_program(shown.document(), &old, program))
+}
 
-    /// Replays a document that was derived from the shown run, and keeps the playhead if possible.
-    pub(in crate::session) fn replay_document(&self, document: &Document) -> Result<Shown, String> {
-        let entry = document.validate().map_err(|error| format!("{error}."))?;
-        let replayed = document.replay().map_err(|error| format!("{error}."))?;
-        let mut next = Shown::from_branches(entry, replayed.branches, self.run.branch, self.playback.event);
-        next.run.title.clone_from(&document.title);
-        next.record_futures();
-        Ok(next)
-    }
+/// Replays a document that was derived from the shown run, and keeps the playhead if possible.
+pub(in crate::session) fn replay_document(shown: &Shown, document: &Document) -> Result<Shown, String> {
+    let entry = document.validate().map_err(|error| format!("{error}."))?;
+    let replayed = document.replay().map_err(|error| format!("{error}."))?;
+    let mut next = Shown::from_branches(entry, replayed.branches, shown.run.branch, shown.playback.event);
+    next.run.title.clone_from(&document.title);
+    next.record_futures();
+    Ok(next)
 }
 
 #[cfg(test)]

@@ -21,62 +21,58 @@ const MAX_THUMBNAIL_EVENTS: u32 = 24;
 /// Events that executed a line, keyed by branch, its length, playhead and line.
 pub(in crate::session) type LineCache = Cache<(usize, u32, u32, u16), Vec<u32>>;
 
-impl Shown {
-    /// The program that the run follows, if it follows one.
-    pub fn program(&self) -> Option<Rc<Program>> {
-        program_run::program_of(self.recording().plan()).ok()
-    }
-
-    /// Lines that an event executed, in order, each with its resulting value.
-    pub fn executed_lines(&self, event: u32) -> Vec<LineTrace> {
-        let (recording, replayed) = (self.recording(), self.recording().replayed(event));
-        let (Some(row), Some(program)) = (recording.row(event), self.program()) else { return Vec::new() };
-        let traces = telling::with_process_step(recording, row, &replayed, |step| {
-            program_run::trace_lines(&program, recording.plan(), step)
-        });
-        let traces = traces.unwrap_or_default();
-        if !traces.is_empty() {
-            return traces;
-        }
-        let lines = replayed.step.effects.steps.iter().filter_map(|step| step.label.parse().ok());
-        lines.map(|line| LineTrace { line, value: String::new(), run_count: 1 }).collect()
-    }
-
-    /// Events up to the playhead that went through a line, each with its process.
-    pub fn events_of_line(&self, line: u16) -> Vec<(u32, ProcessId)> {
-        let label = line.to_string();
-        let recording = self.recording();
-        let runs_line = |event: &u32| {
-            let replayed = recording.replayed(*event);
-            replayed.step.effects.steps.iter().any(|step| step.label == label)
-        };
-        let process = |event: u32| recording.row(event).map_or(ProcessId(0), |row| row.process);
-        self.recent_events().filter(runs_line).map(|event| (event, process(event))).collect()
-    }
-
-    fn recent_events(&self) -> std::ops::RangeInclusive<u32> {
-        self.playback.event.saturating_sub(MAX_SEARCHED_EVENTS)..=self.playback.event
-    }
-
-    /// Lines of handlers that no event up to the playhead went through.
-    pub(in crate::session) fn unused_lines(&self, program: &Program) -> Vec<u16> {
-        let mut used = Set::new();
-        for event in self.recent_events() {
-            let labels = self.recording().replayed(event).step.effects.steps;
-            used.extend(labels.iter().filter_map(|step| step.label.parse::<u16>().ok()));
-        }
-        program.lines_of_handlers().into_iter().filter(|line| !used.contains(line)).collect()
-    }
+/// The program that the run follows, if it follows one.
+pub(crate) fn program(shown: &Shown) -> Option<Rc<Program>> {
+    program_run::program_of(shown.recording().plan()).ok()
 }
 
-impl Shown {
-    /// The beginning of the run as a small picture without labels, of at most this size in px.
-    pub fn run_thumbnail(&self, width: f32, height: f32) -> DisplayList {
-        let input = SceneInput::at(self.recording(), self.recording().last().min(MAX_THUMBNAIL_EVENTS), &FontTable);
-        let options = Options { screen: Screen::Card, whole: true, ..Options::default() };
-        let mut picture = simple(&input, &options, width, height);
-        // Crop the picture at the playhead.
-        picture.width = Layout::of(&input, &options, width, height).playhead();
-        picture
+/// Lines that an event executed, in order, each with its resulting value.
+pub(crate) fn executed_lines(shown: &Shown, event: u32) -> Vec<LineTrace> {
+    let (recording, replayed) = (shown.recording(), shown.recording().replayed(event));
+    let (Some(row), Some(program)) = (recording.row(event), self::program(shown)) else { return Vec::new() };
+    let traces = telling::with_process_step(recording, row, &replayed, |step| {
+        program_run::trace_lines(&program, recording.plan(), step)
+    });
+    let traces = traces.unwrap_or_default();
+    if !traces.is_empty() {
+        return traces;
     }
+    let lines = replayed.step.effects.steps.iter().filter_map(|step| step.label.parse().ok());
+    lines.map(|line| LineTrace { line, value: String::new(), run_count: 1 }).collect()
+}
+
+/// Events up to the playhead that went through a line, each with its process.
+pub(crate) fn events_of_line(shown: &Shown, line: u16) -> Vec<(u32, ProcessId)> {
+    let label = line.to_string();
+    let recording = shown.recording();
+    let runs_line = |event: &u32| {
+        let replayed = recording.replayed(*event);
+        replayed.step.effects.steps.iter().any(|step| step.label == label)
+    };
+    let process = |event: u32| recording.row(event).map_or(ProcessId(0), |row| row.process);
+    recent_events(shown).filter(runs_line).map(|event| (event, process(event))).collect()
+}
+
+fn recent_events(shown: &Shown) -> std::ops::RangeInclusive<u32> {
+    shown.playback.event.saturating_sub(MAX_SEARCHED_EVENTS)..=shown.playback.event
+}
+
+/// Lines of handlers that no event up to the playhead went through.
+pub(in crate::session) fn unused_lines(shown: &Shown, program: &Program) -> Vec<u16> {
+    let mut used = Set::new();
+    for event in recent_events(shown) {
+        let labels = shown.recording().replayed(event).step.effects.steps;
+        used.extend(labels.iter().filter_map(|step| step.label.parse::<u16>().ok()));
+    }
+    program.lines_of_handlers().into_iter().filter(|line| !used.contains(line)).collect()
+}
+
+/// The beginning of the run as a small picture without labels, of at most this size in px.
+pub(crate) fn run_thumbnail(shown: &Shown, width: f32, height: f32) -> DisplayList {
+    let input = SceneInput::at(shown.recording(), shown.recording().last().min(MAX_THUMBNAIL_EVENTS), &FontTable);
+    let options = Options { screen: Screen::Card, whole: true, ..Options::default() };
+    let mut picture = simple(&input, &options, width, height);
+    // Crop the picture at the playhead.
+    picture.width = Layout::of(&input, &options, width, height).playhead();
+    picture
 }

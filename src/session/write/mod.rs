@@ -1,6 +1,6 @@
 //! The page *Write*: a program beside its run, which is updated after each edit that parses.
 
-pub(in crate::session) mod act;
+pub(crate) mod act;
 pub(in crate::session) mod bug;
 pub(in crate::session) mod change;
 pub(in crate::session) mod colours;
@@ -8,6 +8,6 @@ pub(in crate::session) mod difference;
 pub(in crate::session) mod examples;
 pub(in crate::session) mod follow;
 pub(in crate::session) mod kept;
-pub(in crate::session) mod lines;
+pub(crate) mod lines;
 pub(in crate::session) mod saving;
-pub(in crate::session) mod view;
+pub(crate) mod view;

@@ -7,12 +7,16 @@ use orrery_core::internal::{ProgramWarning, program_warnings};
 use crate::model::ProcessId;
 use crate::program::{LineTrace, Program, SourceLocation};
 use crate::scene::words::sentence;
-use crate::session::session::Session;
+use crate::session::analysis::check::CheckPanel;
+use crate::session::message::PropertyReply;
+use crate::session::run::branches::UndoStack;
 use crate::session::shown::Shown;
+use crate::session::write::act::{WritingPanel, is_writing, program_text};
 use crate::session::write::colours::ColouredNames;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples;
-use crate::session::{MenuChoice, PropertyReply, PropertyView, StatusTone, SuggestionView};
+use crate::session::write::lines::{self, events_of_line, executed_lines, unused_lines};
+use crate::session::{PropertyView, StatusTone};
 use crate::sim::{PropertyStatus, World};
 
 /// Most processes that a sentence names.
@@ -94,151 +98,133 @@ pub struct WriteView {
     pub can_undo: bool,
 }
 
-impl Shown {
-    /// Events that have numbers in the picture, from 1 on: those of the line that is looked at, or those that explain a
-    /// violation.
-    pub fn numbered_events(&self) -> Rc<Vec<u32>> {
-        let Some(line) = self.selection.program_line else { return self.explained_events() };
-        let key = (self.run.branch, self.recording().len(), self.playback.event, line);
-        self.caches
-            .line_events
-            .get_or_compute(key, || self.events_of_line(line).into_iter().map(|(event, _)| event).collect())
-    }
+/// Events that have numbers in the picture, from 1 on: those of the line that is looked at, or those that explain a
+/// violation.
+pub(crate) fn numbered_events(shown: &Shown) -> Rc<Vec<u32>> {
+    let Some(line) = shown.selection.program_line else { return shown.explained_events() };
+    let key = (shown.run.branch, shown.recording().len(), shown.playback.event, line);
+    shown
+        .caches
+        .line_events
+        .get_or_compute(key, || events_of_line(shown, line).into_iter().map(|(event, _)| event).collect())
+}
 
-    /// Lines that are marked, in the program that runs.
-    fn marked_lines(&self, program: &Program, shows_found_bug: bool) -> Vec<LineView> {
-        if let Some(line) = self.selection.program_line {
-            let value = match self.numbered_events().len() {
-                0 => "not yet".to_owned(),
-                1 => "once".to_owned(),
-                times => format!("{times} times"),
-            };
-            return vec![LineView { line, tone: LineTone::Highlighted, value, event_numbers: Vec::new() }];
-        }
-        let evidence = self.explained_events();
-        let mut lines: Vec<LineView> = match evidence.is_empty() {
-            true => self.executed_lines(self.playback.event).into_iter().map(highlighted_line).collect(),
-            false => self.explaining_lines(program, &evidence),
+/// Lines that are marked, in the program that runs.
+fn marked_lines(shown: &Shown, program: &Program, shows_found_bug: bool) -> Vec<LineView> {
+    if let Some(line) = shown.selection.program_line {
+        let value = match numbered_events(shown).len() {
+            0 => "not yet".to_owned(),
+            1 => "once".to_owned(),
+            times => format!("{times} times"),
         };
-        if shows_found_bug {
-            let unused = self.unused_lines(program).into_iter();
-            lines.extend(unused.map(|line| LineView {
-                line,
-                tone: LineTone::Unused,
-                value: String::new(),
-                event_numbers: Vec::new(),
-            }));
-        }
-        lines.sort_by_key(|view| (view.line, view.tone));
-        lines.dedup_by_key(|view| view.line);
-        lines
+        return vec![LineView { line, tone: LineTone::Highlighted, value, event_numbers: Vec::new() }];
     }
+    let evidence = shown.explained_events();
+    let mut lines: Vec<LineView> = match evidence.is_empty() {
+        true => executed_lines(shown, shown.playback.event).into_iter().map(highlighted_line).collect(),
+        false => explaining_lines(shown, program, &evidence),
+    };
+    if shows_found_bug {
+        let unused = unused_lines(shown, program).into_iter();
+        lines.extend(unused.map(|line| LineView {
+            line,
+            tone: LineTone::Unused,
+            value: String::new(),
+            event_numbers: Vec::new(),
+        }));
+    }
+    lines.sort_by_key(|view| (view.line, view.tone));
+    lines.dedup_by_key(|view| view.line);
+    lines
+}
 
-    /// Lines that led to a violation, with the numbers of their events, and those of the property.
-    fn explaining_lines(&self, program: &Program, evidence: &[u32]) -> Vec<LineView> {
-        let property = self.causality.explained.unwrap_or_default();
-        // Property 0 is built in (no line fails) and has no lines in the program.
-        let declared_index = usize::from(property).checked_sub(1);
-        let read_variables: Vec<&str> =
-            declared_index.map_or(Vec::new(), |declared_index| program.variables_of_property(declared_index).collect());
-        let mut lines: Vec<LineView> = Vec::new();
-        for (number, event) in (1..).zip(evidence) {
-            for trace in relevant_lines(self.executed_lines(*event), &read_variables) {
-                match lines.iter_mut().find(|view| view.line == trace.line) {
-                    Some(existing) => {
-                        (existing.value, existing.event_numbers) =
-                            (trace.value, existing.event_numbers.iter().copied().chain([number]).collect())
-                    }
-                    None => lines.push(LineView { event_numbers: vec![number], ..highlighted_line(trace) }),
+/// Lines that led to a violation, with the numbers of their events, and those of the property.
+fn explaining_lines(shown: &Shown, program: &Program, evidence: &[u32]) -> Vec<LineView> {
+    let property = shown.causality.explained.unwrap_or_default();
+    // Property 0 is built in (no line fails) and has no lines in the program.
+    let declared_index = usize::from(property).checked_sub(1);
+    let read_variables: Vec<&str> =
+        declared_index.map_or(Vec::new(), |declared_index| program.variables_of_property(declared_index).collect());
+    let mut lines: Vec<LineView> = Vec::new();
+    for (number, event) in (1..).zip(evidence) {
+        for trace in relevant_lines(executed_lines(shown, *event), &read_variables) {
+            match lines.iter_mut().find(|view| view.line == trace.line) {
+                Some(existing) => {
+                    (existing.value, existing.event_numbers) =
+                        (trace.value, existing.event_numbers.iter().copied().chain([number]).collect())
                 }
+                None => lines.push(LineView { event_numbers: vec![number], ..highlighted_line(trace) }),
             }
         }
-        let property_lines = declared_index.and_then(|declared_index| program.lines_of_property(declared_index));
-        for line in property_lines.into_iter().flatten() {
-            lines.retain(|view| view.line != line);
-            lines.push(LineView { line, tone: LineTone::Violated, value: String::new(), event_numbers: Vec::new() });
-        }
-        lines
     }
-
-    /// The violation of this event, in a sentence: “Mutual exclusion is violated: A and B are both held.”
-    fn violation_sentence(&self, program: &Program) -> Option<String> {
-        let world = self.world();
-        let violated = world.violations().iter().find(|violated| violated.event == self.playback.event)?;
-        let name = world.algorithm().properties().get(usize::from(violated.property))?.name;
-        let reason =
-            self.shared_value_text(program, violated.property).unwrap_or_else(|| violated.violation.sentence.clone());
-        Some(sentence::with_full_stop(match violated.property {
-            0 => format!("A line cannot be carried out: {reason}"),
-            _ => format!("“{}” is violated: {reason}", sentence::capital(name)),
-        }))
+    let property_lines = declared_index.and_then(|declared_index| program.lines_of_property(declared_index));
+    for line in property_lines.into_iter().flatten() {
+        lines.retain(|view| view.line != line);
+        lines.push(LineView { line, tone: LineTone::Violated, value: String::new(), event_numbers: Vec::new() });
     }
+    lines
+}
 
-    /// Names the processes that share a value that they must not, if the property reads one variable whose values are
-    /// words: “A and B are both held”.
-    fn shared_value_text(&self, program: &Program, property: u8) -> Option<String> {
-        let declared_index = usize::from(property).checked_sub(1)?;
-        let mut read_variables = program.variables_of_property(declared_index);
-        let name = read_variables.next().filter(|_| read_variables.next().is_none())?;
-        let symbols = &program.variables.iter().find(|known| known.name.name == name)?.allowed_symbols;
-        let default_value = program.symbol_names.get(usize::from(*symbols.first()?))?;
-        let world = self.world();
-        let value = |process: ProcessId| {
-            let variable = world.variables(process).into_iter().find(|variable| variable.name == name)?;
-            Some((process, variable.value.to_string()))
-        };
-        let holders: Vec<(ProcessId, String)> = ProcessId::all(world.plan().processes).filter_map(value).collect();
-        let holders: Vec<&(ProcessId, String)> = holders.iter().filter(|(_, value)| value != default_value).collect();
-        let (_, value) = holders.first()?;
-        if holders.len() < 2 || holders.len() > MAX_NAMED_PROCESSES || holders.iter().any(|(_, other)| other != value) {
-            return None;
-        }
-        let mut names: Vec<String> = holders.iter().map(|(process, _)| process.to_string()).collect();
-        let (quantifier, last) = (if names.len() == 2 { "both" } else { "all" }, names.pop()?);
-        Some(format!("{} and {last} are {quantifier} {value}", names.join(", ")))
+/// The violation of this event, in a sentence: “Mutual exclusion is violated: A and B are both held.”
+fn violation_sentence(shown: &Shown, program: &Program) -> Option<String> {
+    let world = shown.world();
+    let violated = world.violations().iter().find(|violated| violated.event == shown.playback.event)?;
+    let name = world.algorithm().properties().get(usize::from(violated.property))?.name;
+    let reason =
+        shared_value_text(shown, program, violated.property).unwrap_or_else(|| violated.violation.sentence.clone());
+    Some(sentence::with_full_stop(match violated.property {
+        0 => format!("A line cannot be carried out: {reason}"),
+        _ => format!("“{}” is violated: {reason}", sentence::capital(name)),
+    }))
+}
+
+/// Names the processes that share a value that they must not, if the property reads one variable whose values are
+/// words: “A and B are both held”.
+fn shared_value_text(shown: &Shown, program: &Program, property: u8) -> Option<String> {
+    let declared_index = usize::from(property).checked_sub(1)?;
+    let mut read_variables = program.variables_of_property(declared_index);
+    let name = read_variables.next().filter(|_| read_variables.next().is_none())?;
+    let symbols = &program.variables.iter().find(|known| known.name.name == name)?.allowed_symbols;
+    let default_value = program.symbol_names.get(usize::from(*symbols.first()?))?;
+    let world = shown.world();
+    let value = |process: ProcessId| {
+        let variable = world.variables(process).into_iter().find(|variable| variable.name == name)?;
+        Some((process, variable.value.to_string()))
+    };
+    let holders: Vec<(ProcessId, String)> = ProcessId::all(world.plan().processes).filter_map(value).collect();
+    let holders: Vec<&(ProcessId, String)> = holders.iter().filter(|(_, value)| value != default_value).collect();
+    let (_, value) = holders.first()?;
+    if holders.len() < 2 || holders.len() > MAX_NAMED_PROCESSES || holders.iter().any(|(_, other)| other != value) {
+        return None;
     }
+    let mut names: Vec<String> = holders.iter().map(|(process, _)| process.to_string()).collect();
+    let (quantifier, last) = (if names.len() == 2 { "both" } else { "all" }, names.pop()?);
+    Some(format!("{} and {last} are {quantifier} {value}", names.join(", ")))
+}
 
-    /// What somebody can ask of a process now: “Let C enter”.
-    pub(in crate::session) fn suggest_request(&self) -> Option<SuggestionView> {
-        let plan = self.recording().plan();
-        // Search from the last process, which is the least likely to have had a request.
-        let possible = ProcessId::all(plan.processes).collect::<Vec<_>>().into_iter().rev().filter_map(|process| {
-            let choice = self.request_choices(process).into_iter().find(|choice| choice.refusal.is_none())?;
-            Some((process, choice))
-        });
-        let (process, choice) = possible.into_iter().next()?;
-        let mut request_text = choice.name.clone();
-        if let Some(letter) = request_text.get_mut(..1) {
-            letter.make_ascii_lowercase();
+/// How often the line that is looked at has run, and where.
+fn line_sentence(shown: &Shown, line: u16) -> String {
+    let events = events_of_line(shown, line);
+    let mut counts: Vec<(ProcessId, usize)> = Vec::new();
+    for (_, process) in &events {
+        match counts.iter_mut().find(|(known, _)| known == process) {
+            Some((_, times)) => *times += 1,
+            None => counts.push((*process, 1)),
         }
-        let choice = MenuChoice { name: format!("Let {process} {request_text}"), ..choice };
-        Some(SuggestionView { choice, description: String::new(), process: Some(process) })
     }
-
-    /// How often the line that is looked at has run, and where.
-    fn line_sentence(&self, line: u16) -> String {
-        let events = self.events_of_line(line);
-        let mut counts: Vec<(ProcessId, usize)> = Vec::new();
-        for (_, process) in &events {
-            match counts.iter_mut().find(|(known, _)| known == process) {
-                Some((_, times)) => *times += 1,
-                None => counts.push((*process, 1)),
-            }
+    let at = |(process, times): &(ProcessId, usize)| match times {
+        1 => format!("at {process}"),
+        2 => format!("twice at {process}"),
+        times => format!("{times} times at {process}"),
+    };
+    let mut phrases: Vec<String> = counts.iter().map(at).collect();
+    match (events.len(), phrases.pop()) {
+        (0, _) | (_, None) => "This line has not run yet.".to_owned(),
+        (1, Some(phrase)) => format!("This line has run once, {phrase}."),
+        (total, Some(_)) if counts.len() == 1 => {
+            format!("This line has run {total} times, all at {}.", counts[0].0)
         }
-        let at = |(process, times): &(ProcessId, usize)| match times {
-            1 => format!("at {process}"),
-            2 => format!("twice at {process}"),
-            times => format!("{times} times at {process}"),
-        };
-        let mut phrases: Vec<String> = counts.iter().map(at).collect();
-        match (events.len(), phrases.pop()) {
-            (0, _) | (_, None) => "This line has not run yet.".to_owned(),
-            (1, Some(phrase)) => format!("This line has run once, {phrase}."),
-            (total, Some(_)) if counts.len() == 1 => {
-                format!("This line has run {total} times, all at {}.", counts[0].0)
-            }
-            (total, Some(last)) => format!("This line has run {total} times: {}, and {last}.", phrases.join(", ")),
-        }
+        (total, Some(last)) => format!("This line has run {total} times: {}, and {last}.", phrases.join(", ")),
     }
 }
 
@@ -270,15 +256,20 @@ fn relevant_lines(traces: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTr
     if relevant.is_empty() { traces.into_iter().take(1).collect() } else { relevant }
 }
 
-impl Session {
+impl WritingPanel {
     /// The page *Write*, while it is shown.
-    pub fn write_view(&self) -> Option<WriteView> {
-        let program = self.program().filter(|_| self.is_writing())?;
-        let (writing, draft) = (&self.workspace.writing, self.invalid_draft());
+    pub(in crate::session) fn write_view(
+        &self,
+        shown: &Shown,
+        undo_stack: &UndoStack,
+        checks: &CheckPanel,
+    ) -> Option<WriteView> {
+        let program = lines::program(shown).filter(|_| is_writing(shown))?;
+        let draft = self.invalid_draft(shown);
         let text = draft.map_or(program.text.as_str(), |draft| draft.text.as_str());
         let line_mapping = LineMapping::between(&program.text, text);
-        let shows_found_bug = writing.found_bug.is_some();
-        let mut lines = self.marked_lines(&program, shows_found_bug);
+        let shows_found_bug = self.found_bug.is_some();
+        let mut lines = marked_lines(shown, &program, shows_found_bug);
         lines.retain_mut(|view| line_mapping.to_new(view.line).map(|line| view.line = line).is_some());
         let errors = draft.map_or(&[][..], |draft| &draft.errors);
         let error = errors.first().map(|error| ProgramErrorView {
@@ -288,35 +279,21 @@ impl Session {
         });
         Some(WriteView {
             coloured_names: ColouredNames::of(&program),
-            heading: self.editor_heading(&program, &line_mapping, error.as_ref()),
-            hint: self.editor_hint(&program, error.as_ref(), &lines),
+            heading: self.editor_heading(&program, &line_mapping, error.as_ref(), shown),
+            hint: self.editor_hint(&program, error.as_ref(), &lines, shown),
             error_locations: errors.iter().map(|error| error.location).collect(),
             text: text.to_owned(),
-            search: self.bug_search(),
-            search_bounds: self.search_bounds_text(),
-            is_choosing_program: writing.is_choosing_program,
+            search: self.bug_search(shown, checks),
+            search_bounds: self.search_bounds_text(shown, checks),
+            is_choosing_program: self.is_choosing_program,
             can_undo: draft.is_some()
-                || writing.last_deleted.is_some()
-                || writing.left_draft.is_some()
-                || self.undo_stack.can_undo(),
+                || self.last_deleted.is_some()
+                || self.left_draft.is_some()
+                || undo_stack.can_undo(),
             shows_found_bug,
             lines,
             first_error: error,
         })
-    }
-
-    /// Properties of the program, each with its index. The built-in one (no line fails) is listed only once violated;
-    /// from then on nothing is known to hold.
-    pub fn program_properties(&self) -> Vec<(u8, PropertyView)> {
-        let mut properties = self.property_views();
-        if properties.first().is_some_and(|first| first.state == StatusTone::Broken) {
-            properties
-                .iter_mut()
-                .filter(|view| view.state == StatusTone::Holds)
-                .for_each(|view| view.state = StatusTone::Open);
-        }
-        let properties = (0..).zip(properties);
-        properties.filter(|(index, view)| *index > 0 || view.state == StatusTone::Broken).collect()
     }
 
     fn editor_heading(
@@ -324,25 +301,25 @@ impl Session {
         program: &Program,
         line_mapping: &LineMapping,
         error: Option<&ProgramErrorView>,
+        shown: &Shown,
     ) -> Option<WriteHeading> {
-        let writing = &self.workspace.writing;
-        if writing.is_choosing_program {
+        if self.is_choosing_program {
             return Some(WriteHeading {
                 shows_algorithm: false,
                 context_line: "Write an algorithm of your own.".to_owned(),
                 sentence: Some("Begin with one that runs.".to_owned()),
             });
         }
-        if let Some(line) = self.selection.program_line {
-            let text = self.program_text().lines().nth(usize::from(line).saturating_sub(1)).unwrap_or_default();
-            let sentence = Some(self.line_sentence(line));
+        if let Some(line) = shown.selection.program_line {
+            let text = program_text(shown).lines().nth(usize::from(line).saturating_sub(1)).unwrap_or_default();
+            let sentence = Some(line_sentence(shown, line));
             return Some(WriteHeading {
                 shows_algorithm: false,
                 context_line: format!("Line {line}: {}", text.trim()),
                 sentence,
             });
         }
-        let violated = self.violation_sentence(program);
+        let violated = violation_sentence(shown, program);
         if error.is_some() {
             let line = line_mapping.first_changed().unwrap_or(1);
             let line = format!(" as it was before line {line} changed");
@@ -350,8 +327,8 @@ impl Session {
         }
         let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
         let is_intact = |world: &World| !world.property_statuses().iter().any(is_broken);
-        let is_fixed = writing.found_bug.is_some() && is_intact(self.recording().head()) && is_intact(&self.world());
-        match &writing.found_bug {
+        let is_fixed = self.found_bug.is_some() && is_intact(shown.recording().head()) && is_intact(&shown.world());
+        match &self.found_bug {
             Some(bug) => Some(WriteHeading {
                 shows_algorithm: true,
                 context_line: if is_fixed {
@@ -363,28 +340,33 @@ impl Session {
             }),
             None => violated.map(|sentence| WriteHeading {
                 shows_algorithm: true,
-                context_line: format!(": {}", self.run.title),
+                context_line: format!(": {}", shown.run.title),
                 sentence: Some(sentence),
             }),
         }
     }
 
-    fn editor_hint(&self, program: &Program, error: Option<&ProgramErrorView>, lines: &[LineView]) -> String {
-        let writing = &self.workspace.writing;
+    fn editor_hint(
+        &self,
+        program: &Program,
+        error: Option<&ProgramErrorView>,
+        lines: &[LineView],
+        shown: &Shown,
+    ) -> String {
         let unused: Vec<u16> =
             lines.iter().filter(|view| view.tone == LineTone::Unused).map(|view| view.line).collect();
         let does_nothing = program.lines_of_handlers().is_empty();
-        let is_known = writing.saved.open_name.is_some() || examples::all().any(|known| known.text == program.text);
+        let is_known = self.saved.open_name.is_some() || examples::all().any(|known| known.text == program.text);
         let is_lookalike = |warning: &ProgramWarning| matches!(warning, ProgramWarning::Lookalike { .. });
         if let Some(warning) = program_warnings(program).into_iter().find(is_lookalike).filter(|_| error.is_none()) {
             return format!("Warning: {warning}.");
         }
         match (error, unused.len()) {
             (Some(error), _) => format!("The run follows when line {} can be read.", error.line),
-            _ if writing.is_choosing_program => {
+            _ if self.is_choosing_program => {
                 "“on NAME” says what a process does when that message arrives. The rest is close to Python.".to_owned()
             }
-            _ if self.selection.program_line.is_some() => "A press on this line, or Escape, ends this.".to_owned(),
+            _ if shown.selection.program_line.is_some() => "A press on this line, or Escape, ends this.".to_owned(),
             (_, 1) => format!("One line never ran: {}.", unused[0]),
             (_, 2..) => format!("{} lines never ran: {}.", unused.len(), format_ranges(&unused)),
             _ if does_nothing => "No process does anything yet. Write “on start:” or “on request …:”.".to_owned(),
@@ -393,8 +375,8 @@ impl Session {
         }
     }
 
-    fn bug_search(&self) -> BugSearch {
-        let Some(check) = self.bug_search_job() else { return BugSearch::Idle };
+    fn bug_search(&self, shown: &Shown, checks: &CheckPanel) -> BugSearch {
+        let Some(check) = self.bug_search_job(shown, checks) else { return BugSearch::Idle };
         let is_fully_searched = |reply: &PropertyReply| matches!(reply, PropertyReply::Nothing(extent) if extent.whole);
         match check.running {
             true => BugSearch::Running(check.news.states),
@@ -405,6 +387,20 @@ impl Session {
             },
         }
     }
+}
+
+/// Properties of the program, each with its index. The built-in one (no line fails) is listed only once violated;
+/// from then on nothing is known to hold.
+pub(crate) fn program_properties(shown: &Shown) -> Vec<(u8, PropertyView)> {
+    let mut properties = shown.property_views();
+    if properties.first().is_some_and(|first| first.state == StatusTone::Broken) {
+        properties
+            .iter_mut()
+            .filter(|view| view.state == StatusTone::Holds)
+            .for_each(|view| view.state = StatusTone::Open);
+    }
+    let properties = (0..).zip(properties);
+    properties.filter(|(index, view)| *index > 0 || view.state == StatusTone::Broken).collect()
 }
 
 /// Numbers as text, with consecutive ones as ranges: “20, 32 to 36”.

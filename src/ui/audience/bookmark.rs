@@ -17,7 +17,7 @@ pub struct StoredBookmark {
 impl StoredBookmark {
     /// Restores the stored bookmark on the first call. Later calls store the session's bookmark if it has changed.
     pub fn sync(&mut self, session: &Session, dispatch: &Callback<Input>) {
-        let bookmark = Bookmark::of(session);
+        let bookmark = Bookmark::of(&session.workspace.lectures, session);
         if self.was_read && bookmark == self.written {
             return;
         }

@@ -9,7 +9,7 @@ use crate::ui::canvas::export::svg_node;
 
 /// The slide for the current step of the lecture, if that step is a drawing.
 pub fn drawing_slide(session: &Session) -> Option<Html> {
-    let (title, list) = session.lecture_drawing()?;
+    let (title, list) = session.workspace.lectures.lecture_drawing()?;
     let options = SvgOptions { title, background: None, ..SvgOptions::default() };
     let picture = svg_node(&list, &Colours::of(session.view.looks.theme), &options)?;
     Some(

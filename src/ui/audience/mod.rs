@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::questions::view::question_progress;
 use crate::session::{Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
 use crate::ui::calm::WatchParts;
 use crate::ui::layout::header::{button, on_click_send};
@@ -23,10 +24,10 @@ const MAX_SMALL_QR_MODULES: u16 = 49;
 /// which the audience sees only the past.
 pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(presenting) = session.view.presenting else { return html! {} };
-    let lecture = session.lecture_progress();
-    let (number, count) = lecture.unwrap_or_else(|| session.question_progress());
+    let lecture = session.workspace.lectures.lecture_progress();
+    let (number, count) = lecture.unwrap_or_else(|| question_progress(session));
     let progress_noun = if lecture.is_some() { "Step" } else { "Question" };
-    let slide = session.lecture_slide().map(|slide| {
+    let slide = session.workspace.lectures.lecture_slide(session).map(|slide| {
         html! { <section class="room-slide" aria-live="polite"><p>{ slide.title }</p><h2>{ slide.sentence }</h2></section> }
     });
     html! {
@@ -34,7 +35,7 @@ pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
             { drawing::drawing_slide(session) }
             if presenting.code { { qr_figure(session) } }
             { slide }
-            if let Some(view) = session.votes_view() { { vote_counter(&view, dispatch) } }
+            if let Some(view) = session.workspace.lectures.votes_view(session) { { vote_counter(&view, dispatch) } }
             <div class="room-foot">
                 { presenter_buttons(dispatch) }
                 if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{progress_noun} {number} of {count}")}></progress> }
@@ -77,7 +78,7 @@ pub fn page_classes(session: &Shown) -> Classes {
 
 /// The QR code. A coarse one replaces the answers, and nothing else moves; any other fills the screen.
 fn qr_figure(session: &Session) -> Html {
-    let is_drawing = session.lecture_drawing_link().is_some();
+    let is_drawing = session.workspace.lectures.lecture_drawing_link().is_some();
     let has_question = session.question_view().is_some() && !is_drawing;
     let (code, caption) = match (full_screen_qr_code(&share::audience_url(session)), share::scenario_url(session)) {
         (Some(code), _) if has_question => (Some(code), "Vote with your phone"),

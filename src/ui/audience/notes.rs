@@ -25,7 +25,7 @@ struct OpenWindow {
 impl NotesWindow {
     /// Opens, fills, and closes the window, as the session wants.
     pub fn sync(&mut self, session: &SharedSession, dispatch: &Callback<Input>) {
-        if !session.borrow().wants_notes_window() {
+        if !session.borrow().workspace.lectures.wants_notes_window(&session.borrow()) {
             if let Some(open) = self.0.take() {
                 // This fails only if the window is closed already.
                 _ = open.window.close();

@@ -8,6 +8,7 @@ use super::browser;
 use crate::lab;
 use crate::lesson::{Attempt, HOMEWORK_LINK_PREFIX};
 use crate::question::QuestionRef;
+use crate::session::questions::sharing::own_question_fragment;
 use crate::session::{
     ChallengeMessage, DrawingPanel, LabMessage, LessonMessage, OpenMessage, Panel, QuestionMessage, RunMessage,
     Session, SessionMessage, WriteMessage,
@@ -35,7 +36,7 @@ pub fn parse_lesson(fragment: &str) -> Option<LessonMessage> {
 
 /// The lesson that is shown, or that is to begin as soon as its files are here.
 fn lesson_fragment(session: &Session) -> Option<String> {
-    let (id, index) = session.lesson_and_beat()?;
+    let (id, index) = session.workspace.learning.lesson_and_beat(session)?;
     Some(format!("{}/{}", lesson_link(session, id), index + 1))
 }
 
@@ -47,7 +48,7 @@ pub fn lesson_link(session: &Session, id: &str) -> String {
 
 /// Fragment of the current lesson step, or of the current challenge with the actions taken in it.
 pub fn task_fragment(session: &Session) -> Option<String> {
-    lesson_fragment(session).or_else(|| session.challenge_link().map(str::to_owned))
+    lesson_fragment(session).or_else(|| session.workspace.challenges.challenge_link(session).map(str::to_owned))
 }
 
 /// Whether an address needs `view=watch` for this fragment to open in the calm view. Questions, lessons and
@@ -201,12 +202,12 @@ fn fragment_of(session: &Session, is_calm: bool) -> String {
     let question = session.linkable_question().filter(|_| is_calm);
     let question = question.as_ref().or(session.awaited_question());
     let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
-    let write_page = session.is_choosing_program().then(|| WRITE_FRAGMENT.to_owned());
+    let write_page = session.workspace.writing.is_choosing_program(session).then(|| WRITE_FRAGMENT.to_owned());
     let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
-    let lab = session.lab_link().map(str::to_owned);
+    let lab = session.workspace.labs.lab_link(session).map(str::to_owned);
     let named_fragment =
         lab.or(write_page).or(worksheet).or_else(|| task_fragment(session)).or_else(|| question.map(question_fragment));
-    named_fragment.or_else(|| session.own_question_fragment()).unwrap_or_else(|| session.fragment())
+    named_fragment.or_else(|| own_question_fragment(session)).unwrap_or_else(|| session.fragment())
 }
 
 /// Writes an entry of the browser's history: a relative address, and the file of a run too large for a link.

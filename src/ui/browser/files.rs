@@ -18,7 +18,8 @@ impl PendingFiles {
     pub fn fetch_wanted(&mut self, session: &Session, dispatch: &Callback<Input>) {
         let questions = session.wanted_questions().into_iter().map(|algorithm| ("questions", algorithm));
         let lessons = session.wanted_lessons().into_iter().map(|lesson| ("lessons", lesson.to_owned()));
-        let lectures = session.wants_lectures().then(|| ("lessons", LECTURES_FILE_ID.to_owned()));
+        let lectures =
+            session.workspace.lectures.wants_lectures(session).then(|| ("lessons", LECTURES_FILE_ID.to_owned()));
         let wanted: Vec<_> = questions
             .chain(lessons)
             .chain(lectures)

@@ -1,6 +1,7 @@
 //! Preferences that outlive the page: theme, keys, the chosen view, presentation mode.
 
 use super::browser;
+use crate::session::write::act::is_writing;
 use crate::session::{PresentMessage, Session, SessionMessage, ViewMessage};
 use crate::ui::calm;
 use crate::ui::layout::presentation;
@@ -39,7 +40,7 @@ impl PreferenceChanges {
             browser::store_keymap(&session.view.keymap.write());
         }
         // A view chosen for a presentation or for writing a program is not stored.
-        if calm::is_calm(session) != self.was_calm && !is_presenting && !self.was_presenting && !session.is_writing() {
+        if calm::is_calm(session) != self.was_calm && !is_presenting && !self.was_presenting && !is_writing(session) {
             browser::store_view(!self.was_calm);
         }
         if is_presenting != self.was_presenting {

@@ -2,6 +2,8 @@
 
 use yew::prelude::*;
 
+use crate::session::page::calm_export::algorithm_heading;
+use crate::session::page::calm_picture::is_playhead_away_from;
 use crate::session::{Input, QuestionView, Shown};
 use crate::ui::tools;
 
@@ -14,7 +16,7 @@ pub fn heading(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callba
     let (lead_in, sentence) = question.heading();
     let (lead_in, sentence) =
         step_sentence(shown, question).map_or_else(|| (lead_in, sentence.to_owned()), |step| ("step by step", step));
-    let topic = shown.algorithm_heading() + ": ";
+    let topic = algorithm_heading(shown) + ": ";
     html! {
         <div class="ask">
             <div class="ask-line"><span>{ topic }</span><p>{ lead_in.to_owned() }</p></div>
@@ -25,5 +27,5 @@ pub fn heading(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callba
 
 /// Sentence for the current step, unless the question is asked or answered at that step.
 pub fn step_sentence(shown: &Shown, question: &QuestionView) -> Option<String> {
-    tools::loaded().filter(|_| shown.is_playhead_away_from(question)).map(|tools| (tools.step_sentence)(shown))
+    tools::loaded().filter(|_| is_playhead_away_from(shown, question)).map(|tools| (tools.step_sentence)(shown))
 }

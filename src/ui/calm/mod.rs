@@ -20,6 +20,9 @@ use crate::model::ProcessId;
 use crate::question::QuestionRef;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::Selection;
+use crate::session::page::calm_picture::is_playhead_away_from;
+use crate::session::view::arena;
+use crate::session::write::act::is_writing;
 use crate::session::{
     ActMessage, BranchMessage, Density, Input, Phase, PlaybackMessage, QuestionMessage, QuestionView, SelectionMessage,
     Session, SessionMessage, Shown, ViewMessage,
@@ -56,7 +59,7 @@ pub fn page(
     let label = format!("{} up to now", shown.card().name);
     // The question is unanswered, and the playhead is not at its event.
     let is_question_waiting =
-        question.is_some_and(|question| question.phase == Phase::Open && shown.is_playhead_away_from(question));
+        question.is_some_and(|question| question.phase == Phase::Open && is_playhead_away_from(shown, question));
     // The top bar comes last so that Tab reaches the answers first; `static/calm.css` moves it to the top.
     html! {
         <>
@@ -100,21 +103,6 @@ pub fn is_calm(shown: &Shown) -> bool {
     shown.view.density == Density::Simple
 }
 
-/// Whether the effect of this message shows only in the workbench.
-pub fn needs_workbench(message: &SessionMessage) -> bool {
-    match message {
-        SessionMessage::View(message) => {
-            !matches!(message, ViewMessage::SetTheme(_) | ViewMessage::NextTheme | ViewMessage::ToggleCode)
-        }
-        SessionMessage::Script(_)
-        | SessionMessage::Diagram(_)
-        | SessionMessage::Arena(_)
-        | SessionMessage::Causality(_)
-        | SessionMessage::Compare(_) => true,
-        _ => false,
-    }
-}
-
 /// Message that a key sends in the calm view. Keys of the workbench's own parts mean nothing.
 pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
     let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
@@ -125,8 +113,8 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
         browser::focus(&picture::answer_id(0));
         return None;
     }
-    let message = session.key(key, shift)?;
-    if session.is_writing() && message == ViewMessage::ToggleCode.into() {
+    let message = arena::key(session, key, shift)?;
+    if is_writing(session) && message == ViewMessage::ToggleCode.into() {
         // The editor shows the code already, so focus it.
         browser::focus("program");
         return None;
@@ -138,7 +126,7 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
             session.is_watched()
         }
         SessionMessage::Field(..) => false,
-        message => !needs_workbench(message),
+        message => !message.handling().needs_workbench,
     };
     is_allowed.then_some(message)
 }

@@ -11,6 +11,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::simple::{Layout, Options, Screen, Way, simple};
+use crate::session::page::calm_export::calm_timing;
 use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
 use crate::ui::canvas::motion::Motion;
@@ -95,7 +96,7 @@ impl CalmPicture {
         let session = full_session.calm_run();
         let watch_tools = tools::loaded().filter(|_| full_session.is_watched());
         let (moment, lag) = match self.motion.step_progress() {
-            Some((to, progress)) => Shown::calm_timing(to as f32 - 1.0, progress),
+            Some((to, progress)) => calm_timing(to as f32 - 1.0, progress),
             None => (session.playback.event as f32, 0.0),
         };
         let mut input = session.scene_input(moment, None, 1.0);

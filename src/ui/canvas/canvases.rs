@@ -22,6 +22,7 @@ use crate::scene::input::arrangement::ArenaOffset;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::overview::minimap::{HEIGHT, minimap};
 use crate::scene::overview::scrubber::{margin_after, span, strip};
+use crate::session::analysis::compare::comparison_picture;
 use crate::session::outside::{self, MarkRecord};
 use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
@@ -121,7 +122,7 @@ impl Canvases {
         let (width, height) = self.diagram.size();
         let is_visible = width > 0.0 && height > 0.0;
         let comparison =
-            is_visible.then(|| shown.comparison_picture((moment, self.hover, scale), (width, height))).flatten();
+            is_visible.then(|| comparison_picture(shown, (moment, self.hover, scale), (width, height))).flatten();
         if let Some((list, geometry, extent)) = comparison {
             shown.set_last_extent(extent);
             self.geometry = Some(geometry);

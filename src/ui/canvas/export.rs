@@ -18,6 +18,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::scene::words::sentence;
+use crate::session::view::export::{exports_calm_view, figure, figure_fields, figure_name, film_fields, film_length};
 use crate::session::{
     Density, ExportColours, ExportOptions, Input, Panel, PanelMessage, Session, SessionMessage, Shown,
 };
@@ -62,7 +63,7 @@ fn background_tone(export_options: &ExportOptions) -> Option<Tone> {
 pub fn svg(full_session: &Session, export_options: &ExportOptions) -> String {
     let (session, list) = (full_session.visible(), full_session.chosen_figure(export_options));
     let title = format!("{}, step {}", full_title(session.card().name, &session.run.title), session.playback.event);
-    let description = match full_session.exports_calm_view() {
+    let description = match exports_calm_view(full_session) {
         true => full_session.calm_heading().1,
         false => sentence::event(session.recording(), session.playback.event),
     };
@@ -105,7 +106,7 @@ pub fn offscreen_canvas(export_options: &ExportOptions) -> Option<(HtmlCanvasEle
 
 /// A promise of the picture as a PNG.
 pub fn png(shown: &Shown, export_options: &ExportOptions) -> Result<Promise, String> {
-    png_of(&shown.figure(export_options, shown.playback.event as f32), export_options)
+    png_of(&figure(shown, export_options, shown.playback.event as f32), export_options)
 }
 
 /// A promise of any picture as a PNG.
@@ -153,7 +154,7 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
     }
     let session = full_session.visible();
     // The calm picture contains its own heading.
-    let is_calm = full_session.exports_calm_view();
+    let is_calm = exports_calm_view(full_session);
     let export_options =
         ExportOptions { width: 1120, height: 700, words: is_calm, clear: true, ..session.view.picture.clone() };
     let list = full_session.chosen_figure(&export_options);
@@ -213,7 +214,7 @@ pub fn perform(
     let full_session = session.borrow();
     let session = full_session.visible();
     let export_options = &session.view.picture;
-    let file_name = |extension: &str| format!("{}.{extension}", session.figure_name(export_options));
+    let file_name = |extension: &str| format!("{}.{extension}", figure_name(session, export_options));
     match command {
         ExportCommand::Svg => {
             let text = svg(&full_session, export_options);
@@ -275,7 +276,7 @@ pub fn panel(shown: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Ht
     };
     html! {
         <div class="output">
-            { fields::fields(&shown.figure_fields(), &dispatch) }
+            { fields::fields(&figure_fields(shown), &dispatch) }
             <div class="verbs">
                 { button(|| ExportCommand::Svg, "Save as SVG", GlyphKind::IconSave) }
                 { button(|| ExportCommand::Png, "Save as PNG", GlyphKind::IconPicture) }
@@ -283,8 +284,8 @@ pub fn panel(shown: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Ht
             </div>
             <p class="hint">{ "An SVG names its fonts and does not carry them: without Inter and JetBrains Mono it is shown in the fonts of the reader. PNG, print and film look everywhere as they do here." }</p>
             <h3>{ "Film" }</h3>
-            { fields::fields(&shown.film_fields(), &dispatch) }
-            <p class="hint">{ format!("It will be {}.{} s long.", shown.film_length() / 1000, shown.film_length() % 1000 / 100) }</p>
+            { fields::fields(&film_fields(shown), &dispatch) }
+            <p class="hint">{ format!("It will be {}.{} s long.", film_length(shown) / 1000, film_length(shown) % 1000 / 100) }</p>
             if let Some(progress) = film_progress {
                 <label class="film"><span>{ "Recording; it is quickest while this page is in front" }</span>
                     <progress max="1" value={progress.to_string()}></progress>

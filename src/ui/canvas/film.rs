@@ -17,6 +17,8 @@ use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::webm::{Frame, webm};
 use crate::scene::draw::theme::Tone;
+use crate::session::page::calm_export::calm_frame;
+use crate::session::view::export::{exports_calm_view, figure, film_length, film_name, film_range};
 use crate::session::{ExportOptions, Shown};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser::{self, call_method, js_array, js_object, listen};
@@ -69,7 +71,7 @@ impl Film {
         let (canvas, painter) = offscreen_canvas(&export_options).ok_or(UNSUPPORTED_NOTICE)?;
         let encoder = new_encoder(&canvas).ok();
         let writer = encoder.map_or_else(|| new_recorder(&canvas, link).ok_or(UNSUPPORTED_NOTICE), Ok)?;
-        let (from, to) = shown.film_range();
+        let (from, to) = film_range(shown);
         let timer_link = link.clone();
         // The encoder need not wait between frames; the recorder runs in real time.
         let interval_ms = if matches!(writer, Writer::Encoder { .. }) { 0 } else { FRAME_MS };
@@ -78,13 +80,13 @@ impl Film {
             canvas,
             painter,
             colours: Rc::new(export_colours(&export_options)),
-            file_name: format!("{}.webm", shown.film_name(&export_options, (from, to))),
-            duration_ms: shown.film_length(),
+            file_name: format!("{}.webm", film_name(shown, &export_options, (from, to))),
+            duration_ms: film_length(shown),
             export_options,
             first_event: f64::from(from),
             last_event: f64::from(to),
             has_ended: false,
-            is_calm: shown.exports_calm_view(),
+            is_calm: exports_calm_view(shown),
             _frame_timer: Interval::new(interval_ms, move || {
                 timer_link.send_message(AppMessage::Export(ExportCommand::NextFrame))
             }),
@@ -99,7 +101,7 @@ impl Film {
     /// Paints the run as it is `time_ms` after the film's beginning.
     fn paint(&mut self, shown: &Shown, time_ms: u32) {
         let moment = self.first_event + f64::from(time_ms) / 1000.0 * f64::from(self.export_options.pace) / 100.0;
-        let draw = if self.is_calm { Shown::calm_frame } else { Shown::figure };
+        let draw = if self.is_calm { calm_frame } else { figure };
         let list = draw(shown, &self.export_options, moment.min(self.last_event) as f32);
         if let Err(error) = self.painter.paint(&list, &self.colours, Some(Tone::Canvas)) {
             web_sys::console::error_1(&error.to_string().into());

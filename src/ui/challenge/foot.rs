@@ -83,7 +83,12 @@ fn action_menu(view: &ChallengeView, dispatch: &Callback<Input>) -> Html {
 
 /// Copies a link that holds what was done.
 fn share_button(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let Some(link) = session.challenge_link().map(|fragment| format!("{}{fragment}", browser::address())) else {
+    let Some(link) = session
+        .workspace
+        .challenges
+        .challenge_link(session)
+        .map(|fragment| format!("{}{fragment}", browser::address()))
+    else {
         return html! {};
     };
     let dispatch = dispatch.clone();

@@ -17,7 +17,7 @@ const CHOSEN_RESULT_ID: &str = "chosen-found";
 pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     let query = session.workspace.explore.query.clone();
     let is_searching = !query.trim().is_empty();
-    let groups = if is_searching { session.found_groups() } else { Vec::new() };
+    let groups = if is_searching { session.workspace.explore.found_groups(session) } else { Vec::new() };
     let input = dispatch.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
     let (key_dispatch, key_session) = (dispatch.clone(), shared.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -28,7 +28,7 @@ pub fn field(session: &Session, shared: &SharedSession, dispatch: &Callback<Inpu
             "ArrowUp" if is_searching => key_dispatch.emit(ExploreMessage::Choose(-1).into()),
             "ArrowDown" => keys::focus_first_item(),
             "Enter" => {
-                let chosen = key_session.borrow().chosen_result(&input);
+                let chosen = key_session.borrow().workspace.explore.chosen_result(&input, &key_session.borrow());
                 if let Some(target) = chosen {
                     open_result(&key_session, &key_dispatch, target);
                 }
@@ -91,7 +91,7 @@ fn result_row(result: FoundView, shared: &SharedSession, dispatch: &Callback<Inp
 
 /// Sends the messages that open a search result, in order.
 pub fn open_result(shared: &SharedSession, dispatch: &Callback<Input>, target: SearchTarget) {
-    let inputs = shared.borrow().inputs_to_open(target);
+    let inputs = shared.borrow().workspace.explore.inputs_to_open(target, &shared.borrow());
     for input in inputs {
         dispatch.emit(input);
     }

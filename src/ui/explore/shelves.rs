@@ -54,7 +54,9 @@ fn page(session: &Session, shared: &SharedSession, dispatch: &Callback<Input>) -
         ExplorePage::Concepts => concepts(session, dispatch),
         ExplorePage::Labs => lab::cards(session.workspace.labs.badges, dispatch),
         ExplorePage::Commands => all_commands(session, shared, dispatch),
-        _ => html! { for shelf in session.shelves() { { draw_shelf(shelf, shared, dispatch) } } },
+        _ => {
+            html! { for shelf in session.workspace.explore.shelves(session) { { draw_shelf(shelf, shared, dispatch) } } }
+        }
     }
 }
 

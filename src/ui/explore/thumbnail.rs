@@ -113,7 +113,7 @@ impl Component for Thumbnail {
 impl Thumbnail {
     fn draw(&mut self, ctx: &Context<Self>) {
         let Props { session, algorithm, scenario, .. } = ctx.props();
-        let list = session.borrow().thumbnail(algorithm, scenario, SIZE.0, SIZE.1);
+        let list = session.borrow().workspace.explore.thumbnail(algorithm, scenario, SIZE.0, SIZE.1, &session.borrow());
         self.picture = list.map(|list| inline_svg(&list));
     }
 }

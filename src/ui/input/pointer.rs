@@ -10,6 +10,7 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::pt;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::simple::sign_meaning;
+use crate::session::watch::touch::last_event_in_flight;
 use crate::session::{
     CompareMessage, PlaybackMessage, QuestionMessage, SelectionMessage, SessionMessage, SplitMessage, ViewMessage,
 };
@@ -132,7 +133,7 @@ impl App {
         let message = message.or_else(|| self.move_cut_message(x, y));
         let opens_touch_menu = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
         if let Some(in_flight_event) =
-            hit.filter(|_| opens_touch_menu).and_then(|hit| self.session.borrow().last_event_in_flight(hit))
+            hit.filter(|_| opens_touch_menu).and_then(|hit| last_event_in_flight(&self.session.borrow(), hit))
         {
             self.perform(ctx, PlaybackMessage::Seek(in_flight_event).into());
         }

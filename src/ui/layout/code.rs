@@ -6,12 +6,13 @@ use yew::prelude::*;
 use super::header::{button, on_click_send};
 use super::source::SourceFile;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::view::code::{event_for_code, pseudocode, source};
 use crate::session::{CodeLineView, Input, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
 /// Collapsed pseudocode, whose summary lists the labels of the lines that the current event executed.
 pub fn collapsible(shown: &Shown) -> Html {
-    let layers = shown.pseudocode();
+    let layers = pseudocode(shown);
     // A recorded run has no pseudocode.
     if layers.iter().all(|(_, lines)| lines.is_empty()) {
         return html! {};
@@ -30,7 +31,7 @@ pub fn collapsible(shown: &Shown) -> Html {
 
 /// Docked pane with the whole pseudocode, or the source.
 pub fn pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let event = shown.event_for_code();
+    let event = event_for_code(shown);
     let event_process = shown.recording().row(event).and_then(|row| row.at_process());
     let step_label = event_process.map_or(format!("step {event}"), |process| format!("{process}, step {event}"));
     let shows_source = shown.view.looks.source;
@@ -56,7 +57,7 @@ pub fn pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             </div>
             // Focusable, so that the arrow keys can scroll it.
             <div class="code-room" id="code-room" tabindex="0" role="group" aria-label="Lines">
-                if shows_source { <SourceFile files={shown.source()} /> } else { { layer_listings(shown.pseudocode()) } }
+                if shows_source { <SourceFile files={source(shown)} /> } else { { layer_listings(pseudocode(shown)) } }
             </div>
         </section>
     }
@@ -64,7 +65,7 @@ pub fn pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 
 /// The pseudocode of every layer that is shown, with the executed lines highlighted.
 pub fn listing(shown: &Shown) -> Html {
-    layer_listings(shown.pseudocode())
+    layer_listings(pseudocode(shown))
 }
 
 fn layer_listings(layers: Vec<(&str, Vec<CodeLineView<'_>>)>) -> Html {

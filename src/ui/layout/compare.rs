@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::analysis::compare::comparison;
 use crate::session::{CompareMessage, CompareView, Input, SessionMessage, Shown};
 use crate::trace::Alignment;
 use crate::ui::browser::browser;
@@ -18,7 +19,7 @@ const LEGEND: &str = "Pale: in both, and its process cannot tell them apart (≡
 
 /// The column at the side while forks are compared.
 pub fn sidebar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let Some(view) = shown.comparison() else { return html! {} };
+    let Some(view) = comparison(shown) else { return html! {} };
     let compare_message = |message| SessionMessage::Compare(message);
     html! {
         <section class="compare" aria-label="Two forks compared" tabindex="0">

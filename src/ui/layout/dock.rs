@@ -6,6 +6,7 @@ use super::branches;
 use super::header::{button, on_click_send, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::overview::scrubber::span;
+use crate::session::view::lens;
 use crate::session::{
     DiagramMessage, Input, Panel, PanelMessage, PlaybackMessage, SPEEDS, SessionMessage, Shown, ViewMessage, Zoom,
 };
@@ -67,7 +68,7 @@ pub fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             speed_dispatch.emit(PlaybackMessage::SetSpeed(speed).into());
         }
     });
-    let clock_text = shown.clock_text();
+    let clock_text = lens::clock_text(shown);
     html! {
         <div class="transport" role="group" aria-label="Time">
             { button(dispatch, SessionMessage::Playback(PlaybackMessage::Start), "go edge", "Jump to the start (Home)", icon(GlyphKind::IconStart)) }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::dock;
 use super::header::button;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, PanelMessage, PlaybackMessage, PresentMessage, SessionMessage, Shown, ViewMessage};
+use crate::session::{Input, PlaybackMessage, SessionMessage, Shown};
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
@@ -41,18 +41,6 @@ impl Embed {
 
     pub fn class(self) -> Classes {
         classes!("is-embedded", self.class)
-    }
-
-    /// Whether an embedded page accepts this message. A panel would cover all of a small frame.
-    pub fn allows(self, message: &SessionMessage) -> bool {
-        !matches!(
-            message,
-            SessionMessage::Panel(PanelMessage::Show(_))
-                | SessionMessage::History(_)
-                | SessionMessage::Present(PresentMessage::Toggle)
-                | SessionMessage::View(ViewMessage::ToggleTracks)
-                | SessionMessage::View(ViewMessage::ToggleOptions)
-        )
     }
 }
 

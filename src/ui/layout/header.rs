@@ -7,6 +7,7 @@ use super::lens;
 use super::property::status_icon;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Hue, Theme};
+use crate::session::setup::plan;
 use crate::session::{
     CausalityMessage, HistoryMessage, Input, Panel, PanelMessage, PresentMessage, PropertyView, QuestionMessage,
     RunMessage, Session, SessionMessage, Shown, StatusTone, ViewMessage,
@@ -33,7 +34,7 @@ pub fn text_button(dispatch: &Callback<Input>, message: SessionMessage, class: &
 
 pub fn header(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let plan = shown.recording().plan();
-    let unmet_assumptions = shown.unmet_assumptions();
+    let unmet_assumptions = plan::unmet_assumptions(shown);
     let variants = shown.run.entry.card.variants.iter();
     let disabled_rules: Vec<&str> =
         variants.filter(|variant| shown.has_variant(variant.id)).map(|rule| rule.rule).collect();

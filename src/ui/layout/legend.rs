@@ -32,14 +32,14 @@ pub fn legend(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 <span class="label">{ "On this screen" }</span>
                 { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Legend)), "", "What every mark means", icon(GlyphKind::IconList)) }
             </div>
-            <ul class="key">for on_screen in shown.legend().into_iter().take(MAX_MARKS) { { entry(on_screen.mark, on_screen.words) } }</ul>
+            <ul class="key">for on_screen in crate::session::view::legend::legend(shown).into_iter().take(MAX_MARKS) { { entry(on_screen.mark, on_screen.words) } }</ul>
         </section>
     }
 }
 
 /// All marks, those on the screen first.
 pub fn panel(shown: &Shown) -> Html {
-    let on_screen = shown.legend();
+    let on_screen = crate::session::view::legend::legend(shown);
     let rest = LegendMark::ALL.into_iter().filter(|mark| on_screen.iter().all(|entry| entry.mark != *mark));
     html! {
         <div class="marks">

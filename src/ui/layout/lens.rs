@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::header::on_click_send;
 use crate::model::ProcessId;
+use crate::session::view::lens::{is_hidden_by_lens, last_heard, lens_sentence, lenses};
 use crate::session::{Input, LensMessage, Panel, QuestionMessage, Shown};
 use crate::ui::widgets::process_list::{self, ProcessList};
 
@@ -17,7 +18,7 @@ pub fn process_picker(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         let choose = dispatch.reform(|process| LensMessage::SeeAs(process).into());
         return html! { <ProcessList class="lens" name="See as" none="All" run={shown.run.opened} {count} chosen={shown.lens.process} {choose} /> };
     }
-    let view = shown.lenses();
+    let view = lenses(shown);
     html! {
         <div class="lens" role="group" aria-label={view.name}>
             <span class="label">{ view.name }</span>
@@ -36,10 +37,10 @@ pub fn knowledge_summary(shown: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">
             <h2>{ format!("As {process} sees it") }</h2>
-            <p>{ shown.lens_sentence().unwrap_or_default() }</p>
+            <p>{ lens_sentence(shown).unwrap_or_default() }</p>
             <details class="links" open={shown.recording().plan().processes <= 5}>
                 <summary>{ "What was heard of the others" }</summary>
-                <ul class="changed">for (_, sentence) in shown.last_heard() { <li>{ sentence }</li> }</ul>
+                <ul class="changed">for (_, sentence) in last_heard(shown) { <li>{ sentence }</li> }</ul>
             </details>
             <p class="try">{ "Your own hand still reaches everything: what you do happens in the whole run." }</p>
         </section>
@@ -53,7 +54,7 @@ pub fn no_verdict_note(process: ProcessId) -> Html {
 
 /// Notice in place of a panel that tells more than the process knows.
 pub fn hidden_notice(shown: &Shown, panel: Panel, dispatch: &Callback<Input>) -> Option<Html> {
-    if !shown.is_hidden_by_lens(panel) {
+    if !is_hidden_by_lens(shown, panel) {
         return None;
     }
     let Some(process) = shown.lens.process else {

@@ -9,13 +9,14 @@ use yew::prelude::*;
 use super::dock;
 use super::header::button;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lecture::presentation;
 use crate::session::{Input, PlaybackMessage, PresentMessage, SessionMessage, Shown};
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
 
 /// Band under the pictures, with the caption.
 pub fn caption_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let caption = shown.caption();
+    let caption = presentation::caption(shown);
     let last_event = shown.recording().last();
     html! {
         <footer class="band">

@@ -10,6 +10,8 @@ use crate::model::{MessageFamily as MessageKind, ProcessId, ReplyVerdict};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::Selection;
+use crate::session::analysis::explanation::explanation;
+use crate::session::view::term::{self, explained_variable};
 use crate::session::{
     ActMessage, Input, InspectorView, NextUpKind, NextUpRow, PlaybackMessage, QuickAction, QuickActionView,
     SelectionMessage, SessionMessage, Shown, TermView, VariableView, ViewMessage,
@@ -26,7 +28,7 @@ pub fn sidebar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             if shown.comparison.compare.is_some() {
                 { compare::sidebar(shown, dispatch) }
             } else {
-                if let Some(view) = shown.explanation() {
+                if let Some(view) = explanation(shown) {
                     { property::explanation(&view, dispatch) }
                 } else if !shown.view.looks.shown {
                     { narration(shown) }
@@ -71,10 +73,10 @@ fn narration(shown: &Shown) -> Html {
 }
 
 fn inspector(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let view = shown.inspector();
+    let view = crate::session::view::inspector::inspector(shown);
     let has_durable = view.variables.iter().any(|variable| variable.durable);
-    let expanded_variable = view.process.and_then(|process| shown.explained_variable(process));
-    let message_lines = shown.message_lines();
+    let expanded_variable = view.process.and_then(|process| explained_variable(shown, process));
+    let message_lines = term::message_lines(shown);
     html! {
         <section class="inspector" aria-label="Inspector">
             { process_picker(shown, dispatch) }

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::header::{button, on_click_send};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::interfere::split::split;
 use crate::session::{Input, SessionMessage, Shown, SplitMessage};
 use crate::ui::widgets::icon::icon;
 
@@ -11,7 +12,7 @@ pub fn split_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if shown.view.presenting.is_some() || shown.comparison.compare.is_some() {
         return html! {};
     }
-    let Some(view) = shown.split() else {
+    let Some(view) = split(shown) else {
         return html! {
             <button type="button" class="split-door" onclick={on_click_send(dispatch, SessionMessage::Split(SplitMessage::Toggle))}
                 title="Split the network: tick processes, or draw a line between them">

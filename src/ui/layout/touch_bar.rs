@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::header::{button, on_click_send};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
+use crate::session::view::inspector::inspector;
 use crate::session::{Input, SelectionMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::icon;
 
@@ -16,7 +17,7 @@ pub fn bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if !matches!(shown.selection.selection, Selection::Message(_) | Selection::Process(_) | Selection::Link(..)) {
         return html! {};
     }
-    let view = shown.inspector();
+    let view = inspector(shown);
     let title = match shown.selection.selection {
         Selection::Process(_) => view.standing,
         _ => view.title,

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::header::{on_click_send, text_button};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::setup::script::{self, script_acts, script_moments};
 use crate::session::{
     FaultTrackView, Input, NewEntryForm, PanelMessage, ScriptEntryView, ScriptMessage, SessionMessage, Shown,
     ViewMessage,
@@ -26,7 +27,7 @@ pub fn tracks(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if !shown.view.looks.tracks {
         return html! {};
     }
-    let (tracks, hidden_count) = shown.tracks();
+    let (tracks, hidden_count) = script::tracks(shown);
     html! {
         <section key={shown.run.opened} class="tracks" id="tracks" tabindex="-1" aria-label="Fault script">
             <div class="tracks-head">
@@ -126,8 +127,8 @@ fn field_value(id: &str) -> String {
 }
 
 fn new_entry_form(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let actions = shown.script_acts();
-    let moments = shown.script_moments();
+    let actions = script_acts(shown);
+    let moments = script_moments(shown);
     let add_dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let number = |id: &str| field_value(id).trim().parse::<u32>().ok();

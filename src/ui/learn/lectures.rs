@@ -17,14 +17,14 @@ use crate::ui::widgets::icon::icon;
 use crate::ui::widgets::text_field::{TextField, TextKind};
 
 pub fn lectures(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let (own, shipped) = session.lecture_list();
+    let (own, shipped) = session.workspace.lectures.lecture_list();
     html! {
         <section class="lectures" aria-labelledby="lectures-title">
             <h3 id="lectures-title" tabindex="-1">{ "Lectures, to be given to a room" }</h3>
             <p class="hint">{ "Page Down takes you through a whole lecture, including the answers. Press N to open your notes in a separate window." }</p>
             <p class="lesson-doors">
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
-                if session.has_deleted_lecture() {
+                if session.workspace.lectures.has_deleted_lecture() {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
                 }
             </p>
@@ -35,7 +35,7 @@ pub fn lectures(session: &Session, dispatch: &Callback<Input>) -> Html {
 
 /// The button that continues the paused lecture, if there is one.
 pub fn continue_button(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let Some((title, step_number)) = session.interrupted_lecture() else { return html! {} };
+    let Some((title, step_number)) = session.workspace.lectures.interrupted_lecture() else { return html! {} };
     html! {
         <p class="lecture-paused">
             <span>{ format!("The lecture “{title}” is paused.") }</span>

@@ -12,7 +12,7 @@ use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
 
 pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
-    let rows = session.lesson_list();
+    let rows = session.workspace.learning.lesson_list();
     let learning = &session.workspace.learning;
     let homework: Vec<LessonRow> =
         learning.lessons().all_homework().map(|homework| learning.row_of(&homework.lesson)).collect();
@@ -67,7 +67,7 @@ fn lesson_row(session: &Session, row: &LessonRow, link: &Scope<App>, dispatch: &
                 }
                 <button type="button" aria-label={format!("Copy the lesson's link: {}", row.title)}
                     onclick={copy(address::lesson_link(session, &row.id))}>{ "Copy the lesson's link" }</button>
-                if let Some(fragment) = session.submission_link(&row.id) {
+                if let Some(fragment) = session.workspace.learning.submission_link(&row.id) {
                     <button type="button" aria-label={format!("Copy the link to hand in: {}", row.title)} onclick={copy(fragment)}>{ "Copy the link to hand in" }</button>
                 }
             </p>

@@ -18,7 +18,7 @@ use crate::session::{Input, Session};
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
 pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let submissions = &session.workspace.learning.submissions;
-    match (session.lecture_view(), session.lesson_end()) {
+    match (session.lecture_view(), session.workspace.learning.lesson_end()) {
         (None, Some(view)) => summary::lesson_summary(session, &view, link, dispatch),
         _ if !submissions.rows.is_empty() => gradebook::submissions(submissions, dispatch),
         (Some(view), _) => html! {

@@ -14,7 +14,11 @@ use crate::ui::widgets::icon::icon;
 
 /// After the last part of a lesson: what is to be remembered, the link to hand it in, and what was wrong.
 pub fn lesson_summary(session: &Session, view: &LessonEndView, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
-    let address = session.submission_link(&view.lesson_id).map(|fragment| format!("{}{fragment}", share::base_url()));
+    let address = session
+        .workspace
+        .learning
+        .submission_link(&view.lesson_id)
+        .map(|fragment| format!("{}{fragment}", share::base_url()));
     let missed_beats = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Grade::Right);
     let retry_row = |(index, beat): (u16, &GradedBeat)| {
         let retry_message = LessonMessage::OpenAt(view.lesson_id.clone(), index);

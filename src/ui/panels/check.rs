@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::check::SchedulingMode;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
+use crate::session::analysis::check::checkable_properties;
 use crate::session::{
     CheckJob, CheckMessage, CheckProgress, CoverageReply, Input, MAY_WAIT, PropertyReply, Session, SessionMessage,
     Shown, budget_words,
@@ -43,7 +44,7 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
         .as_ref()
         .is_some_and(|check| check.title != session.run.title || is_other_algorithm(session, check));
     let mut properties = vec![("all".to_owned(), "all of them".to_owned())];
-    for (index, (name, promise, is_safety)) in session.checkable_properties().into_iter().enumerate() {
+    for (index, (name, promise, is_safety)) in checkable_properties(session).into_iter().enumerate() {
         let when = if is_safety { "always" } else { "eventually" };
         properties.push((index.to_string(), format!("{name} ({when}): {promise}")));
     }

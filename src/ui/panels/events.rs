@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::model::ProcessId;
+use crate::session::events::event_filter::event_list;
 use crate::session::{EventFilter, EventFilterMessage, Input, PlaybackMessage, Session, SessionMessage, Shown};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::{button, on_click_send, text_button};
@@ -13,7 +14,7 @@ const MAX_ROWS: u32 = 80;
 pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (visible, filter) = (session.visible(), &session.workspace.events);
     let (current_event, last_event) = (visible.playback.event, visible.recording().last());
-    let list = visible.event_list(filter, MAX_ROWS);
+    let list = event_list(visible, filter, MAX_ROWS);
     let hint = match (list.found, list.searched) {
         (None, _) => format!("{} events so far; shown are those round step {current_event}.", last_event + 1),
         (Some(match_count), None) => format!("{match_count} of {} events so far.", last_event + 1),

@@ -6,6 +6,8 @@ use yew::prelude::*;
 
 use crate::document::{Density, MAX_NAME, MAX_NOTE_CHARS, MAX_TITLE};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::questions::draft::{claim_hint, draft_view};
+use crate::session::questions::exercise::{self, own_note};
 use crate::session::{
     AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, Input, MAX_DRAFT_ANSWERS, MAX_SENTENCE_CHARS, Shown,
 };
@@ -42,14 +44,14 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <div class="exercise">
             { text_field("Title", &shown.run.title, on_edit(ExerciseMessage::Title), MAX_TITLE) }
-            { text_field(&format!("Words beside step {step}"), &shown.own_note(), on_edit(ExerciseMessage::Note), MAX_NOTE_CHARS) }
+            { text_field(&format!("Words beside step {step}"), &own_note(shown), on_edit(ExerciseMessage::Note), MAX_NOTE_CHARS) }
             <label><span class="label">{ "Others see" }</span>
                 <select onchange={on_select}>
                     for (view_option, name) in view_options { <option selected={view_option == selected_view}>{ name }</option> }
                 </select>
             </label>
             { questions(shown, dispatch) }
-            if let Some(draft) = shown.draft_view() {
+            if let Some(draft) = draft_view(shown) {
                 { question_form(shown, &draft, dispatch) }
             } else {
                 { text_button(dispatch, ExerciseMessage::Begin.into(), "boxed", html! { format!("Ask something after step {step}") }) }
@@ -59,7 +61,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 }
 
 fn questions(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let own_questions = shown.own_questions();
+    let own_questions = exercise::own_questions(shown);
     if own_questions.is_empty() {
         return html! {};
     }
@@ -126,7 +128,7 @@ fn answer_form(
             if draft.answers.len() > 2 {
                 <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={on_click_send(dispatch, ExerciseMessage::RemoveAnswer(answer_index))}>{ icon(GlyphKind::IconClose) }</button>
             }
-            if let Some(example) = shown.claim_hint(&answer.draft.claim, draft.draft.stop) { <p class="hint">{ example }</p> }
+            if let Some(example) = claim_hint(shown, &answer.draft.claim, draft.draft.stop) { <p class="hint">{ example }</p> }
         </div>
     }
 }

@@ -6,6 +6,8 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lecture::presentation::presenter_key;
+use crate::session::view::arena;
 use crate::session::{
     Command, ExploreMessage, Input, KeymapMessage, Panel, PanelMessage, Session, SessionMessage, Shown, commands,
     key_name,
@@ -35,7 +37,7 @@ impl App {
         }
         let has_command_key = event.ctrl_key() || event.meta_key();
         // A presenter's remote has only these keys, so they work even on a slider or with single keys off.
-        if let Some(message) = session.presenter_key(&key).filter(|_| !has_command_key) {
+        if let Some(message) = presenter_key(&session, &key).filter(|_| !has_command_key) {
             return Some(message);
         }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -67,11 +69,12 @@ impl App {
         let key = if has_command_key { format!("Ctrl+{}", key.to_ascii_lowercase()) } else { key };
         if session.shows_loading() {
             // While the run is loading, only the keys of panels work.
-            return session.key(&key, event.shift_key()).filter(|message| matches!(message, SessionMessage::Panel(_)));
+            return arena::key(&session, &key, event.shift_key())
+                .filter(|message| matches!(message, SessionMessage::Panel(_)));
         }
         match self.is_calm() {
             true => calm::key_message(&session, &key, event.shift_key()),
-            false => session.key(&key, event.shift_key()),
+            false => arena::key(&session, &key, event.shift_key()),
         }
     }
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::{causality, check, events, exercise, history, keys, open, record, setup, share, states, sweep};
 use crate::paint::colours::Colours;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::interfere::fault_form::{fault_form_groups, target_field};
 use crate::session::{Input, Panel, PanelMessage, Session, Shown, WriteMessage, equivalent_program};
 use crate::ui::app::{App, SharedSession};
 use crate::ui::canvas::export;
@@ -154,9 +155,9 @@ fn assumption_term(name: &'static str, term: &'static str, meaning: &'static str
 fn fault_forms(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <div class="interfere">
-            { fields::fields(&[shown.target_field()], dispatch) }
+            { fields::fields(&[target_field(shown)], dispatch) }
             <div class="folds">
-                for group in shown.fault_form_groups().iter() { { fields::group(group, dispatch, true, html! {}) } }
+                for group in fault_form_groups(shown).iter() { { fields::group(group, dispatch, true, html! {}) } }
             </div>
         </div>
     }

@@ -4,6 +4,9 @@ use yew::prelude::*;
 
 use crate::model::ProcessId;
 use crate::scene::input::scene_input::Selection;
+use crate::session::setup::plan::{
+    self, link_table, links_summary, network_preset_field, setup_groups, single_link_fields,
+};
 use crate::session::{
     Input, LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
 };
@@ -23,7 +26,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     |value| u16::try_from(value).ok().map(SetupMessage::Processes)) }
                 { number_field(dispatch, "Seed", "the same seed gives the same run", i64::try_from(plan.seed).unwrap_or(0), (0, i64::MAX),
                     |value| u64::try_from(value).ok().map(SetupMessage::Seed)) }
-                { fields::field(&shown.network_preset_field(), dispatch) }
+                { fields::field(&network_preset_field(shown), dispatch) }
                 for parameter in card.parameters.iter() {
                     { number_field(dispatch, parameter.name, parameter.meaning, shown.parameter(parameter.name), (parameter.min, parameter.max), {
                         let name = parameter.name.to_owned();
@@ -32,7 +35,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 }
             </div>
             <p>{ text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Sweep)), "boxed", html! { "Many seeds at once" }) }</p>
-            for group in shown.setup_groups().iter() {
+            for group in setup_groups(shown).iter() {
                 { fields::group(group, dispatch, false, if group.name == "Clocks" && !plan.clocks.is_empty() {
                     text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::PerfectClocks)), "boxed", html! { "Make every clock perfect" })
                 } else { html! {} }) }
@@ -46,7 +49,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 
 /// Assumptions of the algorithm that this run does not meet.
 pub fn unmet_assumptions(shown: &Shown) -> Html {
-    let unmet_assumptions = shown.unmet_assumptions();
+    let unmet_assumptions = plan::unmet_assumptions(shown);
     if unmet_assumptions.is_empty() {
         return html! {};
     }
@@ -62,8 +65,8 @@ pub fn unmet_assumptions(shown: &Shown) -> Html {
 fn link_settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <details class="fold">
-            <summary><b>{ "Single links" }</b><span>{ shown.links_summary() }</span></summary>
-            if let Some(rows) = shown.link_table() {
+            <summary><b>{ "Single links" }</b><span>{ links_summary(shown) }</span></summary>
+            if let Some(rows) = link_table(shown) {
                 <p class="hint">{ "Choose a link: a row sends, a column receives. × there is no link, ∿ it flaps, ≠ it has another network." }</p>
                 <table class="link-table">
                     <thead><tr><td></td>for from in ProcessId::all(rows.len() as u16) { <th scope="col">{ from.to_string() }</th> }</tr></thead>
@@ -77,7 +80,7 @@ fn link_settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     </tbody>
                 </table>
             }
-            { fields::fields(&shown.single_link_fields(), dispatch) }
+            { fields::fields(&single_link_fields(shown), dispatch) }
             if !shown.recording().plan().links.is_empty() {
                 { text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::Alike)), "boxed", html! { "Make all links alike" }) }
             }

@@ -9,6 +9,8 @@ use crate::paint::path_data;
 use crate::paint::qr::{Code, qr_code};
 use crate::paint::svg::escape;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::questions::exercise::own_questions;
+use crate::session::questions::sharing;
 use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown, homework_of};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{address, browser};
@@ -82,9 +84,9 @@ fn homework_section(shown: &Shown, link: &Scope<App>) -> Html {
 
 /// What the link opens, in words.
 fn link_description(session: &Session) -> &'static str {
-    match session.own_questions().len() {
-        _ if session.lesson_and_beat().is_some() => "This part of the lesson",
-        _ if session.challenge_link().is_some() => "This challenge, with what you did",
+    match own_questions(session).len() {
+        _ if session.workspace.learning.lesson_and_beat(session).is_some() => "This part of the lesson",
+        _ if session.workspace.challenges.challenge_link(session).is_some() => "This challenge, with what you did",
         0 if session.linkable_question().is_some() => "This question, without your answer",
         0 => "This run, at this event, with its forks",
         1 => "This run with its question",
@@ -164,10 +166,15 @@ fn run_fragment(session: &Session) -> String {
 
 /// The link for the audience's phones. At a question it opens in voting mode, which hides the outcome.
 pub fn audience_url(session: &Session) -> String {
-    if let Some(drawing) = session.lecture_drawing_link() {
+    if let Some(drawing) = session.workspace.lectures.lecture_drawing_link() {
         return format!("{}{drawing}", base_url());
     }
-    match session.linkable_question().as_ref().map(address::question_fragment).or_else(|| session.question_fragment()) {
+    match session
+        .linkable_question()
+        .as_ref()
+        .map(address::question_fragment)
+        .or_else(|| sharing::question_fragment(session))
+    {
         Some(fragment) => format!("{}?vote=1{fragment}", base_url()),
         None => share_url(session),
     }

@@ -4,6 +4,8 @@ use yew::prelude::*;
 
 use super::on_choose;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::view::code::pseudocode;
+use crate::session::watch::touch::what_if_choices;
 use crate::session::{BranchMessage, Input, MenuChoice, MilestoneView, PlaybackMessage, Shown, ViewMessage, WatchView};
 use crate::ui::calm::playback_button;
 use crate::ui::layout::header::on_click_send;
@@ -20,7 +22,7 @@ pub fn footer(shown: &Shown, view: &WatchView, dispatch: &Callback<Input>) -> Ht
                 if view.can_undo {
                     <button key="undo" type="button" class="wide" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
                 }
-                if shown.pseudocode().iter().any(|(_, lines)| !lines.is_empty()) {
+                if pseudocode(shown).iter().any(|(_, lines)| !lines.is_empty()) {
                     <button key="code" type="button" class="wide only-wide" aria-pressed={shown.view.looks.code.to_string()}
                         onclick={on_click_send(dispatch, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
                 }
@@ -113,7 +115,7 @@ fn what_if_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <details key="what-if" class="reason what-if" onkeydown={|event: KeyboardEvent| if event.key() == "Escape" { menu::close_enclosing(&event) }}>
             <summary class="wide boxed">{ "What if…?" }</summary>
-            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ for shown.what_if_choices().into_iter().map(choice_group) }</ul>
+            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ for what_if_choices(shown).into_iter().map(choice_group) }</ul>
         </details>
     }
 }

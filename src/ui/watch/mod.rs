@@ -15,6 +15,9 @@ pub use touch::touch_menu;
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::view::code::event_for_code;
+use crate::session::watch::touch::selection_menu;
+use crate::session::watch::view::{process_descriptions, suggest_next_run};
 use crate::session::{
     Input, LabMessage, MenuChoice, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, Shown,
     SuggestionView, SummaryView, ViewMessage, WatchView, WriteMessage, equivalent_program,
@@ -82,18 +85,18 @@ fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> H
                 </div>
             }
             <ul class="unseen" aria-label="The processes now">
-                for process in session.visible().process_descriptions() { <li>{ process }</li> }
+                for process in process_descriptions(session.visible()) { <li>{ process }</li> }
             </ul>
             if let Some(summary) = &view.summary {
                 { self::summary(session, summary, dispatch) }
             }
-            if let Some(too_late_view) = session.too_late_view() {
+            if let Some(too_late_view) = session.workspace.labs.too_late_view(session) {
                 <late::TooLateStrip key="late" view={too_late_view} is_presenting={session.view.presenting.is_some()} dispatch={dispatch.clone()} />
             }
             if session.view.looks.code {
                 { pseudocode_pane(session, dispatch) }
             }
-            if let Some(touch_view) = session.selection_menu() {
+            if let Some(touch_view) = selection_menu(session) {
                 { touch::touch_menu(&touch_view, dispatch) }
             } else {
                 { for view.suggestions.iter().enumerate().map(suggestion) }
@@ -104,7 +107,7 @@ fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> H
 
 /// Summary of what was learnt, over the picture.
 fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<Input>) -> Html {
-    let next_run = shown.suggest_next_run();
+    let next_run = suggest_next_run(shown);
     html! {
         <section key="summary" class="summary" aria-label="What was learnt">
             <p>{ format!("That was {}.", summary.name) }</p>
@@ -131,7 +134,7 @@ fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<Input>) -> 
 
 /// The pseudocode beside the run, with the lines of this step highlighted.
 pub fn pseudocode_pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let event_process = shown.recording().row(shown.event_for_code()).and_then(|row| row.at_process());
+    let event_process = shown.recording().row(event_for_code(shown)).and_then(|row| row.at_process());
     let title = event_process.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));
     html! {
         <section key="code" class="watch-code" aria-label="Pseudocode">

@@ -4,6 +4,7 @@ use crate::model::ProcessId;
 use crate::scene::draw::path::Rect;
 use crate::scene::simple::{Layout, Options, Screen};
 use crate::session::Shown;
+use crate::session::page::calm_picture::add_watch_options;
 use crate::ui::browser::browser;
 
 /// Id of the menu with the choices for what is touched.
@@ -23,7 +24,7 @@ pub fn continue_button_id(index: usize) -> String {
 
 /// Sets the picture options for a watched run, with space for its buttons.
 pub fn set_picture_options(shown: &Shown, options: &mut Options) {
-    shown.add_watch_options(options);
+    add_watch_options(shown, options);
     let button_space = match options.screen {
         Screen::Phone => PHONE_BUTTONS_HEIGHT,
         Screen::Room => 0.0,
@@ -35,7 +36,7 @@ pub fn set_picture_options(shown: &Shown, options: &mut Options) {
 
 /// Boxes of the buttons that continue the run, by element id.
 pub fn button_rects(shown: &Shown, layout: &Layout, (width, height): (f32, f32)) -> Vec<(String, Rect)> {
-    let suggestions = shown.suggestions();
+    let suggestions = crate::session::watch::view::suggestions(shown);
     if suggestions.is_empty() {
         return Vec::new();
     }

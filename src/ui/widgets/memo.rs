@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::session::{Input, SPEEDS, SessionMessage, Shown};
+use crate::session::{Input, SPEEDS, Shown};
 use crate::ui::app::SharedSession;
 
 /// Greatest speed at which the text beside the pictures can be read, events a second.
@@ -49,11 +49,6 @@ impl Component for Memo {
 /// Part of the page that `draw` makes of the session. It is drawn again only when `text_version` has changed.
 pub fn memo(session: &SharedSession, dispatch: &Callback<Input>, text_version: u32, draw: DrawFn) -> Html {
     html! { <Memo session={session.clone()} dispatch={dispatch.clone()} {draw} {text_version} /> }
-}
-
-/// Whether a message only zooms or pans the diagram. No text depends on that.
-pub fn is_diagram_only(message: &SessionMessage) -> bool {
-    matches!(message, SessionMessage::Diagram(_))
 }
 
 /// Whether the text may skip this frame. `elapsed_ms`: time since its last update.

@@ -3,8 +3,6 @@
 use wasm_bindgen::JsValue;
 use web_sys::{HtmlElement, MouseEvent};
 
-use crate::session::{PanelMessage, SelectionMessage, SessionMessage};
-
 /// Least distance from the edges of the window, px.
 const EDGE_MARGIN: f64 = 8.0;
 /// Offset from the pointer, px.
@@ -32,17 +30,4 @@ pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&MouseEvent>) {
     let left = left.min(window_width - tooltip_width - EDGE_MARGIN).max(EDGE_MARGIN);
     set_style("transform", &format!("translate({left}px, {}px)", top.max(EDGE_MARGIN)));
     set_style("visibility", "visible");
-}
-
-/// Whether the mark under the pointer stays where it is after this message.
-pub fn stays_after(message: &SessionMessage) -> bool {
-    matches!(
-        message,
-        SessionMessage::Select(SelectionMessage::Select(_))
-            | SessionMessage::Select(SelectionMessage::ToggleGroup(_))
-            | SessionMessage::Sweep(_)
-            | SessionMessage::Check(_)
-            | SessionMessage::Panel(PanelMessage::Say(_))
-            | SessionMessage::Panel(PanelMessage::Dismiss)
-    )
 }

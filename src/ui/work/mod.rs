@@ -5,4 +5,3 @@ mod saving;
 
 pub use list::{item_list, section, warning};
 pub use saving::{Saving, connect, on_closing};
-

@@ -6,6 +6,8 @@ use super::start;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::Rect;
 use crate::scene::simple::{Layout, Options, Screen};
+use crate::session::watch::marks::story_milestones;
+use crate::session::write::view::{numbered_events, program_properties};
 use crate::session::{
     BugSearch, CheckMessage, Input, Panel, PanelMessage, Session, SessionMessage, Shown, StatusTone, WriteHeading,
     WriteMessage, WriteView,
@@ -88,7 +90,7 @@ fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<Input
     };
     html! {
         <div class="promises">
-            <ul aria-label="Properties">{ for session.program_properties().into_iter().map(property_item) }</ul>
+            <ul aria-label="Properties">{ for program_properties(session).into_iter().map(property_item) }</ul>
             { bug_search(view, session.recording().plan().network.fifo, dispatch) }
         </div>
     }
@@ -135,8 +137,8 @@ pub fn set_picture_options(shown: &Shown, options: &mut Options) {
             panel.buttons_width = 0.0;
         }
         // Beside a program the picture is narrow: it is compressed to keep the story's events in sight.
-        options.kept_in_view.extend(shown.story_milestones());
-        let events = shown.numbered_events();
+        options.kept_in_view.extend(story_milestones(shown));
+        let events = numbered_events(shown);
         options.lit.extend(events.iter().copied());
         options.choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..).collect();
     }

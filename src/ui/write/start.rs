@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::editor::EDITOR_ID;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::write::lines::run_thumbnail;
 use crate::session::{
     EXAMPLE_PROGRAMS, ExampleProgram, Input, ItemKind, ItemList, ItemRow, Panel, PanelMessage, Session, WriteMessage,
 };
@@ -24,7 +25,7 @@ pub fn program_list(session: &Session, dispatch: &Callback<Input>) -> Html {
                 <button type="button" aria-current={is_open.then_some("true")} onclick={on_click_send(dispatch, WriteMessage::OpenExample(index))}>
                     <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.line_count()) }</span>
                 </button>
-                if is_open { { inline_svg(&session.run_thumbnail(PREVIEW_SIZE.0, PREVIEW_SIZE.1)) } }
+                if is_open { { inline_svg(&run_thumbnail(session, PREVIEW_SIZE.0, PREVIEW_SIZE.1)) } }
             </li>
         }
     };

@@ -65,6 +65,12 @@ pub fn inner_paths(text: &str, place: &Place) -> Vec<Used> {
     inside.map(|path| Used { line: path.line, name: path.names[1].clone() }).collect()
 }
 
+/// Every path into the file's own layer, without the name of the layer, and its line.
+pub fn layer_paths(text: &str, place: &Place) -> Vec<(usize, Vec<String>)> {
+    let inside = paths(text, place).into_iter().filter(|path| path.names[0] == place.layer() && path.names.len() > 1);
+    inside.map(|path| (path.line, path.names[1..].to_vec())).collect()
+}
+
 /// A path from the top of the package. As many of its names as `base` says were not written, but follow from the place.
 struct Reached {
     line: usize,
@@ -164,17 +170,17 @@ pub fn browser_crates(text: &str) -> Vec<Used> {
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Token<'a> {
-    line: usize,
-    text: &'a str,
+pub struct Token<'a> {
+    pub line: usize,
+    pub text: &'a str,
 }
 
-fn is_name(text: &str) -> bool {
+pub fn is_name(text: &str) -> bool {
     text.starts_with(|c: char| c.is_alphabetic() || c == '_')
 }
 
 /// Names, `::` and single signs; without comments and the contents of strings, where a path means nothing.
-fn tokens(text: &str) -> Vec<Token<'_>> {
+pub fn tokens(text: &str) -> Vec<Token<'_>> {
     let mut tokens = Vec::new();
     let (mut at, mut line) = (0, 1);
     while let Some(first) = text[at..].chars().next() {

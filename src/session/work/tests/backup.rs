@@ -1,7 +1,7 @@
 //! Exporting, importing, and downloading work.
 
-use super::super::message::FileRequest;
 use super::*;
+use crate::session::work::actions::FileRequest;
 use crate::session::{DrawMessage, ReadMessage};
 
 /// Sends a message, and returns the name and the text of the file that it downloads.
@@ -38,7 +38,13 @@ fn a_backup_adds_to_the_work_in_another_browser() {
 
     let fresh = Tab::open(&school.storage);
     assert_eq!(fresh.titles(ItemKind::Program), ["Mine 2", "Mine"]);
-    assert_eq!(fresh.program_texts(), [home.session.editor_text(), school.session.editor_text()]);
+    assert_eq!(
+        fresh.program_texts(),
+        [
+            home.session.workspace.writing.editor_text(&home.session),
+            school.session.workspace.writing.editor_text(&school.session)
+        ]
+    );
     assert_eq!([fresh.titles(ItemKind::Drawing), fresh.lecture_titles()], [["Figure"], ["Monday"]]);
     assert_eq!((fresh.done("raft"), &fresh.session.workspace.learning.progress.work_in("raft")[0]), (2, &own_answer));
 }
@@ -80,7 +86,7 @@ fn a_program_is_downloaded_as_it_was_typed() {
     assert!(tab.notice().starts_with("There's no program"));
     tab.begin_program("../Zoë's lock");
     tab.type_line("on PING from q");
-    let expected = ("zoë-s-lock.orr".to_owned(), tab.session.editor_text().to_owned());
+    let expected = ("zoë-s-lock.orr".to_owned(), tab.session.workspace.writing.editor_text(&tab.session).to_owned());
     assert_eq!(download(&mut tab, WorkMessage::DownloadProgram(None)), expected);
     assert_eq!(download(&mut Tab::open(&tab.storage), WorkMessage::DownloadProgram(Some(0))), expected);
 }
@@ -95,7 +101,10 @@ fn search_finds_the_commands() {
         ("download program", WorkMessage::DownloadProgram(None)),
         ("saved work", WorkMessage::Show),
     ] {
-        let inputs = session.inputs_to_open(session.chosen_result(typed).unwrap());
+        let inputs = session
+            .workspace
+            .explore
+            .inputs_to_open(session.workspace.explore.chosen_result(typed, &session).unwrap(), &session);
         assert_eq!(inputs.last(), Some(&message.into()), "{typed}");
     }
 }

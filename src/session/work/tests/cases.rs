@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::scene::drawing::Blanks;
+use crate::session::write::act::program_text;
 use crate::session::{DraftField, DrawMessage, ExerciseMessage, LessonMessage};
 
 const DRAWING: &str = "X: x1\nY: y1\nx1 -> y1: mine\n";
@@ -50,7 +51,13 @@ fn two_edits_of_one_program_are_both_kept() {
         two.type_line("# and more");
         let fresh = Tab::open(&storage);
         assert_eq!(fresh.titles(ItemKind::Program), ["Mine 2", "Mine"]);
-        assert_eq!(fresh.program_texts(), [two.session.editor_text(), one.session.editor_text()]);
+        assert_eq!(
+            fresh.program_texts(),
+            [
+                two.session.workspace.writing.editor_text(&two.session),
+                one.session.workspace.writing.editor_text(&one.session)
+            ]
+        );
     }
 }
 
@@ -73,7 +80,7 @@ fn reloading_and_going_back_continue_the_same_program() {
     tab.begin_program("Mine");
     for line in ["# one", "on PING from q", "# still broken"] {
         tab.type_line(line);
-        let text = tab.session.editor_text().to_owned();
+        let text = tab.session.workspace.writing.editor_text(&tab.session).to_owned();
         tab.reload();
         assert_eq!(tab.session.write_view().unwrap().text, text);
     }
@@ -90,10 +97,10 @@ fn reloading_and_going_back_continue_the_same_program() {
 fn text_that_was_typed_just_before_a_reload_comes_back() {
     let mut tab = Tab::open(&Rc::default());
     tab.begin_program("Mine");
-    let text = format!("{}# the last words\n", tab.session.editor_text());
+    let text = format!("{}# the last words\n", tab.session.workspace.writing.editor_text(&tab.session));
     tab.send(WorkMessage::SaveUnsubmitted(text.clone()));
     tab.reload();
-    assert_eq!((tab.session.program_text(), tab.program_texts()), (text.as_str(), vec![text.clone()]));
+    assert_eq!((program_text(&tab.session), tab.program_texts()), (text.as_str(), vec![text.clone()]));
 }
 
 #[test]
@@ -112,17 +119,17 @@ fn pasting_over_a_program_keeps_it() {
     for edits in [&[pasted][..], &["", pasted], &["Dear diary,"]] {
         let mut tab = Tab::open(&Rc::default());
         tab.begin_program("Mine");
-        let mine = tab.session.editor_text().to_owned();
+        let mine = tab.session.workspace.writing.editor_text(&tab.session).to_owned();
         edits.iter().for_each(|text| tab.send(WriteMessage::SetText((*text).to_owned())));
         tab.type_line("# changed");
-        let changed = tab.session.editor_text().to_owned();
+        let changed = tab.session.workspace.writing.editor_text(&tab.session).to_owned();
         assert_eq!(tab.program_texts(), [changed, mine.clone()]);
         for _ in 0..=edits.len() {
-            if tab.session.editor_text() != mine {
+            if tab.session.workspace.writing.editor_text(&tab.session) != mine {
                 tab.send(WriteMessage::Undo);
             }
         }
-        assert_eq!(tab.session.editor_text(), mine);
+        assert_eq!(tab.session.workspace.writing.editor_text(&tab.session), mine);
         tab.type_line("# mine again");
         assert_eq!(tab.titles(ItemKind::Program).iter().filter(|name| name.starts_with("Mine")).count(), 1);
     }
@@ -249,7 +256,7 @@ fn text_that_breaks_off_is_salvaged_and_kept() {
     assert_eq!(storage.text("orrery.programs"), damaged, "it isn't overwritten before it has been copied");
     storage.is_full.set(false);
     tab.refresh();
-    assert_eq!(Tab::open(&storage).program_texts(), [tab.session.editor_text()]);
+    assert_eq!(Tab::open(&storage).program_texts(), [tab.session.workspace.writing.editor_text(&tab.session)]);
     assert!(storage.text("orrery.damaged").contains("Older") && tab.status().unreadable.is_some());
 }
 

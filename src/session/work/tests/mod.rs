@@ -1,19 +1,20 @@
 //! Tests of saved work, with several tabs on one simulated browser storage.
 
-mod backup;
-mod cases;
-mod sequences;
-
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::autosave::{connect_store, save_changes};
-use super::message::{ItemKind, WorkMessage};
-use super::view::{ItemList, StoreStatus};
-use crate::session::input::Input;
+use crate::session::message::{Input, ItemKind, WorkMessage};
+use crate::session::work::autosave::{connect_store, save_changes};
+use crate::session::work::view::{ItemList, StoreStatus};
 use crate::session::{EXAMPLE_PROGRAMS, LectureField, LectureMessage, RunMessage, Session, WriteMessage};
 use crate::store::{Backend, StorageError};
+
+mod backup;
+
+mod cases;
+
+mod sequences;
 
 /// A browser's storage, which can be full or refuse access.
 #[derive(Default)]
@@ -81,7 +82,10 @@ impl Tab {
     }
 
     fn type_line(&mut self, line: &str) {
-        self.send(WriteMessage::SetText(format!("{}{line}\n", self.session.editor_text())));
+        self.send(WriteMessage::SetText(format!(
+            "{}{line}\n",
+            self.session.workspace.writing.editor_text(&self.session)
+        )));
     }
 
     fn begin_lecture(&mut self, title: &str) {

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::model::digest_of;
+use crate::session::write::act::is_writing;
 use crate::session::{DrawMessage, LectureId};
 
 const WORD_PREFIX: &str = "zq";
@@ -52,7 +53,7 @@ impl Browser {
         let count = items(tab)[kind].len();
         let text = match kind {
             0 => {
-                if is_new || !tab.session.is_writing() {
+                if is_new || !is_writing(&tab.session) {
                     self.histories[index].push(tab.session.fragment());
                     tab.send(if choice < count {
                         WriteMessage::OpenSaved(choice)
@@ -61,7 +62,7 @@ impl Browser {
                     });
                 }
                 tab.type_line(&if choice < 10 { format!("on {word} from q") } else { format!("# {word}") });
-                tab.session.editor_text().to_owned()
+                tab.session.workspace.writing.editor_text(&tab.session).to_owned()
             }
             1 => {
                 tab.send(DrawMessage::Show);

@@ -1,0 +1,4 @@
+//! Released methods whose code has moved to a feature of the session. They aren't deprecated, so they don't warn.
+
+mod session;
+mod shown;

@@ -1,0 +1,83 @@
+//! Timestamps at the events and folded quiet stretches, and their caches between frames.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use crate::model::Set;
+use crate::scene::input::folded_stretches::FoldedStretches;
+use crate::scene::input::time_scale::TimeAxis;
+use crate::scene::input::timestamps::{TimestampCache, TimestampKind};
+use crate::session::events::event_filter::FoundEventsCache;
+use crate::session::run::stage::Stage;
+use crate::session::shown::Shown;
+use crate::sim::Plan;
+
+/// Cached timestamps, folds and found events of one branch, keyed by its index, its number of decisions and its plan.
+#[derive(Default)]
+pub struct DiagramCache {
+    key: RefCell<Option<(usize, usize, Rc<Plan>)>>,
+    timestamps: RefCell<TimestampCache>,
+    folds: RefCell<Rc<FoldedStretches>>,
+    /// Events that match the filter of the event list.
+    pub(in crate::session) found_events: RefCell<FoundEventsCache>,
+}
+
+impl Shown {
+    pub(in crate::session) fn diagram_cache(&self) -> &DiagramCache {
+        let (cache, recording) = (&self.caches.diagram, self.recording());
+        let plan = recording.plan();
+        let mut key = cache.key.borrow_mut();
+        let is_current = key.as_ref().is_some_and(|(branch, decisions, cached_plan)| {
+            (*branch, *decisions) == (self.run.branch, recording.decisions().len()) && Rc::ptr_eq(cached_plan, plan)
+        });
+        if !is_current {
+            *key = Some((self.run.branch, recording.decisions().len(), plan.clone()));
+            cache.timestamps.take();
+            cache.found_events.take();
+            cache.folds.replace(Rc::new(FoldedStretches::new(self.view.looks.unfolded.clone())));
+        }
+        cache
+    }
+
+    /// The folded stretches of the step axis, if folding is on.
+    pub(in crate::session) fn folds(&self, axis: TimeAxis) -> Option<Rc<FoldedStretches>> {
+        if !self.view.looks.quiet || axis != TimeAxis::Step || self.causality.slide.is_some() {
+            return None;
+        }
+        let mut folds = self.diagram_cache().folds.borrow_mut();
+        Rc::make_mut(&mut folds).extend(self.recording());
+        Some(folds.clone())
+    }
+
+    /// The kind of timestamps that the events show, and their cache.
+    pub(in crate::session) fn stamps(&self) -> Option<(TimestampKind, &RefCell<TimestampCache>)> {
+        (self.view.looks.stamp != TimestampKind::None)
+            .then(|| (self.view.looks.stamp, &self.diagram_cache().timestamps))
+    }
+}
+
+pub(in crate::session) fn set_stamp_kind(stage: &mut Stage<'_>, stamp: TimestampKind) {
+    stage.view.looks.stamp = stamp;
+    stage.notify(stamp.sentence().to_owned());
+}
+
+/// Folds all quiet stretches, or none.
+pub(in crate::session) fn toggle_quiet_folding(stage: &mut Stage<'_>) {
+    if stage.view.looks.axis != TimeAxis::Step {
+        return stage.refuse("Only the axis of steps can be folded: the others are true to scale.".to_owned());
+    }
+    (stage.view.looks.quiet, stage.view.looks.unfolded, stage.diagram.scroll) =
+        (!stage.view.looks.quiet, Set::new(), None);
+    stage.caches.diagram = DiagramCache::default();
+    let text = match stage.view.looks.quiet {
+        true => "Heartbeats and events of one process alone are folded. A click on a count unfolds it.",
+        false => "Nothing is folded.",
+    };
+    stage.notify(text.to_owned());
+}
+
+/// Unfolds the stretch that begins at this event.
+pub(in crate::session) fn unfold(stage: &mut Stage<'_>, first_event: u32) {
+    stage.view.looks.unfolded.insert(first_event);
+    stage.caches.diagram = DiagramCache::default();
+}

@@ -1,0 +1,230 @@
+//! Presentation mode: the pictures alone, drawn for a projector, and a remote control's four keys.
+
+use crate::document::Density;
+use crate::scene::draw::theme::Theme;
+use crate::scene::words::{consequence, sentence};
+use crate::session::Phase;
+use crate::session::lecture::desk::LectureLibrary;
+use crate::session::lesson::learning::Learning;
+use crate::session::message::{Panel, PresentMessage, SessionMessage};
+use crate::session::questions::exercise::all_notes;
+use crate::session::questions::story::{next_story_step, previous_story_step};
+use crate::session::response::Response;
+use crate::session::run::stage::Stage;
+use crate::session::shown::Shown;
+
+/// State of a presentation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Presentation {
+    /// Whether the screen is blanked.
+    pub curtain: bool,
+    /// All but what the pointer is on is dimmed.
+    pub spot: bool,
+    /// The QR code is shown.
+    pub code: bool,
+    /// Whether the answers of the open question are highlighted by a frame. The next press reveals the answer.
+    pub framed: bool,
+    /// The speaker's notes have a window of their own.
+    pub shows_notes: bool,
+    /// Whether the votes for each answer are being counted.
+    pub counts_votes: bool,
+    /// The theme and the density that are restored after the presentation.
+    previous_view: (Theme, Density),
+}
+
+impl Presentation {
+    /// Whether something lies over the picture, which Escape takes away before it ends the presentation.
+    pub fn has_overlay(self) -> bool {
+        self.curtain || self.counts_votes || self.code
+    }
+}
+
+/// Text of the band under the pictures.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PresentationCaption {
+    /// At most two lines on a projector.
+    pub text: String,
+    /// Whether the text is the scenario's headline, which is shown at the event at which the scenario opens.
+    pub headline: bool,
+}
+
+impl LectureLibrary {
+    pub(in crate::session) fn toggle_presentation(&mut self, stage: &mut Stage<'_>) {
+        match stage.view.presenting.take() {
+            Some(presenting) => {
+                (stage.view.looks.theme, stage.view.density) = presenting.previous_view;
+                self.leave_lecture(presenting.shows_notes, stage);
+            }
+            None => begin_presentation(stage),
+        }
+    }
+
+    /// Leaves the presentation, or first closes what lies over it. Returns whether there was one.
+    pub(in crate::session) fn leave_presentation(&mut self, stage: &mut Stage<'_>) -> bool {
+        if let Some(presenting) = &mut stage.view.presenting {
+            for overlay in [&mut presenting.counts_votes, &mut presenting.code] {
+                if !presenting.curtain && std::mem::take(overlay) {
+                    return true;
+                }
+            }
+            if presenting.curtain {
+                toggle_blank_screen(stage);
+                return true;
+            }
+        }
+        let was_presenting = stage.view.presenting.is_some();
+        if was_presenting {
+            self.toggle_presentation(stage);
+        }
+        was_presenting
+    }
+
+    pub(in crate::session) fn update_presentation(
+        &mut self,
+        message: PresentMessage,
+        stage: &mut Stage<'_>,
+        learning: &mut Learning,
+    ) -> Response {
+        match message {
+            PresentMessage::Toggle if stage.view.presenting.is_none() && self.is_at_paused_lecture(stage) => {
+                self.resume_lecture(stage, learning)
+            }
+            PresentMessage::Toggle => self.toggle_presentation(stage),
+            PresentMessage::Curtain => toggle_blank_screen(stage),
+            PresentMessage::Spotlight => toggle_spotlight(stage),
+            PresentMessage::On => {
+                if !self.advance_lecture(stage, learning) {
+                    return next_story_step(stage);
+                }
+            }
+            PresentMessage::Back => {
+                if !self.go_back_in_lecture(stage, learning) {
+                    return previous_story_step(stage);
+                }
+            }
+            PresentMessage::Code => toggle_presenter_flag(stage, |presenting| &mut presenting.code),
+            PresentMessage::ToggleNotes => toggle_presenter_flag(stage, |presenting| &mut presenting.shows_notes),
+            PresentMessage::ToggleVotes => toggle_presenter_flag(stage, |presenting| &mut presenting.counts_votes),
+        }
+        Response::default()
+    }
+}
+
+/// Message that a key sends while the run is presented, if it differs from the usual one.
+pub(crate) fn presenter_key(shown: &Shown, key: &str) -> Option<SessionMessage> {
+    shown.view.presenting?;
+    if shown.view.panel != Panel::None {
+        // Somebody may be typing in the panel.
+        return None;
+    }
+    match key {
+        "b" | "B" | "." => Some(SessionMessage::Present(PresentMessage::Curtain)),
+        "PageDown" => Some(SessionMessage::Present(PresentMessage::On)),
+        "PageUp" => Some(SessionMessage::Present(PresentMessage::Back)),
+        "y" | "Y" => Some(SessionMessage::Present(PresentMessage::Code)),
+        "n" | "N" => Some(SessionMessage::Present(PresentMessage::ToggleNotes)),
+        "v" | "V" => Some(SessionMessage::Present(PresentMessage::ToggleVotes)),
+        _ => None,
+    }
+}
+
+/// Caption of this moment.
+pub(crate) fn caption(shown: &Shown) -> PresentationCaption {
+    match &shown.run.shipped {
+        Some(shipped) if shown.run.branch == 0 && shown.playback.event == shipped.open_at => {
+            PresentationCaption { text: shipped.headline.to_owned(), headline: true }
+        }
+        _ => {
+            let (recording, event) = (shown.recording(), shown.playback.event);
+            // A person's note takes precedence over the generated sentence.
+            let note = all_notes(shown).iter().find(|(at, _)| *at == event).map(|(_, text)| text.clone());
+            let text = note
+                .or_else(|| consequence::consequence(&recording.replayed(event)))
+                .unwrap_or_else(|| sentence::event(recording, event));
+            PresentationCaption { text, headline: false }
+        }
+    }
+}
+
+pub(in crate::session) fn begin_presentation(stage: &mut Stage<'_>) {
+    let previous_view = (stage.view.looks.theme, stage.view.density);
+    let (curtain, spot, code, framed, shows_notes, counts_votes) = (false, false, false, false, false, false);
+    stage.view.presenting =
+        Some(Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view });
+    // Only the view *All tools* can show two forks at once.
+    if stage.questions.active.is_some() || stage.comparison.compare.is_none() {
+        stage.view.density = Density::Simple;
+    }
+    stage.view.looks.theme = Theme::Projector;
+    stage.view.panel = Panel::None;
+}
+
+pub(in crate::session) fn toggle_blank_screen(stage: &mut Stage<'_>) {
+    let Some(presenting) = &mut stage.view.presenting else { return };
+    presenting.curtain = !presenting.curtain;
+    let is_blank = presenting.curtain;
+    // Playback towards a question or an answer resumes when the screen is visible again.
+    let is_playing_phase = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
+    let resumes = stage.questions.active.as_ref().is_some_and(|active| is_playing_phase(active.phase));
+    stage.playback.playing = resumes && !is_blank;
+}
+
+pub(in crate::session) fn toggle_spotlight(stage: &mut Stage<'_>) {
+    match &mut stage.view.presenting {
+        Some(presenting) => presenting.spot = !presenting.spot,
+        None => stage.refuse("The spotlight is for a room. Shift P presents the run to one.".to_owned()),
+    }
+}
+
+/// Turns something on or off while the run is presented.
+fn toggle_presenter_flag(stage: &mut Stage<'_>, flag: fn(&mut Presentation) -> &mut bool) {
+    if let Some(presenting) = &mut stage.view.presenting {
+        let flag = flag(presenting);
+        *flag = !*flag;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Session;
+    use crate::session::questions::story::remote_control_stops;
+    use crate::session::{PanelMessage, ViewMessage};
+
+    #[test]
+    fn the_spotlight_is_there_only_in_a_presentation() {
+        let mut session = Session::landing();
+        session.update(PresentMessage::Spotlight);
+        assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
+        session.update(PresentMessage::Toggle);
+        session.update(PresentMessage::Spotlight);
+        assert!(session.view.presenting.is_some_and(|presenting| presenting.spot));
+        session.update(PresentMessage::Toggle);
+        session.update(PresentMessage::Toggle);
+        assert!(session.view.presenting.is_some_and(|presenting| !presenting.spot), "it begins without");
+    }
+
+    #[test]
+    fn leaving_a_presentation_restores_the_theme() {
+        let mut session = Session::landing();
+        session.update(ViewMessage::SetTheme(Theme::Dark));
+        let event = session.playback.event;
+        assert_eq!(presenter_key(&session, "b"), None, "outside, the key has its usual meaning");
+        session.update(PresentMessage::Toggle);
+        assert_eq!(session.view.looks.theme, Theme::Projector);
+        assert!(caption(&session).headline);
+        for key in ["PageDown", "PageDown", "PageUp"] {
+            let message = presenter_key(&session, key).expect("a remote's key");
+            session.update(message);
+        }
+        assert_eq!(Some(&session.playback.event), remote_control_stops(&session).iter().find(|step| **step > event));
+        assert!(!caption(&session).headline && !caption(&session).text.is_empty());
+        for (key, is_blank) in [("b", true), (".", false)] {
+            let message = presenter_key(&session, key).expect("a remote's key");
+            session.update(message);
+            assert_eq!(session.view.presenting.map(|presenting| presenting.curtain), Some(is_blank), "{key}");
+        }
+        session.update(PanelMessage::Close);
+        assert_eq!((session.view.presenting, session.view.looks.theme), (None, Theme::Dark));
+    }
+}

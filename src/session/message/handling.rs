@@ -1,0 +1,224 @@
+//! The one table that says how each message is handled before and after it reaches its feature.
+//!
+//! The table is exhaustive, so a new message doesn't compile until it has a row.
+
+use crate::question::GivenAnswer;
+use crate::session::message::{
+    ActMessage, CheckMessage, DiagramMessage, ExploreMessage, Input, LessonMessage, OpenMessage, PanelMessage,
+    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage, SessionMessage, SweepMessage,
+    ViewMessage, WriteMessage,
+};
+
+/// The row of most messages, from which the others differ.
+const TOOL: Handling = Handling {
+    needs_tools: true,
+    needs_workbench: false,
+    is_ignored_when_embedded: false,
+    is_ignored_while_blank: false,
+    answer: None,
+    changes_run: false,
+    is_act: false,
+    moves_diagram: false,
+    is_diagram_only: false,
+    changes_address: true,
+    edits_program: false,
+    keeps_notice: false,
+    keeps_tooltip: false,
+};
+const WORKBENCH: Handling = Handling { needs_workbench: true, ..TOOL };
+const FULL_PAGE: Handling = Handling { is_ignored_when_embedded: true, ..TOOL };
+const SEARCH: Handling = Handling { keeps_tooltip: true, ..TOOL };
+const FIRST_VISIT: Handling = Handling { needs_tools: false, ..TOOL };
+const MOVE: Handling = Handling { is_ignored_while_blank: true, ..FIRST_VISIT };
+const ACT: Handling = Handling { changes_run: true, is_act: true, ..MOVE };
+
+/// One row of the table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Handling {
+    /// The page must have its tools before it can do this, or show what came of it.
+    pub needs_tools: bool,
+    /// Its effect shows only in the view *All tools*.
+    pub needs_workbench: bool,
+    /// An embedded page drops it, because a panel would cover all of a small frame.
+    pub is_ignored_when_embedded: bool,
+    /// It would move the run while the audience sees a blank screen.
+    pub is_ignored_while_blank: bool,
+    /// While a question is open, it stands for the answer with this index.
+    pub answer: Option<u16>,
+    /// It may change what happens in the run.
+    pub changes_run: bool,
+    /// It changes the run from outside, so a lens must hide what came of it.
+    pub is_act: bool,
+    /// It zooms or pans the diagram that is drawn, which may be that of a shorter run.
+    pub moves_diagram: bool,
+    /// No text on the page depends on it.
+    pub is_diagram_only: bool,
+    /// It may change the address of the page. Progress of searches, and files that have loaded, do not.
+    pub changes_address: bool,
+    /// It changes the text of the program in the editor.
+    pub edits_program: bool,
+    /// The notice stays on the screen.
+    pub keeps_notice: bool,
+    /// The mark under the pointer stays where it is.
+    pub keeps_tooltip: bool,
+}
+
+impl Input {
+    pub fn handling(&self) -> Handling {
+        match self {
+            Input::Released(message) => message.handling(),
+            Input::Work(_) | Input::Speaker(_) | Input::PlayOnTo(_) => FULL_PAGE,
+        }
+    }
+}
+
+impl SessionMessage {
+    pub(crate) fn handling(&self) -> Handling {
+        match self {
+            SessionMessage::Playback(message) => playback_row(message),
+            SessionMessage::Select(message) => selection_row(message),
+            SessionMessage::Act(ActMessage::Choose(number)) => {
+                Handling { answer: u16::from(*number).checked_sub(1), ..ACT }
+            }
+            SessionMessage::Act(_) | SessionMessage::Branch(_) => ACT,
+            SessionMessage::Script(_) => Handling { changes_run: true, is_act: true, ..WORKBENCH },
+            SessionMessage::Run(message) => run_row(message),
+            SessionMessage::Diagram(message) => Handling {
+                is_diagram_only: true,
+                moves_diagram: !matches!(message, DiagramMessage::Follow),
+                ..WORKBENCH
+            },
+            SessionMessage::View(message) => view_row(message),
+            SessionMessage::Arena(_) | SessionMessage::Causality(_) | SessionMessage::Compare(_) => WORKBENCH,
+            SessionMessage::Question(message) => question_row(message),
+            SessionMessage::Present(message) => presentation_row(message),
+            SessionMessage::Panel(message) => panel_row(message),
+            SessionMessage::Lesson(LessonMessage::Loaded(..)) => Handling { keeps_notice: true, ..TOOL },
+            SessionMessage::Explore(ExploreMessage::Learn(_)) => {
+                Handling { keeps_notice: true, changes_address: false, ..TOOL }
+            }
+            SessionMessage::Check(CheckMessage::News(..)) | SessionMessage::Sweep(SweepMessage::Came { .. }) => {
+                Handling { changes_address: false, ..SEARCH }
+            }
+            SessionMessage::Check(_) | SessionMessage::Sweep(_) => SEARCH,
+            SessionMessage::History(_) => FULL_PAGE,
+            SessionMessage::Write(WriteMessage::SetText(_) | WriteMessage::ApplyCorrection | WriteMessage::Undo) => {
+                Handling { edits_program: true, ..TOOL }
+            }
+            SessionMessage::Split(..)
+            | SessionMessage::Field(..)
+            | SessionMessage::Lens(..)
+            | SessionMessage::Lesson(..)
+            | SessionMessage::Lecture(..)
+            | SessionMessage::Challenge(..)
+            | SessionMessage::Lab(..)
+            | SessionMessage::Exercise(..)
+            | SessionMessage::Keymap(..)
+            | SessionMessage::Explore(..)
+            | SessionMessage::Events(..)
+            | SessionMessage::Draw(..)
+            | SessionMessage::Read(..)
+            | SessionMessage::Write(..) => TOOL,
+        }
+    }
+}
+
+fn playback_row(message: &PlaybackMessage) -> Handling {
+    match message {
+        PlaybackMessage::Faster | PlaybackMessage::Slower | PlaybackMessage::SetSpeed(_) => FIRST_VISIT,
+        PlaybackMessage::Tick(_) => Handling { keeps_notice: true, ..MOVE },
+        PlaybackMessage::Step(..)
+        | PlaybackMessage::Seek(..)
+        | PlaybackMessage::Start
+        | PlaybackMessage::Newest
+        | PlaybackMessage::NextInteresting
+        | PlaybackMessage::PreviousInteresting
+        | PlaybackMessage::TogglePlay => MOVE,
+    }
+}
+
+fn selection_row(message: &SelectionMessage) -> Handling {
+    match message {
+        SelectionMessage::Select(_) | SelectionMessage::ToggleGroup(_) => {
+            Handling { keeps_tooltip: true, ..FIRST_VISIT }
+        }
+        SelectionMessage::Next(..)
+        | SelectionMessage::OnLink(..)
+        | SelectionMessage::Term(..)
+        | SelectionMessage::Preview(..)
+        | SelectionMessage::RequestValue(..) => FIRST_VISIT,
+    }
+}
+
+fn run_row(message: &RunMessage) -> Handling {
+    match message {
+        RunMessage::Configure(_) => Handling { changes_run: true, ..TOOL },
+        RunMessage::Opening(OpenMessage::Go(_)) => Handling { keeps_notice: true, ..TOOL },
+        RunMessage::Load { .. } | RunMessage::Open(..) | RunMessage::Opening(..) | RunMessage::CurrentRules => TOOL,
+    }
+}
+
+fn view_row(message: &ViewMessage) -> Handling {
+    match message {
+        ViewMessage::SetTheme(_) | ViewMessage::NextTheme | ViewMessage::ToggleCode => TOOL,
+        ViewMessage::ToggleTracks | ViewMessage::ToggleOptions => {
+            Handling { is_ignored_when_embedded: true, ..WORKBENCH }
+        }
+        ViewMessage::ToggleCharts
+        | ViewMessage::ToggleLayers
+        | ViewMessage::SetAxis(..)
+        | ViewMessage::NextAxis
+        | ViewMessage::SetTimestamps(..)
+        | ViewMessage::NextTimestamps
+        | ViewMessage::ToggleQuiet
+        | ViewMessage::Unfold(..)
+        | ViewMessage::Lane(..)
+        | ViewMessage::Turn
+        | ViewMessage::ToggleSource => WORKBENCH,
+    }
+}
+
+fn question_row(message: &QuestionMessage) -> Handling {
+    match message {
+        QuestionMessage::Loaded(..) => Handling { keeps_notice: true, changes_address: false, ..FIRST_VISIT },
+        QuestionMessage::Open(_)
+        | QuestionMessage::Next
+        | QuestionMessage::SetDensity(_)
+        | QuestionMessage::ToggleDensity => Handling { needs_tools: true, ..MOVE },
+        QuestionMessage::Answer(GivenAnswer::Choice(index)) => Handling { answer: Some(*index), ..MOVE },
+        QuestionMessage::Ask
+        | QuestionMessage::Answer(..)
+        | QuestionMessage::Vote(..)
+        | QuestionMessage::MoveCut(..)
+        | QuestionMessage::Arrive
+        | QuestionMessage::Again
+        | QuestionMessage::Turn
+        | QuestionMessage::ShowSummary
+        | QuestionMessage::Leave
+        | QuestionMessage::RetryLoading
+        | QuestionMessage::SkipLoading
+        | QuestionMessage::HideFuture => MOVE,
+    }
+}
+
+fn presentation_row(message: &PresentMessage) -> Handling {
+    match message {
+        PresentMessage::Toggle => FULL_PAGE,
+        PresentMessage::On | PresentMessage::Back | PresentMessage::Code => {
+            Handling { is_ignored_while_blank: true, ..TOOL }
+        }
+        PresentMessage::Curtain
+        | PresentMessage::Spotlight
+        | PresentMessage::ToggleNotes
+        | PresentMessage::ToggleVotes => TOOL,
+    }
+}
+
+fn panel_row(message: &PanelMessage) -> Handling {
+    match message {
+        PanelMessage::Show(_) => FULL_PAGE,
+        PanelMessage::Close => FIRST_VISIT,
+        PanelMessage::Dismiss => Handling { keeps_tooltip: true, ..FIRST_VISIT },
+        PanelMessage::Say(_) => Handling { keeps_tooltip: true, keeps_notice: true, ..FIRST_VISIT },
+    }
+}

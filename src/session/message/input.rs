@@ -1,0 +1,32 @@
+//! Everything that the page can ask of a session.
+//!
+//! [`SessionMessage`] and the enums inside it are released, so they can't gain variants. A new message gets a variant
+//! of the private [`Input`] instead.
+
+use crate::session::message::{SessionMessage, SpeakerMessage, WorkMessage};
+
+/// A message to the session, released or not.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Input {
+    Released(SessionMessage),
+    Work(WorkMessage),
+    Speaker(SpeakerMessage),
+    /// Sets the step up to which the run plays after the question that is being written. Empty text means automatic.
+    PlayOnTo(String),
+}
+
+impl<Message: Into<SessionMessage>> From<Message> for Input {
+    fn from(message: Message) -> Input {
+        Input::Released(message.into())
+    }
+}
+
+impl Input {
+    /// The released message that this is, if it is one.
+    pub fn released(&self) -> Option<&SessionMessage> {
+        match self {
+            Input::Released(message) => Some(message),
+            _ => None,
+        }
+    }
+}

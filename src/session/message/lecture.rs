@@ -1,0 +1,93 @@
+//! Messages that present a run, and put together and give a lecture.
+
+/// Messages of a presentation.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PresentMessage {
+    /// Enters or leaves presentation mode.
+    Toggle,
+    /// Blanks the screen, or shows it again.
+    Curtain,
+    /// Toggles the spotlight, which dims all but what the pointer is on.
+    Spotlight,
+    /// Goes to the next step of the story.
+    On,
+    /// Goes to the previous step of the story.
+    Back,
+    /// Shows or hides the QR code of the run, which replaces the answers.
+    Code,
+    /// Opens or closes the window with the speaker's notes.
+    ToggleNotes,
+    /// Shows or hides the counters of votes for each answer.
+    ToggleVotes,
+}
+
+/// Messages to lectures.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LectureMessage {
+    /// The file of shipped lectures has arrived. `None`: fetching it failed.
+    Loaded(Option<String>),
+    /// Lectures of the person's own, as the browser has kept them.
+    RestoreSaved(String),
+    /// A lecture that somebody has sent, as a link or as the text of a file.
+    Import(String),
+    /// Shows the steps of a lecture. `None` hides them.
+    Select(Option<LectureId>),
+    /// Presents a lecture from its beginning.
+    Present(LectureId),
+    /// Goes on where the last lecture was left.
+    Resume,
+    /// Creates a lecture, with what is shown as its first step.
+    New,
+    /// Copies a shipped lecture to the person's own.
+    Copy(LectureId),
+    /// Deletes one of the person's own lectures, by its index.
+    Delete(u16),
+    /// Restores the lecture that was deleted last.
+    UndoDelete,
+    /// Adds what is shown as a step to the selected lecture, else to the newest, else to a new one.
+    AddShown,
+    /// Adds the drawing of *Draw* to the same lecture as `AddShown` would.
+    AddDrawing,
+    /// Removes the step with this index from the selected lecture.
+    RemoveStep(u16),
+    /// Moves the step with this index by an offset.
+    MoveStep(u16, i8),
+    SetField(LectureField, String),
+    /// Adds a number of votes to the answer with this index, in the last round of voting.
+    AddVotes(u16, i16),
+    /// Begins another round of voting.
+    VoteAgain,
+}
+
+/// Identifies a lecture: by its index in its list, or by its lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LectureId {
+    Shipped(u16),
+    Own(u16),
+    /// The parts of a lesson, by its id.
+    Lesson(String),
+}
+
+/// Field of a lecture that can be written into. Steps are counted from 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LectureField {
+    Title,
+    Question,
+    Takeaway,
+    /// The speaker's note on a step.
+    Note(u16),
+    /// The question that is shown before a step's run plays.
+    StepQuestion(u16),
+    Minutes(u16),
+}
+
+/// Messages about the speaker's place and notes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SpeakerMessage {
+    /// Presents a lecture from the step with this index.
+    PresentFrom(LectureId, u16),
+    /// Restores the [`Bookmark`] that the tab stored before it was reloaded.
+    Restore(String),
+    /// The notes window was closed, or the browser refused to open it.
+    NotesClosed { was_blocked: bool },
+}

@@ -1,0 +1,164 @@
+//! Messages to the session: everything that a person can do, one file for each feature.
+//!
+//! They are plain data and stand below everything else, so that any view can offer any message on a button.
+
+mod analysis;
+mod challenge;
+mod drawing;
+mod events;
+mod explore;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod handling;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod input;
+mod interfere;
+mod lab;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod lecture;
+mod lesson;
+mod opening;
+mod questions;
+mod run;
+mod setup;
+mod view;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod work;
+mod write;
+
+pub use analysis::{
+    CheckMessage, CheckProgress, CompareMessage, CoverageReply, HistoryMessage, PropertyReply, SweepMessage,
+    SweepSorting,
+};
+pub use challenge::ChallengeMessage;
+pub use drawing::DrawMessage;
+pub use events::{CausalityMessage, EventFilterMessage};
+pub use explore::{ExploreMessage, ExplorePage};
+pub use handling::Handling;
+pub use input::Input;
+pub use interfere::{ActMessage, FORM_ACTIONS, FormAction, QuickAction, SelectionMessage, SplitMessage};
+pub use lab::{LabMessage, TooLateMessage};
+pub use lecture::{LectureField, LectureId, LectureMessage, PresentMessage, SpeakerMessage};
+pub use lesson::LessonMessage;
+pub use opening::ReadMessage;
+pub use questions::{DraftField, ExerciseMessage, QuestionMessage};
+pub use run::{BranchMessage, OpenMessage, PlaybackMessage, RunMessage, SetupMessage};
+pub use setup::{ExportField, FieldId, LinkField, NewEntryForm, ScriptMessage};
+pub use view::{
+    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Panel, PanelMessage, ViewMessage,
+};
+pub use work::{ItemKind, WorkMessage};
+pub use write::WriteMessage;
+
+/// Any input to the session.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SessionMessage {
+    /// Moves the playhead.
+    Playback(PlaybackMessage),
+    /// Chooses things in the pictures.
+    Select(SelectionMessage),
+    /// Chooses who is split off from whom.
+    Split(SplitMessage),
+    /// Makes something happen in the run.
+    Act(ActMessage),
+    /// Sets a field to what was typed or chosen.
+    Field(FieldId, String),
+    /// Opens runs, and changes their plan.
+    Run(RunMessage),
+    /// Branches of the run: names, stars, removing, undo.
+    Branch(BranchMessage),
+    /// Changes the fault script of the shown branch.
+    Script(ScriptMessage),
+    /// Zoom and scroll position of the diagram.
+    Diagram(DiagramMessage),
+    /// Contents and style of the pictures.
+    View(ViewMessage),
+    /// Positions of processes in the arena.
+    Arena(ArenaMessage),
+    /// Asks about causality.
+    Causality(CausalityMessage),
+    /// Comparison of two branches, and the future that a fork has abandoned.
+    Compare(CompareMessage),
+    /// Shows only what one process can know, or everything.
+    Lens(LensMessage),
+    /// Questions inside the run, and what they hide.
+    Question(QuestionMessage),
+    /// Guided lessons.
+    Lesson(LessonMessage),
+    /// Lectures: what an audience is shown, and in which order.
+    Lecture(LectureMessage),
+    /// Goals to reach by acting in a run.
+    Challenge(ChallengeMessage),
+    /// Laboratories.
+    Lab(LabMessage),
+    /// Material for others: questions, and notes on steps.
+    Exercise(ExerciseMessage),
+    /// Presentation mode.
+    Present(PresentMessage),
+    /// Gives a command another key.
+    Keymap(KeymapMessage),
+    /// Panels and notices.
+    Panel(PanelMessage),
+    /// Finds a run.
+    Explore(ExploreMessage),
+    /// The search for a run that violates a property.
+    Check(CheckMessage),
+    /// Many seeds of this run.
+    Sweep(SweepMessage),
+    /// Search and filters in the list of events.
+    Events(EventFilterMessage),
+    /// Client histories, and whether an order explains their answers.
+    History(HistoryMessage),
+    /// A run that the person draws.
+    Draw(DrawMessage),
+    /// Files with a run that a program has recorded.
+    Read(ReadMessage),
+    /// An algorithm that the person writes.
+    Write(WriteMessage),
+}
+
+/// Implements `From` for each group of messages, so that callers need not wrap them.
+macro_rules! groups {
+    ($($group:ident($message:ident),)*) => {
+        $(impl From<$message> for SessionMessage {
+            fn from(message: $message) -> SessionMessage {
+                SessionMessage::$group(message)
+            }
+        })*
+    };
+}
+
+groups! {
+    Playback(PlaybackMessage),
+    Select(SelectionMessage),
+    Act(ActMessage),
+    Run(RunMessage),
+    Branch(BranchMessage),
+    Script(ScriptMessage),
+    Diagram(DiagramMessage),
+    View(ViewMessage),
+    Arena(ArenaMessage),
+    Causality(CausalityMessage),
+    Compare(CompareMessage),
+    Lens(LensMessage),
+    Question(QuestionMessage),
+    Lesson(LessonMessage),
+    Lecture(LectureMessage),
+    Challenge(ChallengeMessage),
+    Lab(LabMessage),
+    Exercise(ExerciseMessage),
+    Present(PresentMessage),
+    Keymap(KeymapMessage),
+    Panel(PanelMessage),
+    Explore(ExploreMessage),
+    Check(CheckMessage),
+    Sweep(SweepMessage),
+    History(HistoryMessage),
+    Events(EventFilterMessage),
+    Draw(DrawMessage),
+    Read(ReadMessage),
+    Write(WriteMessage),
+}

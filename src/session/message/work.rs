@@ -1,0 +1,40 @@
+//! Messages about the user's saved work.
+
+use crate::session::message::Input;
+
+/// Messages about the user's saved work.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WorkMessage {
+    /// Shows the list of all saved work.
+    Show,
+    /// Another tab may have changed the store.
+    Refresh,
+    Open(ItemKind, usize),
+    Delete(ItemKind, usize),
+    UndoDelete(ItemKind),
+    /// Downloads the saved program with this index, or the one in the editor.
+    DownloadProgram(Option<usize>),
+    /// The page is about to close with this text in the editor.
+    SaveUnsubmitted(String),
+    Export,
+    /// Asks the user for a backup file.
+    ChooseBackup,
+    /// Adds the work in the text of a backup file.
+    Import(String),
+    DiscardUnreadable,
+    DismissWarning,
+}
+
+impl From<WorkMessage> for Input {
+    fn from(message: WorkMessage) -> Input {
+        Input::Work(message)
+    }
+}
+
+/// The kinds of saved items that the list of all work can open and delete.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ItemKind {
+    Program,
+    Drawing,
+    Question,
+}

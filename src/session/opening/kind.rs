@@ -1,0 +1,40 @@
+//! The one place that decides what kind of file or link a text is.
+
+use crate::lesson::{Homework, Lecture, LessonWork};
+use crate::program::is_program;
+use crate::session::drawing::draw::DrawingPanel;
+use crate::store::is_backup;
+
+/// What a text holds, which decides the feature that opens it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::session) enum TextKind {
+    /// An export of all the user's work.
+    Backup,
+    Program,
+    LectureFile,
+    /// One or more links to work that students have handed in.
+    Submissions,
+    LectureLink,
+    /// A link to homework, or the file of a lesson.
+    Homework,
+    /// A link to a drawing with blanks to fill in.
+    Worksheet,
+    /// Anything else: a link or file of a run, a drawing, or a log. [`crate::document`] tells those apart.
+    Run,
+}
+
+impl TextKind {
+    pub fn of(text: &str) -> TextKind {
+        // Whole files come before links, because a file may quote a link.
+        match text {
+            _ if is_backup(text) => TextKind::Backup,
+            _ if is_program(text) => TextKind::Program,
+            _ if Lecture::is_file(text) => TextKind::LectureFile,
+            _ if LessonWork::is_link(text) => TextKind::Submissions,
+            _ if Lecture::is_link(text) => TextKind::LectureLink,
+            _ if Homework::read(text).is_some() => TextKind::Homework,
+            _ if DrawingPanel::is_link(text) => TextKind::Worksheet,
+            _ => TextKind::Run,
+        }
+    }
+}

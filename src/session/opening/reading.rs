@@ -1,0 +1,203 @@
+//! Opening a run that a program has recorded: what was understood of its files, before they are opened.
+
+use orrery_core::internal::{FieldChoices, RecordInput};
+
+use crate::document::{Exercise, OpenedDocument, UNTITLED, open_inputs, open_native_input};
+use crate::history::{self, counted};
+use crate::recorded::{FieldNames, RecordedForm, Source, field_names};
+use crate::session::message::{HistoryMessage, OpenMessage, Panel, ReadMessage, RunMessage, WorkMessage};
+use crate::session::opening::kind::TextKind;
+use crate::session::response::{Response, SessionChange};
+
+/// Most names of fields that are offered.
+const MAX_FIELD_NAMES: usize = 100;
+
+/// Name of a text that was pasted instead of chosen as a file.
+pub const PASTED: &str = "pasted";
+/// Longest name of a file that becomes a title, in characters.
+const MAX_TITLE_CHARS: usize = 80;
+
+/// Files that were chosen, and what was understood of them.
+#[derive(Default)]
+pub struct ReadingPanel {
+    pub files: Vec<(String, String)>,
+    /// The names that the selectors show: chosen, or else guessed from the first file that has the field.
+    pub names: FieldNames,
+    /// The names that the user has chosen. All others are guessed for each file.
+    choices: FieldChoices,
+    /// Whether the person has begun to name the fields.
+    pub is_naming: bool,
+    /// Field names that occur in the files, nested ones as paths.
+    pub fields: Vec<String>,
+    /// Lines of the preview; an error if they cannot be read.
+    pub preview: Option<Result<Vec<String>, String>>,
+    parsed: Option<(OpenedDocument, Exercise)>,
+    /// Whether the file is a client history, which is judged instead of stepped through.
+    is_history: bool,
+}
+
+impl ReadingPanel {
+    /// Whether the person can say what the fields mean.
+    pub fn has_fields(&self) -> bool {
+        !self.fields.is_empty()
+    }
+
+    fn refresh_preview(&mut self) {
+        (self.parsed, self.is_history) = (None, false);
+        let inputs: Vec<_> = self.files.iter().map(|(name, text)| RecordInput::new(Source { name, text })).collect();
+        if !self.is_naming {
+            (self.names, self.fields) = guess_fields(&inputs);
+        }
+        let Some(first) = inputs.first() else {
+            self.preview = None;
+            return;
+        };
+        // Orrery's own links and files have no fields to name.
+        if self.files.len() == 1
+            && let Some(Ok(native)) = open_native_input(first)
+        {
+            let title = &native.0.document.title;
+            self.preview = Some(Ok(vec![format!("A run of Orrery: {title}.")]));
+            self.parsed = Some(native);
+            self.fields.clear();
+            return;
+        }
+        let form = first.form_with(&self.choices);
+        let may_be_history = matches!(form, RecordedForm::Lines | RecordedForm::Log | RecordedForm::Text);
+        if self.files.len() == 1
+            && may_be_history
+            && let Ok(history) = history::read(first.source.text, None)
+        {
+            let operations = counted(history.operations.len(), "operation", "operations");
+            self.is_history = true;
+            self.fields.clear();
+            self.preview = Some(Ok(vec![
+                format!("A client history with {operations}, as Jepsen writes it."),
+                "It opens under “Client history”, which says whether an order of the operations explains the answers."
+                    .to_owned(),
+            ]));
+            return;
+        }
+        self.preview = Some(match open_inputs(&inputs, &self.choices) {
+            Ok(mut opened) => {
+                // A log has no title of its own.
+                if let [(name, _)] = self.files.as_slice()
+                    && opened.document.title == UNTITLED
+                    && name != PASTED
+                {
+                    opened.document.title = name.chars().take(MAX_TITLE_CHARS).collect();
+                }
+                let lines = preview_lines(form, &opened);
+                self.parsed = Some((opened, Exercise::default()));
+                Ok(lines)
+            }
+            Err(error) if form == RecordedForm::Text => Err(format!("This cannot be read: {error}.")),
+            Err(error) => Err(format!("This cannot be read as {}: {error}.", form.name())),
+        });
+    }
+
+    pub(in crate::session) fn update(&mut self, message: ReadMessage) -> Response {
+        match message {
+            ReadMessage::Show => return Response::with_changes([SessionChange::ShowPanel(Panel::Open)]),
+            ReadMessage::Files(files) => {
+                if let [(_, text)] = files.as_slice()
+                    && let Some(response) = open_without_preview(text)
+                {
+                    return response;
+                }
+                *self = ReadingPanel { files, ..ReadingPanel::default() };
+                self.refresh_preview();
+                return Response::with_changes([SessionChange::SetPanel(Panel::Open)]);
+            }
+            ReadMessage::Field(index, name) => {
+                self.names.set(index, name.clone());
+                self.choices.choose(index, name);
+                self.is_naming = true;
+                self.refresh_preview();
+            }
+            ReadMessage::Clear => *self = ReadingPanel::default(),
+            ReadMessage::Open if self.is_history => {
+                let files = std::mem::take(self).files.into_iter();
+                let response = Response::with_changes([SessionChange::SetPanel(Panel::History)]);
+                return files
+                    .fold(response, |response, (name, text)| response.then(HistoryMessage::Read { name, text }));
+            }
+            ReadMessage::Open => {
+                if let Some(parsed) = self.parsed.take() {
+                    *self = ReadingPanel::default();
+                    return Response::with_changes([
+                        SessionChange::SetPanel(Panel::None),
+                        SessionChange::BeginDocument(Box::new(parsed)),
+                    ]);
+                }
+            }
+        }
+        Response::default()
+    }
+}
+
+/// The guessed name of each field, and the names that the files offer.
+fn guess_fields(inputs: &[RecordInput<'_>]) -> (FieldNames, Vec<String>) {
+    let (mut names, mut offered) = (FieldNames::default(), Vec::<String>::new());
+    // Only JSON lines have fields that a program has named. They count as text until their names are known.
+    for input in inputs.iter().filter(|input| matches!(input.form(), RecordedForm::Lines | RecordedForm::Text)) {
+        let (guessed, keys) = field_names(input.source.text, MAX_FIELD_NAMES);
+        for index in 0..FieldNames::ALL.len() {
+            if !offered.iter().any(|name| name == names.get(index)) {
+                names.set(index, guessed.get(index).to_owned());
+            }
+        }
+        for key in keys {
+            if offered.len() < MAX_FIELD_NAMES && !offered.contains(&key) {
+                offered.push(key);
+            }
+        }
+    }
+    (names, offered)
+}
+
+/// Lines of the preview: format, processes, counts, a sample event and warnings.
+fn preview_lines(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
+    let Some(recorded) = &opened.document.plan.recorded else { return Vec::new() };
+    let run = &recorded.0;
+    let names: Vec<&str> = run.processes.iter().take(12).map(|process| process.name.as_str()).collect();
+    let ellipsis = if run.processes.len() > names.len() { " …" } else { "" };
+    let received_count = run.messages.iter().filter(|message| !message.received.is_empty()).count();
+    let processes = counted(run.processes.len(), "process", "processes");
+    let mut lines = vec![
+        format!("Read as {}.", form.name()),
+        format!("{processes}: {}{ellipsis}.", names.join(", ")),
+        format!(
+            "{}, and {}, of which {received_count} arrive.",
+            counted(run.events.len(), "event", "events"),
+            counted(run.messages.len(), "message", "messages")
+        ),
+    ];
+    lines.extend(
+        run.events
+            .iter()
+            .find(|event| !event.words.is_empty())
+            .map(|event| format!("For example, {}: {}", run.name_of(event.process), event.words)),
+    );
+    lines.extend(opened.warnings.iter().map(|warning| {
+        let text = warning.to_string();
+        crate::scene::words::sentence::with_full_stop(crate::scene::words::sentence::capital(&text))
+    }));
+    lines
+}
+
+/// Opens a text at once if it isn't a run, because then there is nothing to preview.
+fn open_without_preview(text: &str) -> Option<Response> {
+    let close_panel = || Response::with_changes([SessionChange::SetPanel(Panel::None)]);
+    // A log may well mention a link.
+    let is_only_a_link = !text.trim().contains([' ', '\n', '"']);
+    match TextKind::of(text) {
+        TextKind::Backup => Some(Response::send(WorkMessage::Import(text.to_owned()))),
+        TextKind::Program => Some(close_panel().then(RunMessage::Open(text.to_owned()))),
+        TextKind::Submissions | TextKind::LectureLink if !is_only_a_link => None,
+        TextKind::Submissions | TextKind::LectureLink | TextKind::LectureFile => {
+            Some(close_panel().then(RunMessage::Opening(OpenMessage::Begin(text.to_owned()))))
+        }
+        TextKind::Homework | TextKind::Worksheet | TextKind::Run => None,
+    }
+}

@@ -1,0 +1,109 @@
+//! Loading screen for the run that a link or a card names: while its files are fetched, and after that has failed.
+
+use crate::catalog;
+use crate::lesson::{CHALLENGES_FILE_ID, LESSON_IDS};
+use crate::question::QuestionRef;
+use crate::session::explore::cards::algorithms_in_explore;
+use crate::session::message::Panel;
+use crate::session::session::Session;
+
+/// Loading screen: what will be shown once its files have arrived.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LoadingView {
+    /// Name of the algorithm, or “Lesson” or “Challenge”.
+    pub category: String,
+    pub title: String,
+    /// Whether fetching a file failed.
+    pub has_failed: bool,
+    /// Whether the run can be seen without its question.
+    pub can_show_run: bool,
+}
+
+impl Session {
+    /// Whether the loading screen is shown in place of a run, also after a failure.
+    pub fn shows_loading(&self) -> bool {
+        let is_awaited = self.workspace.awaited.is_some() || self.waiting.pending_beat.is_some();
+        (self.run.is_placeholder && (is_awaited || self.run.opening.is_some())) || self.has_load_failed()
+    }
+
+    /// Whether fetching a file failed that a pending question or lesson needs.
+    pub(in crate::session) fn has_load_failed(&self) -> bool {
+        self.question_load_failed() || self.workspace.learning.lesson_load_failed(self)
+    }
+
+    pub fn loading_view(&self) -> Option<LoadingView> {
+        if !self.shows_loading() {
+            return None;
+        }
+        if let Some(question_id) = &self.workspace.awaited {
+            let entry = question_id.algorithm.as_deref().and_then(catalog::find)?;
+            let title = entry.scenario(&question_id.scenario).map_or(entry.card.name, |shipped| shipped.title);
+            let (category, title) = (entry.card.name.to_owned(), title.to_owned());
+            return Some(LoadingView { category, title, has_failed: self.question_load_failed(), can_show_run: true });
+        }
+        let Some((id, _)) = &self.waiting.pending_beat else {
+            let (category, title) = (String::new(), "Opening a run".to_owned());
+            return Some(LoadingView { category, title, has_failed: false, can_show_run: false });
+        };
+        if id == CHALLENGES_FILE_ID {
+            let (category, title) = ("Challenge".to_owned(), "Opening a challenge".to_owned());
+            return Some(LoadingView {
+                category,
+                title,
+                has_failed: self.workspace.learning.lesson_load_failed(self),
+                can_show_run: false,
+            });
+        }
+        // Until a lesson's file is loaded, its id serves as its title.
+        let title_from_id = || id.replace('-', " ");
+        let title = self.workspace.learning.lessons().get(id).map_or_else(title_from_id, |lesson| lesson.title.clone());
+        Some(LoadingView {
+            category: "Lesson".to_owned(),
+            title,
+            has_failed: self.workspace.learning.lesson_load_failed(self),
+            can_show_run: false,
+        })
+    }
+
+    /// The question whose file is being fetched, unless its run is already open.
+    pub fn awaited_question(&self) -> Option<&QuestionRef> {
+        self.workspace.awaited.as_ref().filter(|_| !self.awaits_question())
+    }
+
+    /// Whether fetching the file of the pending question failed.
+    fn question_load_failed(&self) -> bool {
+        let awaited = self.workspace.awaited.as_ref().and_then(|question_id| question_id.algorithm.as_ref());
+        awaited.is_some_and(|algorithm| self.waiting.failed_question_files.contains(algorithm))
+    }
+
+    /// The algorithms whose questions the page is to fetch now, by id.
+    pub fn wanted_questions(&self) -> Vec<String> {
+        let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.clone());
+        let shown = self.run.shipped.as_ref().map(|_| self.run.entry.card.id.to_owned());
+        let of_lecture = self.workspace.lectures.open.iter().flat_map(|open| open.lecture.algorithms());
+        let others = algorithms_in_explore(self)
+            .into_iter()
+            .chain(self.workspace.learning.algorithms_of_lessons(self))
+            .chain(of_lecture);
+        let mut wanted: Vec<String> = awaited.into_iter().chain(shown).chain(others).collect();
+        let (questions, failed) = (&self.view.questions, &self.waiting.failed_question_files);
+        wanted.retain(|algorithm| !questions.has(algorithm) && !failed.contains(algorithm));
+        wanted.sort_unstable();
+        wanted.dedup();
+        wanted
+    }
+
+    /// The lessons whose files the page is to fetch now, by id; [`CHALLENGES_FILE_ID`] is the file of the challenges.
+    pub fn wanted_lessons(&self) -> Vec<&'static str> {
+        let learning = &self.workspace.learning;
+        let needs_lessons = self.view.panel == Panel::Learn
+            || self.waiting.pending_beat.is_some()
+            || !learning.submissions.rows.is_empty();
+        // The search knows challenges by their goals.
+        let is_searching = matches!(self.view.panel, Panel::Explore | Panel::Search);
+        let lacks_challenges = (needs_lessons || is_searching) && self.workspace.challenges.list().is_empty();
+        let lessons = LESSON_IDS.into_iter().filter(|id| needs_lessons && learning.lessons().get(id).is_none());
+        let wanted = lessons.chain(lacks_challenges.then_some(CHALLENGES_FILE_ID));
+        wanted.filter(|id| !self.waiting.failed_lesson_files.contains(*id)).collect()
+    }
+}

@@ -1,0 +1,12 @@
+//! What the page reads from several features at once. Nothing here changes the session.
+
+pub(crate) mod calm_export;
+pub(crate) mod calm_picture;
+pub(in crate::session) mod controls;
+pub(in crate::session) mod features;
+pub(in crate::session) mod loading;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(in crate::session) mod speaker;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,109 @@
+//! The speaker's notes: what to say, the right answer, and what the next press of Page Down does.
+
+use crate::question::GivenAnswer;
+use crate::session::Phase;
+use crate::session::lecture::presentation::presenter_key;
+use crate::session::message::{ActMessage, PresentMessage, SessionMessage};
+use crate::session::questions::exercise::own_note;
+use crate::session::session::Session;
+use crate::session::view::arena;
+
+/// The contents of the notes window.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SpeakerNotes {
+    /// “Step 3 of 8, 2 minutes”.
+    pub progress: String,
+    pub title: String,
+    /// Paragraphs, each with its label.
+    pub sections: Vec<(&'static str, String)>,
+}
+
+impl SpeakerNotes {
+    /// The notes for what is shown now.
+    pub fn of(session: &Session) -> SpeakerNotes {
+        if session.view.presenting.is_none() {
+            return SpeakerNotes::while_paused(session);
+        }
+        let view = session.speaker_view();
+        let shows_run = session.workspace.lectures.lecture_slide(session).is_none()
+            && session.workspace.lectures.lecture_drawing_link().is_none()
+            && session.workspace.lectures.open.as_ref().is_none_or(|open| open.waiting.is_none());
+        let (answer, explanation) = shows_run.then(|| right_answer(session)).flatten().unwrap_or_default();
+        let next_press = if shows_run { next_press(session) } else { "" }.to_owned();
+        let (progress, title, note, next) = match view {
+            Some(view) if view.next_title.is_empty() => {
+                (view.progress, view.title, view.note, "This is the end of the lecture.".to_owned())
+            }
+            Some(view) => (view.progress, view.title, view.note, view.next_title),
+            None => {
+                let title = session.question_view().map_or_else(|| session.run.title.clone(), |question| question.ask);
+                (session.card().name.to_owned(), title, own_note(session), String::new())
+            }
+        };
+        let mut sections = vec![
+            ("Note", note),
+            ("Right answer", answer),
+            ("Explanation", explanation),
+            ("Page Down", next_press),
+            ("Next step", next),
+        ];
+        sections.retain(|(_, text)| !text.is_empty());
+        SpeakerNotes { progress, title, sections }
+    }
+
+    fn while_paused(session: &Session) -> SpeakerNotes {
+        let Some((title, step_number)) = session.workspace.lectures.interrupted_lecture() else {
+            return SpeakerNotes::default();
+        };
+        let advice = match session.workspace.lectures.is_at_paused_lecture(session) {
+            true => "Press Shift+P.".to_owned(),
+            false => format!("Open Learn and click “Continue at step {step_number}”."),
+        };
+        SpeakerNotes {
+            progress: format!("Paused at step {step_number}"),
+            title: title.to_owned(),
+            sections: vec![("To continue", advice)],
+        }
+    }
+
+    /// The message for a key that was pressed in the notes window. A remote control sends its keys there while that
+    /// window has the focus.
+    pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
+        presenter_key(session, key).or_else(|| {
+            arena::key(session, key, shift).filter(|message| match message {
+                SessionMessage::Act(ActMessage::Choose(_)) => {
+                    session.questions.active.as_ref().is_some_and(|active| active.phase == Phase::Open)
+                }
+                message => *message == PresentMessage::Toggle.into(),
+            })
+        })
+    }
+}
+
+/// The right answers to the current question with their numbers, and the sentence that explains the outcome.
+fn right_answer(session: &Session) -> Option<(String, String)> {
+    let active = session.questions.active.as_ref().filter(|active| active.phase != Phase::Coming)?;
+    let judgement = match &active.judgement {
+        Some(judgement) => judgement.clone(),
+        None => active.question.judge(session.recording(), active.stop_event, &GivenAnswer::Choice(0)),
+    };
+    let describe = |index: &u16| {
+        let answer = active.question.answers.get(usize::from(*index))?;
+        Some(format!("{} (answer {})", answer.text, index + 1))
+    };
+    let answers: Vec<String> = judgement.right.iter().filter_map(describe).collect();
+    Some((answers.join(", or "), active.turn_consequence.clone().unwrap_or(judgement.sentence)))
+}
+
+/// What Page Down does at the current question, if that isn't just to move on.
+fn next_press(session: &Session) -> &'static str {
+    let is_framed = session.view.presenting.is_some_and(|presenting| presenting.framed);
+    match session.questions.active.as_ref().map(|active| (active.phase, active.stop_event)) {
+        Some((Phase::Coming, _)) => "Skips ahead to the question.",
+        Some((Phase::Open, stop)) if session.playback.event < stop => "Moves toward the question.",
+        Some((Phase::Open, _)) if is_framed => "Reveals the answer.",
+        Some((Phase::Open, _)) => "Highlights the choices.",
+        Some((Phase::Running, _)) => "Skips ahead to the outcome.",
+        Some((Phase::Told, _)) | None => "",
+    }
+}

@@ -1,0 +1,125 @@
+//! Tests of the speaker's place and notes: pausing, reloading, and starting anywhere.
+
+use crate::faults::Fault;
+use crate::model::ProcessId;
+use crate::session::lecture::place::Bookmark;
+use crate::session::message::{Input, SpeakerMessage};
+use crate::session::page::speaker::SpeakerNotes;
+use crate::session::questions::story::frame_answers;
+use crate::session::{
+    ActMessage, LectureField, LectureId, LectureMessage, PanelMessage, PresentMessage, QuestionMessage, RunMessage,
+    Session,
+};
+use crate::sim::Action;
+
+const CONSENSUS: LectureId = LectureId::Shipped(10);
+
+fn from_step(lecture: LectureId, number: u16) -> Session {
+    let mut session = Session::landing();
+    session.handle(Input::Speaker(SpeakerMessage::PresentFrom(lecture, number - 1)));
+    session
+}
+
+/// Presses Page Down and lets the run play to where it stops.
+fn page_down(session: &mut Session) {
+    session.update(PresentMessage::On);
+    session.update(QuestionMessage::Arrive);
+}
+
+/// What the audience sees.
+fn screen(session: &Session) -> impl PartialEq + std::fmt::Debug + use<> {
+    let slide = session.workspace.lectures.lecture_slide(&session);
+    let run = slide.is_none().then(|| (session.calm_heading(), session.playback.event, session.question_view()));
+    (session.workspace.lectures.lecture_progress(), slide, run)
+}
+
+/// The session of a page that was reloaded, and whose address named this run.
+fn reloaded(session: &Session) -> Session {
+    let bookmark = Bookmark::of(&session.workspace.lectures, session).expect("there is a lecture").to_json();
+    let mut next = Session::landing();
+    next.update(RunMessage::Open(session.fragment()));
+    next.handle(Input::Speaker(SpeakerMessage::Restore(bookmark)));
+    next
+}
+
+#[test]
+fn every_screen_of_every_lecture_comes_back_after_escape_and_after_a_reload() {
+    for row in Session::landing().workspace.lectures.lecture_list().1 {
+        let mut session = Session::landing();
+        session.update(LectureMessage::Present(row.id));
+        page_down(&mut session);
+        while session.workspace.lectures.lecture_slide(&session).is_none() {
+            let expected = screen(&session);
+            assert_eq!(screen(&reloaded(&session)), expected, "{}", row.title);
+            let was_framed = session.view.presenting.is_some_and(|presenting| presenting.framed);
+            session.update(PanelMessage::Close);
+            assert_eq!(session.workspace.lectures.lecture_progress(), None);
+            let mut paused = reloaded(&session);
+            assert_eq!(paused.view.presenting, None);
+            for session in [&mut session, &mut paused] {
+                session.update(PresentMessage::Toggle);
+                assert_eq!(screen(session), expected, "{}", row.title);
+            }
+            frame_answers(&mut session.stage(), was_framed);
+            page_down(&mut session);
+        }
+    }
+}
+
+#[test]
+fn a_change_that_the_speaker_made_survives_a_reload() {
+    let mut session = from_step(CONSENSUS, 2);
+    page_down(&mut session);
+    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    let next = reloaded(&session);
+    assert_eq!((next.workspace.lectures.lecture_progress(), next.recording().decisions().len()), (Some((2, 8)), 1));
+}
+
+#[test]
+fn presenting_another_run_leaves_the_lecture_paused() {
+    let mut session = from_step(CONSENSUS, 3);
+    let expected = screen(&session);
+    session.update(PanelMessage::Close);
+    session.update(RunMessage::Load { algorithm: "bully".to_owned(), scenario: None });
+    session.update(PresentMessage::Toggle);
+    assert_eq!((session.workspace.lectures.lecture_progress(), session.run.entry.card.id), (None, "bully"));
+    session.update(PanelMessage::Close);
+    assert_eq!(session.workspace.lectures.interrupted_lecture(), Some(("Consensus", 3)));
+    session.update(LectureMessage::Resume);
+    assert_eq!(screen(&session), expected);
+}
+
+#[test]
+fn a_paused_lecture_takes_over_edits() {
+    let mut session = Session::landing();
+    session.update(LectureMessage::Copy(CONSENSUS));
+    session.handle(Input::Speaker(SpeakerMessage::PresentFrom(LectureId::Own(0), 2)));
+    session.update(PanelMessage::Close);
+    session.update(LectureMessage::SetField(LectureField::Note(2), "Slow down.".to_owned()));
+    session.update(LectureMessage::MoveStep(2, -1));
+    session.update(LectureMessage::Resume);
+    assert_eq!(session.workspace.lectures.lecture_progress(), Some((2, 8)));
+    assert_eq!(SpeakerNotes::of(&session).sections[0], ("Note", "Slow down.".to_owned()));
+}
+
+#[test]
+fn the_notes_give_the_answer_before_the_audience_sees_it() {
+    let mut session = from_step(LectureId::Shipped(9), 1);
+    page_down(&mut session);
+    let sections = SpeakerNotes::of(&session).sections;
+    assert!(sections.contains(&("Right answer", "Only wait (answer 3)".to_owned())), "{sections:?}");
+    assert!(sections.contains(&("Page Down", "Reveals the answer.".to_owned())), "{sections:?}");
+    assert_eq!(session.question_view().and_then(|question| question.consequence), None);
+}
+
+#[test]
+fn a_damaged_bookmark_is_reported() {
+    let source = from_step(CONSENSUS, 3);
+    let bookmark = Bookmark::of(&source.workspace.lectures, &source).expect("there is a lecture").to_json();
+    for text in [bookmark.replace("\"step_number\":3", "\"step_number\":99"), bookmark[..40].to_owned()] {
+        let mut session = Session::landing();
+        session.handle(Input::Speaker(SpeakerMessage::Restore(text)));
+        assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
+        assert_eq!(session.workspace.lectures.lecture_progress(), None);
+    }
+}

@@ -1,0 +1,66 @@
+//! What the features have told the run: who guides the user through it, and how much of it may be shown.
+
+use crate::document::Density;
+use crate::model::Set;
+use crate::session::shown::Shown;
+
+/// The feature that has opened the shown run and guides the user through it. Opening another run ends that.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(in crate::session) enum Guide {
+    #[default]
+    Nobody,
+    Lesson,
+    Challenge,
+}
+
+/// What is to be opened once its file has been fetched, and the files that couldn't be. Opening another run cancels
+/// what is pending.
+#[derive(Default)]
+pub(in crate::session) struct Waiting {
+    /// The id of a lesson, and the index of the beat to open in it.
+    pub pending_beat: Option<(String, Option<usize>)>,
+    /// The link to a challenge.
+    pub pending_link: Option<String>,
+    pub failed_lesson_files: Set<String>,
+    /// Algorithms whose file of questions could not be fetched.
+    pub failed_question_files: Set<String>,
+}
+
+impl Shown {
+    /// Is the run that is shown that of a lesson?
+    pub(in crate::session) fn is_in_lesson(&self) -> bool {
+        self.guide == Guide::Lesson
+    }
+
+    /// Is the run that is shown that of a challenge?
+    pub(in crate::session) fn is_in_challenge(&self) -> bool {
+        self.guide == Guide::Challenge
+    }
+
+    /// Whether the run is shown in the calm view, without a question or a lesson.
+    pub(in crate::session) fn is_watched(&self) -> bool {
+        self.view.density == Density::Simple && self.questions.active.is_none() && !self.is_in_lesson()
+    }
+
+    /// The last event that the question allows to be shown.
+    pub(in crate::session) fn reveal_limit(&self) -> Option<u32> {
+        self.questions.active.as_ref().and_then(|active| active.reveal_limit())
+    }
+
+    /// Is what comes after the playhead hidden?
+    pub fn hides_future(&self) -> bool {
+        // The calm view never draws the future anyway, and a comparison of forks needs it.
+        let is_presenting_tools =
+            self.view.presenting.is_some() && self.view.density == Density::Tools && self.comparison.compare.is_none();
+        is_presenting_tools
+            || self.questions.is_past_only
+            || self.view.hides_future
+            || self.awaits_question()
+            || self.reveal_limit().is_some()
+    }
+
+    /// Whether the question that was shared with this run is still being loaded.
+    pub(in crate::session) fn awaits_question(&self) -> bool {
+        self.questions.exercise.asks.is_some()
+    }
+}

@@ -1,0 +1,27 @@
+//! The sentence that a screen reader says when the playhead has moved.
+
+use crate::model::ProcessId;
+use crate::scene::words::{knowledge, sentence};
+use crate::session::shown::Shown;
+use crate::sim::World;
+
+impl Shown {
+    /// Sentence about the event at the playhead, for screen readers.
+    pub(in crate::session) fn playhead_sentence(&self) -> String {
+        let mut spoken =
+            format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));
+        if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process()) {
+            spoken.push_str(&sentence::with_full_stop(format!(" {}", self.process_sentence(&self.world(), process))));
+        }
+        spoken.extend(self.other_run_announcement());
+        spoken
+    }
+
+    /// The state of a process in one line, as far as it is shown.
+    pub(in crate::session) fn process_sentence(&self, world: &World, process: ProcessId) -> String {
+        match self.lens.viewpoint() {
+            Some(viewpoint) => knowledge::known_status_line(viewpoint, world, process),
+            None => sentence::status_line(world, process),
+        }
+    }
+}

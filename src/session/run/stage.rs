@@ -1,0 +1,101 @@
+//! The stage: the run with everything that is needed to drive it, and nothing of any feature.
+
+use std::ops::{Deref, DerefMut};
+
+use crate::model::name_processes;
+use crate::question::QuestionRef;
+use crate::session::response::Notice;
+use crate::session::run::branches::UndoStack;
+use crate::session::run::policy::Guide;
+use crate::session::shown::{Shown, View};
+use crate::session::state::lens::LensView;
+
+/// What a feature gets when it has to drive the run: it can seek, open another run, add to the undo history, and tell
+/// the user something. It can't reach another feature from here.
+///
+/// It dereferences to [`Shown`].
+pub(in crate::session) struct Stage<'a> {
+    pub shown: &'a mut Shown,
+    pub feedback: &'a mut Feedback,
+    pub undo_stack: &'a mut UndoStack,
+    /// Whether undone forks are shared with a run.
+    pub shares_undone: &'a mut bool,
+    /// The question that is to be asked as soon as its file has arrived.
+    pub awaited: &'a mut Option<QuestionRef>,
+    pub lens_view: &'a mut Option<LensView>,
+    pub visible_past: &'a mut Option<Box<Shown>>,
+    pub run_changes: &'a mut RunChanges,
+}
+
+/// What has happened to the run that some feature must follow. The run only takes note, and the session passes it on.
+#[derive(Default)]
+pub(in crate::session) struct RunChanges {
+    pub has_other_algorithm: bool,
+    pub has_opened_document: bool,
+}
+
+impl Deref for Stage<'_> {
+    type Target = Shown;
+
+    fn deref(&self) -> &Shown {
+        self.shown
+    }
+}
+
+impl DerefMut for Stage<'_> {
+    fn deref_mut(&mut self) -> &mut Shown {
+        self.shown
+    }
+}
+
+/// Notices to the person.
+#[derive(Clone, Debug, Default)]
+pub struct Feedback {
+    pub notice: Option<Notice>,
+    /// The sentence for screen readers; changes with every step.
+    pub spoken: String,
+}
+
+impl Stage<'_> {
+    pub(in crate::session) fn announce_playhead(&mut self) {
+        self.feedback.spoken = self.playhead_sentence();
+    }
+
+    pub(in crate::session) fn refuse(&mut self, text: String) {
+        self.feedback.notice = Some(Notice { text, bad: true });
+    }
+
+    pub(in crate::session) fn notify(&mut self, text: String) {
+        self.feedback.notice = Some(Notice { text, bad: false });
+    }
+
+    /// Opens another run. The browser's Back button can return to the previous one.
+    pub(in crate::session) fn open_run(&mut self, next: Shown) {
+        self.run.left = self.fragment();
+        // Cancel whatever was pending to be opened.
+        (*self.awaited, self.run.opening) = (None, None);
+        (self.waiting.pending_beat, self.waiting.pending_link) = (None, None);
+        self.guide = Guide::Nobody;
+        *self.undo_stack = UndoStack::default();
+        self.replace_run(next);
+        self.run.opened += 1;
+    }
+
+    /// Replaces the shown run and keeps the person's view settings. Returns the previous one.
+    pub(in crate::session) fn replace_run(&mut self, mut next: Shown) -> Shown {
+        self.run_changes.has_other_algorithm |= self.run.entry.card.id != next.run.entry.card.id;
+        let (looks, panel) = (self.view.looks.clone().carried_over_to(&next.view.looks), next.view.panel);
+        next.view = View { looks, panel, ..self.view.clone() };
+        // A film's range of steps belongs to the old run.
+        (next.view.picture.from, next.view.picture.to) = (None, None);
+        next.playback.jumps = self.playback.jumps + 1;
+        next.run.opened = self.run.opened;
+        (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
+        (next.guide, next.waiting) = (self.guide, std::mem::take(&mut self.waiting));
+        (*self.lens_view, *self.visible_past) = (None, None);
+        let previous = std::mem::replace(self.shown, next);
+        name_processes(self.recording().plan().process_names());
+        self.announce_playhead();
+        previous
+    }
+}

@@ -1,0 +1,5 @@
+//! The parts of `Shown` that the run itself must read, so that it can save them in a link and carry them to another run.
+
+pub(in crate::session) mod lens;
+pub(in crate::session) mod looks;
+pub(in crate::session) mod question;

@@ -1,0 +1,94 @@
+//! Texts and files that reach the session: each goes to the feature that it is for.
+
+use std::rc::Rc;
+
+use crate::lesson::{CHALLENGES_FILE_ID, leak_goal_texts};
+use crate::session::message::{OpenMessage, Panel, RunMessage};
+use crate::session::opening::kind::TextKind;
+use crate::session::opening::replay::{begin_reading_document, finish_replay, replay_slice, stop_opening};
+use crate::session::session::{Session, Workspace};
+
+impl Session {
+    pub(in crate::session) fn update_run(&mut self, message: RunMessage) {
+        match message {
+            RunMessage::Load { algorithm, scenario } => self.stage().load_scenario(&algorithm, scenario.as_deref()),
+            RunMessage::Configure(setting) => self.stage().configure(setting),
+            RunMessage::CurrentRules => self.stage().use_current_rules(),
+            RunMessage::Open(text) => self.open_text(&text),
+            RunMessage::Opening(message) => self.update_opening(message),
+        }
+    }
+
+    /// Opens a link or a file in one go.
+    pub(in crate::session) fn open_text(&mut self, text: &str) {
+        self.begin_opening(text);
+        finish_replay(&mut self.stage());
+    }
+
+    pub(in crate::session) fn update_opening(&mut self, message: OpenMessage) {
+        match message {
+            OpenMessage::Begin(text) => self.begin_opening(&text),
+            OpenMessage::Go(spent_ms) => replay_slice(&mut self.stage(), spent_ms),
+            OpenMessage::Stop => {
+                if !stop_opening(&mut self.stage()) {
+                    self.stage().notify("No run is being opened.".to_owned());
+                }
+            }
+        }
+    }
+
+    fn begin_opening(&mut self, text: &str) {
+        let (stage, features) = &mut self.parts();
+        match TextKind::of(text) {
+            TextKind::Submissions => features.learning.open_submissions(text, stage),
+            TextKind::LectureFile | TextKind::LectureLink => features.lectures.import_lecture(text, stage),
+            TextKind::Homework => features.learning.open_homework(text, stage),
+            TextKind::Worksheet => {
+                let response = features.drawing.open_worksheet(text, stage, &features.work.drawings);
+                self.respond(response);
+            }
+            TextKind::Backup | TextKind::Program | TextKind::Run => begin_reading_document(stage, text),
+        }
+    }
+
+    /// Takes the file of a lesson or of the challenges, or notes that it couldn't be fetched.
+    pub(in crate::session) fn on_lesson_loaded(&mut self, id: &str, text: Option<&str>) {
+        self.receive_file(|session| {
+            let Workspace { learning, challenges, explore, .. } = &mut session.workspace;
+            let is_loaded = text.is_some_and(|text| match id {
+                CHALLENGES_FILE_ID => challenges.load(text).is_ok(),
+                _ => Rc::make_mut(learning.lessons_mut()).add(id, text).is_ok(),
+            });
+            if !is_loaded {
+                session.waiting.failed_lesson_files.insert(id.to_owned());
+            } else if id == CHALLENGES_FILE_ID {
+                explore.set_challenge_goals(leak_goal_texts(challenges.list()));
+            }
+        });
+    }
+
+    /// After a file has arrived: opens the beat or challenge that waited for it, and grades submissions.
+    fn resume_pending_lesson(&mut self) {
+        let (stage, features) = &mut self.parts();
+        if !features.learning.lesson_load_failed(stage)
+            && let Some((lesson, beat)) = stage.waiting.pending_beat.take()
+        {
+            match lesson.as_str() {
+                CHALLENGES_FILE_ID => features.challenges.open_pending_challenge(stage, features.learning),
+                _ => features.learning.open_lesson(lesson, beat, stage),
+            }
+        }
+        features.learning.grade_submissions(stage);
+    }
+
+    /// Lets `store` take a file that was fetched, and then opens what was waiting for it.
+    pub(super) fn receive_file(&mut self, store: impl FnOnce(&mut Session)) {
+        let had_failed = self.has_load_failed();
+        store(self);
+        self.resume_pending_lesson();
+        if !had_failed && self.has_load_failed() {
+            // A panel would cover the message about the failure.
+            self.view.panel = Panel::None;
+        }
+    }
+}

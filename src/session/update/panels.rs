@@ -1,0 +1,49 @@
+//! Opening a panel, and closing whatever is on top, which may belong to any feature.
+
+use crate::scene::input::scene_input::Selection;
+use crate::session::interfere::split::end_split;
+use crate::session::message::{Panel, PanelMessage};
+use crate::session::opening::replay::stop_opening;
+use crate::session::session::Session;
+
+impl Session {
+    pub(in crate::session) fn update_panel(&mut self, message: PanelMessage) {
+        match message {
+            PanelMessage::Show(panel) => {
+                self.view.panel = panel;
+                self.playback.playing = false;
+                self.workspace.explore.open();
+            }
+            PanelMessage::Close => self.close_topmost(),
+            PanelMessage::Dismiss => self.feedback.notice = None,
+            PanelMessage::Say(text) => self.stage().notify(text),
+        }
+    }
+
+    /// Closes or ends what lies uppermost, one thing at a time; where there is nothing, the selection is cleared.
+    pub(in crate::session) fn close_topmost(&mut self) {
+        let (stage, features) = &mut self.parts();
+        if stop_opening(stage) {
+            return;
+        }
+        // Explore first goes back a page; `Panel::Search` closes at once.
+        if stage.view.panel == Panel::Explore && features.explore.go_back() {
+            return;
+        }
+        if stage.view.panel != Panel::None {
+            stage.view.panel = Panel::None;
+            stage.view.keymap.awaits = None;
+        } else if stage.selection.split.open {
+            end_split(stage);
+        } else if !std::mem::take(&mut stage.view.looks.moving)
+            && !features.lectures.leave_presentation(stage)
+            && stage.selection.program_line.take().is_none()
+            && stage.causality.slide.take().is_none()
+            && stage.causality.explained.take().is_none()
+            && stage.comparison.compare.take().is_none()
+            && (stage.selection.selection != Selection::Nothing || features.labs.too_late.take().is_none())
+        {
+            stage.selection.selection = Selection::Nothing;
+        }
+    }
+}

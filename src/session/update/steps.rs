@@ -1,0 +1,105 @@
+//! The steps that every message goes through.
+
+use crate::scene::input::time_scale::TimeAxis;
+use crate::session::message::{Handling, Input, PlaybackMessage, SessionMessage};
+use crate::session::questions::asked::{interpret_as_answer, refresh_question};
+use crate::session::response::Notice;
+use crate::session::session::Session;
+use crate::session::shown::DEFAULT_SPEED_INDEX;
+use crate::session::tools;
+use crate::session::view::inspector::selection_sentence;
+use crate::session::watch::marks::record_to_outcome;
+use crate::session::watch::summary::record_seen;
+
+impl Session {
+    /// Does what the person asks. Every refusal becomes a notice, and nothing else changes.
+    pub fn update(&mut self, message: impl Into<SessionMessage>) {
+        let message = message.into();
+        let (selection, spoken) = (self.selection.selection, self.feedback.spoken.clone());
+        self.apply_and_refresh(message);
+        if self.selection.selection != selection && self.feedback.spoken == spoken {
+            self.feedback.spoken = selection_sentence(self.visible());
+        }
+    }
+
+    fn apply_and_refresh(&mut self, message: SessionMessage) {
+        let (old_position, old_lens) = ((self.playback.event, self.run.branch), self.lens.process);
+        let is_manual = !matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
+        let Handling { is_act, is_ignored_while_blank, .. } = message.handling();
+        if is_ignored_while_blank && self.view.presenting.is_some_and(|presenting| presenting.curtain) {
+            return;
+        }
+        let message = interpret_as_answer(self, message);
+        match (old_lens, self.reveal_limit()) {
+            (None, _) if self.apply_to_past(&message) => return,
+            (None, None) => self.apply(message.clone()),
+            (None, Some(limit)) => self.apply_within_limit(limit, message.clone()),
+            (Some(process), _) => self.apply_through_lens(process, message.clone()),
+        }
+        refresh_question(&mut self.stage(), &message);
+        record_to_outcome(&mut self.stage());
+        tools::after_message(self, &message);
+        record_seen(&mut self.stage());
+        let Some(process) = self.lens.process else {
+            self.lens_view = None;
+            self.refresh_past();
+            if self.visible_past.is_some() && old_position != (self.playback.event, self.run.branch) {
+                self.feedback.spoken = self.visible().playhead_sentence();
+            }
+            return;
+        };
+        self.visible_past = None;
+        if is_act && old_lens.is_some() {
+            let bad = self.feedback.notice.as_ref().is_some_and(|notice| notice.bad);
+            let text = match bad {
+                true => format!("Not now. Why not is more than {process} can know."),
+                false => {
+                    format!("Done, by a hand that sees everything. {process} learns of it only by what reaches it.")
+                }
+            };
+            self.feedback.notice = Some(Notice { text, bad });
+        }
+        self.refresh_lens(process, is_manual);
+        if old_lens != self.lens.process || old_position != (self.playback.event, self.run.branch) {
+            self.feedback.spoken = format!("As {process} sees it: {}", self.visible().playhead_sentence());
+        }
+    }
+
+    /// Applies a message to the whole run, regardless of a lens or a question's limit.
+    pub(in crate::session) fn apply(&mut self, message: SessionMessage) {
+        let (old_event, old_branch) = (self.playback.event, self.run.branch);
+        self.caches.causal_overlay.clear();
+        self.caches.cone_overlay.clear();
+        if !message.handling().keeps_notice {
+            self.feedback.notice = None;
+        }
+        self.route(message);
+        self.stage().follow_branch_change(old_branch);
+        if self.run.branch != old_branch {
+            (self.causality.pinned, self.causality.cut) = (None, None);
+        }
+        if self.playback.playing
+            || (self.playback.event, self.run.branch) != (old_event, old_branch)
+            || self.view.looks.axis != TimeAxis::Step
+        {
+            self.causality.slide = None;
+        }
+        if (self.playback.event, self.run.branch) != (old_event, old_branch) {
+            if self.playback.event != old_event + 1 || self.run.branch != old_branch {
+                self.playback.jumps += 1;
+            }
+            self.diagram.scroll = None;
+            if !self.playback.playing || self.view.speed <= DEFAULT_SPEED_INDEX + 1 {
+                self.stage().announce_playhead();
+            }
+        }
+    }
+
+    /// Like [`Session::update`], for any message.
+    pub(crate) fn handle(&mut self, input: Input) {
+        match input {
+            Input::Released(message) => self.update(message),
+            input => tools::handle(self, input),
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! What a picture of the run needs, and the sentence for each mark in it.
+
+use crate::scene::draw::display_list::HitTarget;
+use crate::scene::draw::text::FontTable;
+use crate::scene::input::scene_input::{SceneInput, Selection};
+use crate::scene::symbols::mark::MarkState;
+use crate::scene::words::sentence;
+use crate::session::shown::{SPEEDS, Shown};
+
+impl Shown {
+    /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of
+    /// it. `scale`: how much larger than on a laptop everything is drawn.
+    pub fn scene_input(&self, moment: f32, hover: Option<HitTarget>, scale: f32) -> SceneInput<'_> {
+        let mut input = SceneInput::between(self.recording(), moment, &FontTable);
+        input.hover = hover;
+        input.selection = match self.selection.selection {
+            Selection::Nothing if moment == self.playback.event as f32 => Selection::Event(self.playback.event),
+            chosen => chosen,
+        };
+        input.scale = scale;
+        input.folded = self.view.looks.folded;
+        // At more than two events a second nobody could read the changes of state.
+        input.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
+        input.order = self.view.looks.lanes.clone();
+        input.stamps = self.stamps();
+        *input.time_scale_mut() = self.time_scale();
+        input.arrangement = self.view.looks.arrangement.clone();
+        input.causal = self.causal_overlay_for(hover);
+        input.ghost = self.abandoned_future();
+        input.eyes = self.lens.eyes.clone();
+        input
+    }
+
+    /// Sentence about a mark in the picture of the playhead.
+    pub fn sentence_of(&self, hit: HitTarget) -> String {
+        match hit {
+            HitTarget::Other(event) => self.other_run_sentence(event),
+            hit => sentence::hit(&self.scene_input(self.playback.event as f32, None, 1.0), hit),
+        }
+    }
+
+    /// Tooltip of the mark under the pointer. For an event it adds the causal relation to the focused event.
+    pub fn tooltip_of(&self, hit: HitTarget, label: String) -> String {
+        let mut label = if label.is_empty() { self.sentence_of(hit) } else { label };
+        let (HitTarget::Event(event), focused) = (hit, self.focused_event()) else { return label };
+        let causal = self.causal_overlay_for(Some(hit)).filter(|_| event != focused);
+        let row = self.recording().row(focused);
+        let relation = causal.and_then(|causal| causal.cone.as_ref()?.mark_state(focused, row?));
+        label.push_str(&match relation {
+            Some(MarkState::Past) => format!(" In the future of step {focused}."),
+            Some(MarkState::Future) => format!(" In the past of step {focused}."),
+            Some(MarkState::Concurrent) => format!(" ∥ Concurrent with step {focused}."),
+            _ => return label,
+        });
+        label
+    }
+}

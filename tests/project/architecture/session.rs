@@ -1,0 +1,260 @@
+//! Keeps the session's direction: its folders use each other in one order, and Orrery calls none of its forwarders.
+//!
+//! Paths alone don't show this. A folder also uses another when it calls a method that the other one defines, names a
+//! re-export of `session/mod.rs`, or calls a function in a file such as `shown.rs` that does any of these.
+
+use super::calls::{Call, Code, Function};
+use super::paths::{Place, layer_paths};
+use super::table::Folders;
+use super::{LIBRARY, Source, read, sources};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The folders that may see the whole session. All others get only what they need, as arguments.
+const TOP_FOLDERS: [&str; 4] = ["work", "page", "update", "api"];
+
+/// Names of methods here that the standard library or the browser has too.
+const FOREIGN_NAMES: [&str; 3] = ["key", "source", "split"];
+
+#[test]
+fn the_folders_of_the_session_use_each_other_without_a_cycle() {
+    // A row may only name rows above it, so a graph that matches the table has no cycle.
+    let table = Folders::parse(&read("ARCHITECTURE.md")).expect("ARCHITECTURE.md has a table of folders");
+    let mut faults = Vec::new();
+    for (folder, used) in folder_graph(&sources(&LIBRARY)) {
+        let row = table.row("session", &folder).unwrap_or_default();
+        for (other, place) in used.iter().filter(|(other, _)| !row.contains(other)) {
+            faults.push(format!("`{folder}` may not use `{other}`, but does at {place}"));
+        }
+        for other in row.iter().filter(|other| !used.contains_key(*other)) {
+            faults.push(format!("`{folder}` doesn't use `{other}`; take it out of its row"));
+        }
+    }
+    assert!(faults.is_empty(), "the table of folders in ARCHITECTURE.md is not true:\n{}\n", faults.join("\n"));
+}
+
+#[test]
+fn only_the_top_folders_see_the_whole_session() {
+    for file in sources(&["src/session"]).iter().filter_map(File::of) {
+        let is_top = file.folder.is_none_or(|folder| TOP_FOLDERS.contains(&folder));
+        for name in ["Session", "Workspace", "Features"] {
+            assert!(is_top || !file.code.mentions(name), "{} names `{name}`; pass it what it needs instead", file.path);
+        }
+    }
+}
+
+#[test]
+fn nothing_outside_former_calls_a_forwarder() {
+    let sources = sources(&LIBRARY);
+    assert!(forwarders(&sources).contains("beat_cut"), "the forwarders have moved");
+    let faults = forwarder_calls(&sources);
+    assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
+}
+
+/// A file of the session, without its tests.
+struct File<'a> {
+    path: &'a str,
+    /// `None` for the files that are directly in `session`.
+    folder: Option<&'a str>,
+    code: Code<'a>,
+    /// Each path into the session, without `crate::session`, and its line.
+    paths: Vec<(usize, Vec<String>)>,
+}
+
+impl<'a> File<'a> {
+    fn of(Source { path, text }: &'a Source) -> Option<File<'a>> {
+        let inside = path.strip_prefix("src/session/").filter(|inside| !inside.contains("tests"))?;
+        let text = text.split_once("#[cfg(test)]\nmod tests {").map_or(text.as_str(), |(code, _)| code);
+        // The table of tools is the part of `update` that isn't in the first download.
+        let folder = inside.split_once('/').map(|(folder, _)| folder).or((inside == "tools.rs").then_some("update"));
+        Some(File { path, folder, code: Code::of(text), paths: layer_paths(text, &Place::of(path)?) })
+    }
+}
+
+struct Graph<'a> {
+    files: Vec<File<'a>>,
+    /// For each name that `session/mod.rs` re-exports, the module that it comes from.
+    reexports: BTreeMap<String, String>,
+    /// How many methods of the whole library have each name.
+    method_counts: BTreeMap<&'a str, usize>,
+}
+
+/// For each folder, the other folders that it uses, each with one place where it does.
+fn folder_graph(sources: &[Source]) -> BTreeMap<String, BTreeMap<String, String>> {
+    let files = sources.iter().filter_map(File::of).collect();
+    let graph = Graph { files, reexports: reexports(sources), method_counts: method_counts(sources) };
+    let mut edges: BTreeMap<String, BTreeMap<String, String>> = BTreeMap::new();
+    for file in &graph.files {
+        let Some(folder) = file.folder else { continue };
+        let by_path = file.paths.iter().map(|(line, path)| (*line, graph.reached_by_path(path, &mut Vec::new())));
+        let by_call =
+            file.code.calls().into_iter().map(|call| (call.line, graph.reached_by_call(&call, &mut Vec::new())));
+        let used = edges.entry(folder.to_owned()).or_default();
+        for (line, others) in by_path.chain(by_call) {
+            for other in others.into_iter().filter(|other| *other != folder) {
+                used.entry(other.to_owned()).or_insert_with(|| format!("{}:{line}", file.path));
+            }
+        }
+    }
+    edges
+}
+
+/// The functions that are being followed, by their owner and name, so that recursion ends.
+type Followed<'a> = Vec<(Option<&'a str>, &'a str)>;
+
+impl<'a> Graph<'a> {
+    fn reached_by_path(&self, path: &[String], followed: &mut Followed<'a>) -> Vec<&'a str> {
+        let module =
+            self.reexports.get(&path[0]).filter(|_| path.len() == 1 || path[0].starts_with(char::is_uppercase));
+        let start = format!("src/session/{}", module.unwrap_or(&path[0]));
+        let is_module = |file: &&File| file.path.strip_prefix(&start).is_some_and(|rest| rest.starts_with(['/', '.']));
+        let Some(file) = self.files.iter().find(is_module) else { return Vec::new() };
+        if let Some(folder) = file.folder {
+            return vec![folder];
+        }
+        // A path that ends at the file may lead to any of its functions.
+        let is_named = |function: &&Function| {
+            function.owner.is_none()
+                && (module.is_none() && path.len() == 1 || path.iter().any(|name| name == function.name))
+        };
+        file.code
+            .functions
+            .iter()
+            .filter(is_named)
+            .flat_map(|function| self.reached_by(file, function, followed))
+            .collect()
+    }
+
+    fn reached_by_call(&self, call: &Call, followed: &mut Followed<'a>) -> Vec<&'a str> {
+        let is_unique = self.method_counts.get(call.name) == Some(&1) && !FOREIGN_NAMES.contains(&call.name);
+        let find = |is_owner: &dyn Fn(&str) -> bool| {
+            let mut all = self.files.iter().flat_map(|file| file.code.functions.iter().map(move |found| (file, found)));
+            all.find(|(_, function)| function.name == call.name && function.owner.is_some_and(is_owner))
+        };
+        let found = match call.receiver {
+            Some(receiver) => find(&|owner| owner == receiver).or_else(|| find(&|owner| owner == "Shown")),
+            // A short name such as `add` is as likely that of a collection's method.
+            None if is_unique && call.name.contains('_') => find(&|_| true),
+            None if is_unique => find(&|owner| ["Session", "Stage", "Shown"].contains(&owner)),
+            None => None,
+        };
+        found.map_or_else(Vec::new, |(file, function)| self.reached_by(file, function, followed))
+    }
+
+    /// The folder of a function or, if it is in none, the folders that it reaches.
+    fn reached_by(&self, file: &File<'a>, function: &Function<'a>, followed: &mut Followed<'a>) -> Vec<&'a str> {
+        if file.folder.is_some() || followed.contains(&(function.owner, function.name)) {
+            return file.folder.into_iter().collect();
+        }
+        followed.push((function.owner, function.name));
+        let (names, mut reached) = (file.code.names_in(function), Vec::new());
+        let is_used = |(line, path): &&(usize, Vec<String>)| {
+            file.code.lines_of(function).contains(line)
+                || path.last().is_some_and(|last| names.contains(&last.as_str()))
+        };
+        for (_, path) in file.paths.iter().filter(is_used) {
+            reached.extend(self.reached_by_path(path, followed));
+        }
+        for other in file.code.functions.iter().filter(|other| other.owner.is_none() && names.contains(&other.name)) {
+            reached.extend(self.reached_by(file, other, followed));
+        }
+        for call in file.code.calls_in(function) {
+            reached.extend(self.reached_by_call(&call, followed));
+        }
+        reached
+    }
+}
+
+fn reexports(sources: &[Source]) -> BTreeMap<String, String> {
+    let root = sources.iter().find(|source| source.path == "src/session/mod.rs").expect("the session has a root");
+    let mut reexports = BTreeMap::new();
+    for declaration in root.text.split(" use ").skip(1).filter_map(|rest| rest.split(';').next()) {
+        let mut names = declaration.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|name| !name.is_empty());
+        let module = names.next().unwrap_or_default();
+        reexports.extend(names.map(|name| (name.to_owned(), module.to_owned())));
+    }
+    reexports
+}
+
+fn is_former(source: &Source) -> bool {
+    source.path.contains("src/former/")
+}
+
+fn method_counts(sources: &[Source]) -> BTreeMap<&str, usize> {
+    let mut counts = BTreeMap::new();
+    for source in sources.iter().filter(|source| !is_former(source)) {
+        for function in Code::of(&source.text).functions.iter().filter(|function| function.owner.is_some()) {
+            *counts.entry(function.name).or_default() += 1;
+        }
+    }
+    counts
+}
+
+fn forwarders(sources: &[Source]) -> BTreeSet<&str> {
+    let files = sources.iter().filter(|source| source.path.starts_with("src/former/forwarders/"));
+    files.flat_map(|source| Code::of(&source.text).functions).map(|function| function.name).collect()
+}
+
+fn forwarder_calls(sources: &[Source]) -> Vec<String> {
+    let (forwarders, method_counts) = (forwarders(sources), method_counts(sources));
+    let is_forwarder = |call: &Call| {
+        let has_namesake = method_counts.contains_key(call.name) || FOREIGN_NAMES.contains(&call.name);
+        forwarders.contains(call.name) && (call.receiver.is_some() || !has_namesake)
+    };
+    let mut faults = Vec::new();
+    let knows_session = |source: &&Source| {
+        source.path.starts_with("src/session/") || source.path.starts_with("src/") && source.text.contains("session")
+    };
+    for source in sources.iter().filter(knows_session).filter(|source| !is_former(source)) {
+        for Call { line, name, .. } in Code::of(&source.text).calls().into_iter().filter(is_forwarder) {
+            faults.push(format!("{}:{line}: `{name}` is a forwarder; call what it forwards to", source.path));
+        }
+    }
+    faults
+}
+
+mod tests {
+    use super::*;
+
+    const FILES: [(&str, &str); 4] = [
+        ("src/session/mod.rs", "mod lesson; pub use lesson::view::{BeatView, Learning};"),
+        ("src/session/lesson/view.rs", "impl Shown { fn beat(&self) {} } pub fn prompt() {}"),
+        (
+            "src/session/shown.rs",
+            "use crate::session::lesson::view::{Learning, prompt};\n\
+             impl Shown { fn title(&self) { self.beat() } fn ask(&self) { prompt() } \
+             fn empty(&self) { Learning::default() } }",
+        ),
+        ("src/former/forwarders/shown.rs", "impl Shown { pub fn legend(&self) {} pub fn key(&self) {} }"),
+    ];
+
+    fn with_run(text: &str) -> Vec<Source> {
+        let files = FILES.into_iter().chain([("src/session/run/play.rs", text)]);
+        files.map(|(path, text)| Source { path: path.to_owned(), text: text.to_owned() }).collect()
+    }
+
+    #[test]
+    fn every_way_to_reach_another_folder_is_seen() {
+        let uses_lesson = |text: &str| folder_graph(&with_run(text))["run"].contains_key("lesson");
+        for text in [
+            "use crate::session::lesson::view::BeatView;",
+            "use crate::session::{Shown, BeatView};",
+            "fn play() { super::super::Learning::new(); }",
+            "fn play(shown: &Shown) { shown.beat() }",
+            "fn play(next: &Shown) { next.beat() }",
+            "impl Stage<'_> { fn play(&self) { self.title() } }",
+            "fn play(shown: &Shown) { shown.ask() }",
+        ] {
+            assert!(uses_lesson(text), "{text}");
+        }
+        assert!(!uses_lesson("use crate::session::shown::Shown; fn play(shown: &Shown) { shown.empty() }"));
+    }
+
+    #[test]
+    fn a_call_of_a_forwarder_is_told_from_a_call_of_its_namesake() {
+        let calls = |body: &str| forwarder_calls(&with_run(&format!("fn play() {{ {body} }}"))).len();
+        for body in ["run.legend()", "all.map(Shown::legend)", "session.key()", "session.visible().key()"] {
+            assert_eq!(calls(body), 1, "{body}");
+        }
+        assert_eq!(calls("legend(shown); event.key()"), 0);
+    }
+}
