@@ -179,9 +179,9 @@ pub enum HistoryMessage {
     },
     /// Goes back from the file to the run.
     Run,
-    /// Chooses the model by its index in [`models`].
+    /// Chooses the model by its index in `models`.
     Model(usize),
-    /// Chooses the consistency by its index in [`consistencies`].
+    /// Chooses the consistency by its index in `consistencies`.
     Consistency(usize),
     /// Initial value of the object, as it was typed. Empty: the usual value.
     Initial(String),

@@ -62,7 +62,7 @@ pub enum QuickAction {
     NewDisk,
 }
 
-/// Fault that the form can inject at the selection, with the numbers of the [`FaultForm`].
+/// Fault that the form can inject at the selection, with the numbers of the `FaultForm`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormAction {
     OmitSending,

@@ -86,7 +86,7 @@ pub enum LectureField {
 pub enum SpeakerMessage {
     /// Presents a lecture from the step with this index.
     PresentFrom(LectureId, u16),
-    /// Restores the [`Bookmark`] that the tab stored before it was reloaded.
+    /// Restores the `Bookmark` that the tab stored before it was reloaded.
     Restore(String),
     /// The notes window was closed, or the browser refused to open it.
     NotesClosed { was_blocked: bool },

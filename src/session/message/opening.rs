@@ -6,7 +6,7 @@ pub enum ReadMessage {
     Show,
     /// Files by name and text: one, or one for each process.
     Files(Vec<(String, String)>),
-    /// Sets the name that the files use for the field with this index in [`FieldNames::ALL`].
+    /// Sets the name that the files use for the field with this index in `FieldNames::ALL`.
     Field(usize, String),
     /// Opens what the preview shows.
     Open,

@@ -107,7 +107,7 @@ pub enum LinkField {
     InTransit,
 }
 
-/// Field of [`ExportOptions`].
+/// Field of `ExportOptions`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExportField {
     Views,

@@ -38,3 +38,25 @@ impl TextKind {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::EXAMPLE_PROGRAMS;
+
+    #[test]
+    fn a_link_is_known_by_its_fragment_unless_a_program_only_quotes_it() {
+        for (fragment, kind) in [
+            ("#learn=x", TextKind::Submissions),
+            ("#own-lecture=x", TextKind::LectureLink),
+            ("#homework=x", TextKind::Homework),
+            ("#worksheet=x", TextKind::Worksheet),
+            ("#s=x", TextKind::Run),
+        ] {
+            let link = format!("https://example.org/{fragment}");
+            assert_eq!(TextKind::of(&link), kind, "{link}");
+            let program = format!("{}\n# See {link}\n", EXAMPLE_PROGRAMS[0].text);
+            assert_eq!(TextKind::of(&program), TextKind::Program, "{link}");
+        }
+    }
+}

@@ -20,7 +20,7 @@ impl Session {
     }
 
     /// Options for the picture of [`Session::calm_run`], without the connectors to buttons. A run that is watched needs
-    /// [`add_watch_options`] as well.
+    /// `add_watch_options` as well.
     pub fn calm_options(&self, screen: Screen) -> Options {
         let shown = self.calm_run();
         let event = shown.playback.event;

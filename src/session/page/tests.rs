@@ -28,7 +28,7 @@ fn page_down(session: &mut Session) {
 
 /// What the audience sees.
 fn screen(session: &Session) -> impl PartialEq + std::fmt::Debug + use<> {
-    let slide = session.workspace.lectures.lecture_slide(&session);
+    let slide = session.workspace.lectures.lecture_slide(session);
     let run = slide.is_none().then(|| (session.calm_heading(), session.playback.event, session.question_view()));
     (session.workspace.lectures.lecture_progress(), slide, run)
 }

@@ -12,7 +12,7 @@ fn write(session: &mut Session, field: DraftField, text: &str) {
 }
 
 fn form(session: &Session) -> DraftView {
-    draft_view(&session).expect("a question is being written")
+    draft_view(session).expect("a question is being written")
 }
 
 /// A question after the promises of Paxos. Its first answer is right under the condition of this kind.
