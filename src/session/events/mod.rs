@@ -1,4 +1,4 @@
-//! The events of a run: their causal order, their timestamps, where they stand on the time axis, and the search for them.
+//! The events of a run: their causal order, their timestamps, their place on the time axis, and the search for them.
 
 pub(in crate::session) mod causality;
 pub(in crate::session) mod cut;

@@ -278,7 +278,7 @@ pub(in crate::session) fn play_on_without_answer(stage: &mut Stage<'_>) {
     play_to_deciding_event(stage, ActiveQuestion { phase: Phase::Running, judgement: Some(judgement), ..active });
 }
 
-/// Skips the playback to the question's stop, its deciding event, or the outcome of a task.
+/// Skips the playback to the question's stop or its deciding event.
 pub(in crate::session) fn skip_playback(stage: &mut Stage<'_>) {
     if let Some(limit) = stage.reveal_limit() {
         stage.recording_mut().record_to(limit + 1);

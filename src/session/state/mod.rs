@@ -1,4 +1,4 @@
-//! The parts of `Shown` that the run itself must read, so that it can save them in a link and carry them to another run.
+//! The parts of `Shown` that the run itself must read, to save them in a link and to carry them to another run.
 
 pub(in crate::session) mod lens;
 pub(in crate::session) mod looks;
