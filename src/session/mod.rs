@@ -4,7 +4,7 @@
 //! [`SessionMessage`] for [`Session::update`]. Nothing here knows a browser.
 //!
 //! To follow a message, start in `update`. To read one feature, start with its file in `message`, and then its folder.
-//! The table of folders in ARCHITECTURE.md lists them from the bottom up.
+//! The table of folders in docs/layers.md lists them from the bottom up.
 
 pub(crate) mod analysis;
 mod api;

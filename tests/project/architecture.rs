@@ -1,4 +1,4 @@
-//! Keeps ARCHITECTURE.md true: its table of layers against every path in the source, and the few rules that hold everywhere.
+//! Keeps docs/layers.md true: its table of layers against every path in the source, and the few rules that hold everywhere.
 
 mod calls;
 mod paths;
@@ -34,14 +34,14 @@ pub struct Source {
 
 #[test]
 fn every_layer_uses_only_what_its_row_allows() {
-    let table = Table::parse(&read("ARCHITECTURE.md")).expect("ARCHITECTURE.md has a table of layers");
+    let table = Table::parse(&read("docs/layers.md")).expect("docs/layers.md has a table of layers");
     let faults: Vec<String> = sources(&LIBRARY).iter().flat_map(|source| layering_faults(&table, source)).collect();
     assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
 }
 
 #[test]
 fn every_folder_uses_only_what_its_row_allows() {
-    let folders = Folders::parse(&read("ARCHITECTURE.md")).expect("ARCHITECTURE.md has a table of folders");
+    let folders = Folders::parse(&read("docs/layers.md")).expect("docs/layers.md has a table of folders");
     let faults: Vec<String> = sources(&LIBRARY).iter().flat_map(|source| folder_faults(&folders, source)).collect();
     assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
 }
@@ -120,7 +120,7 @@ fn layering_faults(table: &Table, source: &Source) -> Vec<String> {
     let Source { path, text } = source;
     let Some(place) = Place::of(path) else { return Vec::new() };
     let Some(row) = table.row(place.layer()) else {
-        return vec![format!("{path}: the layer `{}` has no row in ARCHITECTURE.md", place.layer())];
+        return vec![format!("{path}: the layer `{}` has no row in docs/layers.md", place.layer())];
     };
     let mut faults = Vec::new();
     for used in crate_paths(text, &place) {
@@ -136,7 +136,7 @@ fn layering_faults(table: &Table, source: &Source) -> Vec<String> {
             continue;
         }
         faults.push(match table.row(name) {
-            Some(_) => format!("{path}:{line}: `{}` may not use `{name}` (ARCHITECTURE.md)", row.layer),
+            Some(_) => format!("{path}:{line}: `{}` may not use `{name}` (docs/layers.md)", row.layer),
             None => format!("{path}:{line}: `crate::{name}` is not a layer; name the layer itself"),
         });
     }
@@ -155,12 +155,12 @@ fn folder_faults(folders: &Folders, Source { path, text }: &Source) -> Vec<Strin
     let is_file = |name: &str| in_library(&format!("{}/{name}.rs", place.layer())).is_some();
     let Some(folder) = place.folder().filter(|name| !is_file(name)) else { return Vec::new() };
     let Some(may_use) = folders.row(place.layer(), folder) else {
-        return vec![format!("{path}: `{}/{folder}` has no row in ARCHITECTURE.md", place.layer())];
+        return vec![format!("{path}: `{}/{folder}` has no row in docs/layers.md", place.layer())];
     };
     let is_allowed = |name: &String| name == folder || may_use.contains(name);
     let is_folder = |name: &str| folders.row(place.layer(), name).is_some();
     let used = inner_paths(text, &place).into_iter().filter(|used| is_folder(&used.name) && !is_allowed(&used.name));
-    let fault = |name: &str, line| format!("{path}:{line}: `{folder}` may not use `{name}` (ARCHITECTURE.md)");
+    let fault = |name: &str, line| format!("{path}:{line}: `{folder}` may not use `{name}` (docs/layers.md)");
     used.map(|used| fault(&used.name, used.line)).collect()
 }
 
@@ -219,7 +219,7 @@ mod tests {
     fn an_arrow_downwards_passes_and_one_upwards_fails() {
         assert!(faults("src/sim/world.rs", "use crate::{model::Time, sim::Event};").is_empty());
         let found = faults("src/model/time.rs", "\nuse crate::sim::World;");
-        assert_eq!(found, ["src/model/time.rs:2: `model` may not use `sim` (ARCHITECTURE.md)"]);
+        assert_eq!(found, ["src/model/time.rs:2: `model` may not use `sim` (docs/layers.md)"]);
     }
 
     #[test]
@@ -234,7 +234,7 @@ mod tests {
     fn a_folder_without_a_row_fails() {
         assert_eq!(
             faults("src/extra/mod.rs", ""),
-            ["src/extra/mod.rs: the layer `extra` has no row in ARCHITECTURE.md"]
+            ["src/extra/mod.rs: the layer `extra` has no row in docs/layers.md"]
         );
     }
 
@@ -248,11 +248,11 @@ mod tests {
         assert!(faults("src/scene/arena/disc.rs", "use crate::scene::draw::path::pt; use super::link::x;").is_empty());
         assert_eq!(
             faults("src/scene/draw/path.rs", "use super::super::arena::Disc;"),
-            ["src/scene/draw/path.rs:1: `draw` may not use `arena` (ARCHITECTURE.md)"]
+            ["src/scene/draw/path.rs:1: `draw` may not use `arena` (docs/layers.md)"]
         );
         assert_eq!(
             faults("src/scene/extra.rs", ""),
-            ["src/scene/extra.rs: `scene/extra` has no row in ARCHITECTURE.md"]
+            ["src/scene/extra.rs: `scene/extra` has no row in docs/layers.md"]
         );
         assert!(faults("src/sim/world.rs", "use super::step::Step;").is_empty());
     }

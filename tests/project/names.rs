@@ -139,7 +139,9 @@ fn paths(text: &str) -> Vec<String> {
 fn what_the_pages_name_is_in_the_source() {
     let index = Index::new();
     let mut found = 0;
-    for page in ["ARCHITECTURE.md", "docs/library.md", "docs/adding-an-algorithm.md"] {
+    for page in
+        ["ARCHITECTURE.md", "docs/layers.md", "docs/glossary.md", "docs/library.md", "docs/adding-an-algorithm.md"]
+    {
         let text = read(page);
         let names = names(&text);
         found += names.len();

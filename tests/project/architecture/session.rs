@@ -18,7 +18,7 @@ const FOREIGN_NAMES: [&str; 3] = ["key", "source", "split"];
 #[test]
 fn the_folders_of_the_session_use_each_other_without_a_cycle() {
     // A row may only name rows above it, so a graph that matches the table has no cycle.
-    let table = Folders::parse(&read("ARCHITECTURE.md")).expect("ARCHITECTURE.md has a table of folders");
+    let table = Folders::parse(&read("docs/layers.md")).expect("docs/layers.md has a table of folders");
     let mut faults = Vec::new();
     for (folder, used) in folder_graph(&sources(&LIBRARY)) {
         let row = table.row("session", &folder).unwrap_or_default();
@@ -29,7 +29,7 @@ fn the_folders_of_the_session_use_each_other_without_a_cycle() {
             faults.push(format!("`{folder}` doesn't use `{other}`; take it out of its row"));
         }
     }
-    assert!(faults.is_empty(), "the table of folders in ARCHITECTURE.md is not true:\n{}\n", faults.join("\n"));
+    assert!(faults.is_empty(), "the table of folders in docs/layers.md is not true:\n{}\n", faults.join("\n"));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The tables of layers, and of the folders inside them, in ARCHITECTURE.md.
+//! The tables of layers, and of the folders inside them, in docs/layers.md.
 
 /// The layers in the order of the table, which is the order in which to read them.
 #[derive(Debug)]

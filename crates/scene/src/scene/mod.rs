@@ -6,7 +6,7 @@
 //!
 //! Text is measured by a table of the bundled fonts' widths, so every build places a label at the same pixel.
 
-// In reading order; ARCHITECTURE.md says which folder may use which. (Empty lines keep rustfmt from sorting them.)
+// In reading order; docs/layers.md says which folder may use which. (Empty lines keep rustfmt from sorting them.)
 
 pub mod draw;
 
