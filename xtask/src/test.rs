@@ -32,8 +32,7 @@ const NATIVE: &[Stage] = &[
     ("public items", public_api::check),
     ("documentation", documentation),
     ("licences and origins", packages),
-    // These compile the whole library once more, and play few runs: optimizing takes longer than it saves.
-    ("tests inside layers", || native("--lib --config profile.dev.package.orrery.opt-level=0")),
+    ("tests inside layers", || native("--lib")),
     ("tests across layers", || native("--bins --test all --test algorithms")),
     ("documented examples", || cargo("test --package orrery --doc --locked")),
 ];
