@@ -231,6 +231,7 @@ mod tests {
                     | SessionMessage::Run(RunMessage::CurrentRules)
                     | SessionMessage::Write(WriteMessage::ChangeAlgorithm)
                     | SessionMessage::Lab(_)
+                    | SessionMessage::Lecture(LectureMessage::Resume)
                     | SessionMessage::Run(RunMessage::Opening(_))
             );
             assert!(!command.keys.is_empty() || is_keyless, "{} has no key", command.name);

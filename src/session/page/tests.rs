@@ -7,8 +7,8 @@ use crate::session::message::{Input, SpeakerMessage};
 use crate::session::page::speaker::SpeakerNotes;
 use crate::session::questions::story::frame_answers;
 use crate::session::{
-    ActMessage, LectureField, LectureId, LectureMessage, PanelMessage, PresentMessage, QuestionMessage, RunMessage,
-    Session,
+    ActMessage, LectureField, LectureId, LectureMessage, PanelMessage, PresentMessage, QuestionMessage, QuestionView,
+    RunMessage, Session,
 };
 use crate::sim::Action;
 
@@ -29,7 +29,9 @@ fn page_down(session: &mut Session) {
 /// What the audience sees.
 fn screen(session: &Session) -> impl PartialEq + std::fmt::Debug + use<> {
     let slide = session.workspace.lectures.lecture_slide(session);
-    let run = slide.is_none().then(|| (session.calm_heading(), session.playback.event, session.question_view()));
+    // These two depend on what was answered before a reload. Only the footer reads them, and a presentation hides it.
+    let question = session.question_view().map(|view| QuestionView { has_next: false, is_last: false, ..view });
+    let run = slide.is_none().then(|| (session.calm_heading(), session.playback.event, question));
     (session.workspace.lectures.lecture_progress(), slide, run)
 }
 
