@@ -5,8 +5,6 @@ pub(in crate::session) mod asked;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(in crate::session) mod condition_kinds;
 pub(crate) mod draft;
-#[cfg(test)]
-mod draft_tests;
 pub(in crate::session) mod drawn_cut;
 pub(crate) mod exercise;
 // Only the page reads all of it.
@@ -14,5 +12,7 @@ pub(crate) mod exercise;
 pub(in crate::session) mod outlook;
 pub(crate) mod sharing;
 pub(crate) mod story;
+#[cfg(test)]
+mod tests;
 pub(in crate::session) mod turn;
 pub(crate) mod view;
