@@ -33,7 +33,7 @@ fn every_lane_of_both_forks_has_its_name_and_its_symbols() {
             (CompareMessage::Overlay, 1),
         ];
         for (layout, picture_count) in layouts {
-            session.update(layout.clone());
+            session.update(layout);
             for (size, scale) in SCREENS {
                 let place = format!("{}, {layout:?}, {size:?}", entry.card.id);
                 let moment = (session.playback.event as f32, None, scale);

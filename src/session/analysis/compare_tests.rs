@@ -163,7 +163,7 @@ fn two_forks_can_be_paired_and_overlaid() {
     session.update(PlaybackMessage::Newest);
     let other_hits_and_height = |session: &Session| {
         let frame_input = (session.playback.event as f32, None, 1.0);
-        let (list, frame, _) = comparison_picture(&session, frame_input, (1046.0, 544.0)).expect("drawn");
+        let (list, frame, _) = comparison_picture(session, frame_input, (1046.0, 544.0)).expect("drawn");
         (list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Other(_))).count(), frame.height)
     };
     let (_, stacked_height) = other_hits_and_height(&session);
