@@ -2,7 +2,7 @@
 
 use super::contract::PlanSettings;
 
-/// An entry of [`Algorithm::ASSUMPTIONS`](super::Algorithm::ASSUMPTIONS).
+/// An entry of [`Algorithm::ASSUMPTIONS`](super::prelude::Algorithm::ASSUMPTIONS).
 #[derive(Clone, Copy, Debug)]
 pub struct SettingsAssumption {
     pub(super) clause: &'static str,
