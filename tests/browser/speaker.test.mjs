@@ -5,8 +5,8 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, open, overflow, painted, press, ready, start } from "./harness.mjs";
 
-const shipped = (path) => JSON.parse(readFileSync(new URL(`../../src/${path}`, import.meta.url), "utf8"));
-const CONSENSUS = shipped("lesson/lectures.json").find(({ title }) => title === "Consensus");
+const shipped = (path) => JSON.parse(readFileSync(new URL(`../../dist/${path}`, import.meta.url), "utf8"));
+const CONSENSUS = shipped("lessons/lectures.json").find(({ title }) => title === "Consensus");
 const PROJECTOR = { width: 1280, height: 720 };
 
 let site;
@@ -20,7 +20,7 @@ const headline = (page, text) => page.locator("h1", { hasText: text }).waitFor()
 /** The question that a path such as `raft/two-crowns/1` names. */
 function question(path) {
   const [algorithm, scenario, number] = path.split("/");
-  return shipped(`question/shipped/${algorithm}.json`).filter((one) => one.scenario === scenario)[number - 1];
+  return shipped(`questions/${algorithm}.json`).filter((one) => one.scenario === scenario)[number - 1];
 }
 
 async function openNotes(page) {
