@@ -8,7 +8,9 @@ use web_sys::{Event, HtmlInputElement};
 use yew::Callback;
 
 use super::tab;
-use crate::session::{FileRequest, Input, Panel, PanelMessage, Session, WorkMessage, connect_store, save_changes};
+use crate::session::{
+    DrawMessage, FileRequest, Input, Panel, PanelMessage, Session, WorkMessage, connect_store, save_changes,
+};
 use crate::store::{Backend, Backup, StorageError};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -58,8 +60,10 @@ impl Saving {
         save_changes(&mut session.borrow_mut());
         // The run in the address opens first, because opening a run closes every panel.
         let is_run_open = session.borrow().run.opening.is_none() && session.borrow().workspace.awaited.is_none();
-        if is_run_open && std::mem::take(&mut session.borrow_mut().workspace.work.returns_to_drawing) {
-            dispatch.emit(PanelMessage::Show(Panel::Draw).into());
+        let returns = is_run_open && std::mem::take(&mut session.borrow_mut().workspace.work.returns_to_drawing);
+        // A worksheet is in the address, so it is open already.
+        if returns && session.borrow().view.panel != Panel::Draw {
+            dispatch.emit(DrawMessage::Show.into());
         }
         let request = session.borrow_mut().workspace.work.take_file_request();
         match request {
