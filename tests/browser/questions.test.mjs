@@ -29,7 +29,7 @@ function shipped() {
 
 /**
  * What the page shows once it has come to one of these states: `open` is the question that is to be open (`true`: any), `told` the
- * one whose consequence is to be told, `refused` words of a notice that will do instead.
+ * line above the consequence (or a list of such lines), `refused` words of a notice that will do instead.
  */
 function shown(page, { open = null, told = null, refused = null }) {
   return page.evaluate(
@@ -46,7 +46,7 @@ function shown(page, { open = null, told = null, refused = null }) {
         const canBeGiven = answers.length > 0 && answers.every(({ canBeGiven }) => canBeGiven);
         // The question is the large sentence while it is open, and the small line once the run has decided.
         const isOpen = canBeGiven && (open === true || open === sentence);
-        const isTold = !canBeGiven && line === told;
+        const isTold = !canBeGiven && [told].flat().includes(line);
         if (isOpen || isTold || (refused !== null && notice.includes(refused))) {
           return { isOpen, line, sentence, answers, turn: words("#turn > span"), notice };
         }
@@ -110,7 +110,9 @@ async function turn(page, question) {
   const before = await digest();
   await page.evaluate(() => document.getElementById("turn").click());
   await painted(page);
-  const turned = await shown(page, { open: true, told: question.ask });
+  // The line says what changed. It repeats the question only if one of the answers still fits.
+  const changed = `What changed: ${question.turn.label}.`;
+  const turned = await shown(page, { open: true, told: [changed, `${changed} ${question.ask}`] });
   if (turned.isOpen) {
     // The change leads to the question that follows.
     const told = await answer(page, 0, turned.sentence);
@@ -118,6 +120,7 @@ async function turn(page, question) {
     return;
   }
   assert.equal(turned.sentence, question.turn.then);
+  assert.equal(turned.answers.length > 0, turned.line !== changed);
   assert.notEqual(await digest(), before, "the change has changed nothing");
   await page.keyboard.press("'");
   const again = await shown(page, { open: question.ask, refused: GONE });
