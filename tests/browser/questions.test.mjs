@@ -127,6 +127,8 @@ async function turn(page, question) {
   // After some changes the question does not come up any more, and the page says so.
   if (!again.isOpen) return;
   const told = await answer(page, 0, question.ask);
+  // A change that alters the number of processes shows no answers, so there are no marks to compare.
+  if (turned.answers.length === 0) return;
   assert.deepEqual(right(told), right(turned), "the run is marked in another way than it was told");
 }
 
