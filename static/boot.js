@@ -78,7 +78,7 @@
     root.dataset.boot = "failed";
   });
 
-  // Only `trunk serve` fills this in.
+  // Only a development server fills this in.
   const socket = named("reload")?.content ?? "{{";
   if (!socket.startsWith("{{")) import(address("reload.js")).then(({ listen }) => listen(socket));
 })();

@@ -1,12 +1,26 @@
-// While developing: reloads the page when `trunk serve` has built it anew, and shows why when it could not.
+// While developing: reloads the page after each build, or shows why the build failed.
 // A published page never loads this file.
 
 const RETRY_MS = 2000;
 
+/** `base` is "build:NUMBER" under `cargo xtask serve`, and the path of the page under `trunk serve`. */
 export function listen(base) {
+  if (base.startsWith("build:")) return poll(base.slice("build:".length));
   const address = new URL(`${base}.well-known/trunk/ws`, location.href);
   address.protocol = location.protocol === "https:" ? "wss:" : "ws:";
   connect(address, false);
+}
+
+/** The server holds each request back until there is a build after the known one. */
+async function poll(known) {
+  try {
+    const { build, failure } = await (await fetch(`next-build?after=${known}`)).json();
+    if (build !== known && failure === null) return location.reload();
+    if (failure !== null) show(failure);
+    poll(build);
+  } catch {
+    setTimeout(() => poll(known), RETRY_MS);
+  }
 }
 
 function connect(address, again) {

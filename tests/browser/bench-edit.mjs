@@ -14,7 +14,7 @@ const ALGORITHM_TESTS = ["test", "--package", "orrery-algorithm-tests", "raft::"
 /** How long a build may take before the measurement gives up, in ms. The first one compiles everything. */
 const PATIENCE = 1_200_000;
 
-/** How long Trunk is left alone after a build, in ms. It ignores changes that come right after one. */
+/** How long the page gets to finish loading before the next edit, in ms. */
 const REST = 2000;
 
 /** Adds a statement to the start of a function. */
@@ -63,7 +63,7 @@ function report({ name, target }, times) {
 /** Fails unless one of the files that the page has loaded contains the marker. */
 async function assertLoaded(page, marker) {
   const files = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
-  for (const file of files) {
+  for (const file of files.filter((file) => !file.includes("next-build"))) {
     if (Buffer.from(await (await fetch(file)).arrayBuffer()).includes(marker)) return;
   }
   throw new Error("the page reloaded without the edit");

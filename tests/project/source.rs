@@ -5,7 +5,7 @@ use std::path::Path;
 use orrery::catalog::ALL;
 use orrery::session::{PlaybackMessage, Session, ViewMessage};
 
-/// Where the page keeps what it can load: see `index.html`.
+/// Where the page keeps what it can load: see `crates/cut/src/texts.rs`.
 const SERVED: [&str; 2] = ["crates/atlas/src/algorithms/", "crates/core/src/sim/stack.rs"];
 
 /// The labels that a line of this file names, as string literals or as constants from the `label.rs` next to it.
@@ -22,9 +22,9 @@ fn labels_in(line: &str, file: &Path) -> Vec<String> {
 #[test]
 fn every_step_of_every_algorithm_lights_the_line_that_names_it() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let page = std::fs::read_to_string(root.join("index.html")).expect("the page");
+    let copied = std::fs::read_to_string(root.join("crates/cut/src/texts.rs")).expect("the list of copied files");
     for served in SERVED {
-        assert!(page.contains(&format!("href=\"{}\"", served.trim_end_matches('/'))), "the page copies {served}");
+        assert!(copied.contains(&format!("(\"{}\"", served.trim_end_matches('/'))), "the page copies {served}");
     }
     for entry in ALL {
         for shipped in (entry.scenarios)() {

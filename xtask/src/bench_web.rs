@@ -2,7 +2,7 @@
 //! specifications.
 
 use crate::options::Options;
-use crate::{TaskResult, build, process, root, tools};
+use crate::{TaskResult, build, process, root, target_folder, tools};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -32,16 +32,13 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
 
 /// The models as a program of their own for a worker, with the profile of the page; the folder that it lies in.
 fn conformance() -> TaskResult<PathBuf> {
-    const WASM: &str = "wasm32-unknown-unknown";
     tools::wasm_opt()?;
-    let mut cargo = Command::new("cargo");
-    cargo.args(["build", "--profile", "page", "--features", "page", "--locked", "--bin", "conformance_web"]);
-    cargo.args(["--target", WASM]).current_dir(root());
-    process::run(&mut cargo, "cargo build")?;
-    let target = std::env::var_os("CARGO_TARGET_DIR").map_or(root().join("target"), PathBuf::from);
+    let mut cargo = process::cargo_command("build --profile page --features page --locked --bin conformance_web");
+    process::run(cargo.args(["--target", tools::WASM]), "cargo build")?;
+    let target = target_folder();
     let folder = target.join("conformance-web");
     let mut bindgen = tools::wasm_bindgen()?;
-    bindgen.arg(target.join(WASM).join("page/conformance_web.wasm"));
+    bindgen.arg(target.join(tools::WASM).join("page/conformance_web.wasm"));
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", "conformance", "--out-dir"]).arg(&folder);
     process::run(&mut bindgen, "wasm-bindgen")?;
     let program = folder.join("conformance_bg.wasm");

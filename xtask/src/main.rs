@@ -1,10 +1,9 @@
 //! The project's own commands: `cargo xtask serve`, `build`, `test` and the rest of [`HELP`].
 //!
-//! Nothing but the standard library, so that the first command of a newcomer starts within seconds.
+//! It has few dependencies, so that a newcomer's first command starts within seconds.
 
 mod bench_edit;
 mod bench_web;
-mod bindgen_cache;
 mod build;
 mod engines;
 mod new_algorithm;
@@ -54,11 +53,7 @@ type TaskResult<T = ()> = Result<T, Failure>;
 fn main() -> ExitCode {
     let mut arguments = std::env::args().skip(1);
     let command = arguments.next().unwrap_or_else(|| "help".to_owned());
-    let outcome = match bindgen_cache::replaced_program() {
-        Some(program) => bindgen_cache::run(program, &std::env::args().skip(1).collect::<Vec<_>>()),
-        None => run(&command, arguments.collect()),
-    };
-    match outcome {
+    match run(&command, arguments.collect()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(Failure(sentence)) => {
             eprintln!("xtask {command}: {sentence}");
@@ -93,4 +88,9 @@ fn root() -> PathBuf {
     // As the runner of a test program this is given the folder of that one's package, which may be the top itself.
     let package = PathBuf::from(package);
     package.ancestors().find(|folder| folder.join("xtask").is_dir()).expect("xtask lies inside the project").to_owned()
+}
+
+/// The folder that Cargo builds into.
+fn target_folder() -> PathBuf {
+    root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }

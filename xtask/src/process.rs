@@ -1,6 +1,6 @@
 //! Running other programs, and saying in words how it went.
 
-use crate::{Failure, TaskResult};
+use crate::{Failure, TaskResult, root};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,6 +10,13 @@ use std::time::Duration;
 pub fn run(command: &mut Command, what: &str) -> TaskResult {
     let status = command.status().map_err(|error| cannot_start(command, &error))?;
     if status.success() { Ok(()) } else { Err(format!("{what} failed; the reason stands above.").into()) }
+}
+
+/// Cargo, at the top of the project, with the words of this line as its arguments.
+pub fn cargo_command(line: &str) -> Command {
+    let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    command.args(line.split(' ')).current_dir(root());
+    command
 }
 
 /// Output of a command; `None` when it cannot be run or fails.

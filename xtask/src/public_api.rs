@@ -5,12 +5,11 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::process::Command;
 
 use serde_json::Value;
 
 use crate::options::Options;
-use crate::{Failure, TaskResult, process, root};
+use crate::{Failure, TaskResult, process, root, target_folder};
 
 const LIST: &str = "tests/public-api.txt";
 
@@ -61,14 +60,12 @@ fn public_items() -> TaskResult<BTreeSet<String>> {
 }
 
 fn documentation(package: &str) -> TaskResult<Value> {
-    let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    cargo.args(["rustdoc", "--quiet", "--locked", "--lib", "--package", package, "--"]);
+    let mut cargo = process::cargo_command(&format!("rustdoc --quiet --locked --lib --package {package} --"));
     cargo.args(["-Zunstable-options", "--output-format=json", "--document-hidden-items", "--cap-lints=allow"]);
     // Naming the crate keeps the build scripts of our dependencies from noticing, which would rebuild them.
     let name = package.replace('-', "_");
-    process::run(cargo.env("RUSTC_BOOTSTRAP", &name).current_dir(root()), "`cargo rustdoc`")?;
-    let target = std::env::var_os("CARGO_TARGET_DIR").map_or(root().join("target"), Into::into);
-    let file = target.join(format!("doc/{name}.json"));
+    process::run(cargo.env("RUSTC_BOOTSTRAP", &name), "`cargo rustdoc`")?;
+    let file = target_folder().join(format!("doc/{name}.json"));
     let text = fs::read(&file).map_err(|error| format!("{} cannot be read: {error}.", file.display()))?;
     serde_json::from_slice(&text).map_err(|error| format!("{} cannot be read: {error}.", file.display()).into())
 }

@@ -1,9 +1,9 @@
 //! `cargo xtask test`: every test there is, the quick ones first, up to the first that fails.
 
 use crate::options::Options;
-use crate::process::{run as run_command, spoken};
+use crate::process::{cargo_command, run as run_command, spoken};
 use crate::times::Kind;
-use crate::{Failure, TaskResult, engines, nginx, public_api, root, tools};
+use crate::{Failure, TaskResult, engines, nginx, public_api, root, target_folder, tools};
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::Command;
@@ -124,7 +124,7 @@ fn page_beside() -> TaskResult<JoinHandle<(bool, Duration)>> {
 
 /// What the build of the page prints, which would be lost among the output of the tests.
 fn page_log() -> PathBuf {
-    root().join("target/page-build.log")
+    target_folder().join("page-build.log")
 }
 
 fn this_program() -> TaskResult<PathBuf> {
@@ -133,12 +133,6 @@ fn this_program() -> TaskResult<PathBuf> {
 
 fn cargo(line: &str) -> TaskResult {
     run_command(&mut cargo_command(line), &format!("`cargo {line}`"))
-}
-
-fn cargo_command(line: &str) -> Command {
-    let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    command.args(line.split(' ')).current_dir(root());
-    command
 }
 
 /// Runs these native tests. Cargo starts each test program through `cargo xtask run-tests`, which notes the times.

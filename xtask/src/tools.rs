@@ -16,7 +16,7 @@ const CARGO_DENY: &str = "0.19.0";
 const BINARYEN: &str = "132";
 /// Least version of Node.js, for playwright-core.
 const NODE: u32 = 20;
-const WASM: &str = "wasm32-unknown-unknown";
+pub const WASM: &str = "wasm32-unknown-unknown";
 
 /// A program that Cargo builds from its published source.
 struct CargoTool {
@@ -56,7 +56,7 @@ fn cargo_tools() -> TaskResult<[CargoTool; 2]> {
             locked: false,
             or_newer: false,
             on_conda_forge: false,
-            optimized: &["walrus", "wasmparser", "wasm-encoder"],
+            optimized: &["leb128fmt", "walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
             usual: "1 to 2 minutes",
         },
     ])
@@ -210,7 +210,7 @@ impl CargoTool {
         cargo.env("CARGO_PROFILE_RELEASE_LTO", "off").env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
         cargo.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
         for package in self.optimized {
-            cargo.args(["--config", &format!("profile.release.package.{package}.opt-level=1")]);
+            cargo.args(["--config", &format!("profile.release.package.{package}.opt-level=2")]);
         }
         if *program == "wasm-bindgen" {
             // Only its test runner, which is left out, speaks TLS.

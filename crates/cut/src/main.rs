@@ -5,14 +5,14 @@
 //! tell what belongs to which part. The cut itself is [`wasm_split_cli_support`], and `src/ui/tools.rs` says where it
 //! goes.
 
-use std::collections::BTreeMap;
+mod texts;
+
 use std::error::Error;
 use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 use std::{env, fs};
 
-use orrery_gather::Atlas;
 use wasm_split_cli_support::{Options, transform};
 
 /// How the names of the program's files begin, after its name in Cargo.toml.
@@ -20,6 +20,10 @@ const PROGRAM: &str = "orrery-page";
 
 /// The environment variable that `cargo xtask build` sets when it has compiled the program with the feature `parts`.
 const CUT_VARIABLE: &str = "ORRERY_CUT";
+
+/// The environment variable that `cargo xtask serve` sets. Its page has no file with all texts, which every edit to a
+/// text would outdate.
+const SERVE_VARIABLE: &str = "ORRERY_SERVE";
 
 /// The page is small before it is fast. Functions in order of their names stand beside others that are made of the same
 /// generic one, where compression finds what repeats.
@@ -43,57 +47,32 @@ const STREAMING: &str = "WebAssembly.instantiateStreaming(src, imports)";
 const ANY_TYPE: &str =
     "src.then((answer) => answer.arrayBuffer()).then((bytes) => WebAssembly.instantiate(bytes, imports))";
 
-/// Folders with texts, beside the page.
-const TEXTS: [&str; 5] = ["explore", "labs", "lessons", "questions", "source"];
-
-/// The files that `embedded_text!` may name: a folder, and the end of their names.
-const EMBEDDED: [(&str, &str); 3] = [
-    ("static", ".css"),
-    ("docs", "language.md"),
-    ("crates/atlas/src/algorithms/atomic_commitment/two_phase_commit", "questions.json"),
-];
-
 type Done<T = ()> = Result<T, Box<dyn Error>>;
 
 fn main() -> Done {
+    if let Some(folder) = env::args_os().skip_while(|argument| argument != "--texts").nth(1) {
+        // `cargo xtask serve` asks for this after every edit.
+        let (source, folder) = (env::current_dir()?, PathBuf::from(folder));
+        texts::write_embedded(&source, &folder)?;
+        return texts::write(&source, &folder).map(drop);
+    }
     let folder =
         |name: &str| env::var_os(name).map(PathBuf::from).ok_or(format!("{name} is not set: Trunk calls this program"));
     let (source, staging) = (folder("TRUNK_SOURCE_DIR")?, folder("TRUNK_STAGING_DIR")?);
     let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
-    let atlas = Atlas::read(&source)?;
     let script = script(&staging)?;
     let mut programs = vec![staging.join(format!("{script}_bg.wasm"))];
     if env::var_os(CUT_VARIABLE).is_some() {
         programs.extend(cut(&source, &staging, &script, release)?);
     } else {
-        gather_embedded(&atlas, &source, &staging)?;
+        texts::write_embedded(&source, &staging)?;
     }
     if release {
         optimize(&programs)?;
     }
-    write_exercises(&atlas, &staging)?;
-    keep_only_rust(&staging.join("source"))?;
-    gather_texts(&staging)
-}
-
-/// Writes the questions and challenges from the algorithms' folders to where the page fetches them.
-fn write_exercises(atlas: &Atlas, staging: &Path) -> Done {
-    fs::create_dir_all(staging.join("questions"))?;
-    for (id, text) in atlas.questions()? {
-        fs::write(staging.join(format!("questions/{id}.json")), text)?;
-    }
-    Ok(fs::write(staging.join("lessons/challenges.json"), atlas.challenges()?)?)
-}
-
-/// Removes the texts that Trunk copied along with the algorithms' source code, so that they aren't published twice.
-fn keep_only_rust(folder: &Path) -> Done {
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        if path.is_dir() {
-            keep_only_rust(&path)?;
-        } else if path.extension().is_none_or(|extension| extension != "rs") {
-            fs::remove_file(path)?;
-        }
+    let texts = texts::write(&source, &staging)?;
+    if env::var_os(SERVE_VARIABLE).is_none() {
+        name_in_page(&staging, "texts", &texts::write_bundle(&texts, &staging)?)?;
     }
     Ok(())
 }
@@ -142,34 +121,6 @@ fn cut(source: &Path, staging: &Path, script: &str, release: bool) -> Done<Vec<P
     Ok(programs)
 }
 
-/// Writes all texts beside the program into one file as well, and its name into the page: `src/ui/browser/texts.rs`
-/// says why.
-fn gather_texts(staging: &Path) -> Done {
-    let mut texts = BTreeMap::new();
-    for folder in TEXTS {
-        gather(staging, &staging.join(folder), &mut texts)?;
-    }
-    let text = serde_json::to_string(&texts)?;
-    let name = format!("texts-{}.json", digest(text.as_bytes()));
-    fs::write(staging.join(&name), text)?;
-    name_in_page(staging, "texts", &name)
-}
-
-/// Writes the texts that a page that is being edited fetches instead of having them compiled in: see `src/embedded.rs`.
-fn gather_embedded(atlas: &Atlas, source: &Path, staging: &Path) -> Done {
-    let mut texts = BTreeMap::from(atlas.tables()?.map(|(name, table)| (name.to_owned(), table)));
-    for (folder, ending) in EMBEDDED {
-        for entry in fs::read_dir(source.join(folder))? {
-            let path = format!("{folder}/{}", entry?.file_name().to_string_lossy());
-            if path.ends_with(ending) {
-                let text = fs::read_to_string(source.join(&path))?;
-                texts.insert(path, text);
-            }
-        }
-    }
-    Ok(fs::write(staging.join("embedded.json"), serde_json::to_string(&texts)?)?)
-}
-
 /// Writes the name of a file into the page, as `<meta name="orrery:WHAT">`.
 fn name_in_page(staging: &Path, what: &str, name: &str) -> Done {
     let page = staging.join("index.html");
@@ -188,19 +139,6 @@ fn digest(bytes: &[u8]) -> String {
     let mut digest = DefaultHasher::new();
     digest.write(bytes);
     format!("{:016x}", digest.finish())
-}
-
-fn gather(staging: &Path, folder: &Path, texts: &mut BTreeMap<String, String>) -> Done {
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        if path.is_dir() {
-            gather(staging, &path, texts)?;
-        } else {
-            let name = path.strip_prefix(staging)?.to_string_lossy().replace('\\', "/");
-            texts.insert(name, fs::read_to_string(&path)?);
-        }
-    }
-    Ok(())
 }
 
 /// The name of the script that starts the program, without its ending.

@@ -1,6 +1,6 @@
 //! Texts beside the program: questions, lessons, concepts, source files.
 //!
-//! Each is fetched when somebody wants it. One more file has all of them (`crates/cut/src/main.rs` writes it); it is fetched
+//! Each is fetched when somebody wants it. One more file has all of them (`crates/cut/src/texts.rs` writes it); it is fetched
 //! once the page has been idle for a while, and from then on the page needs no connection.
 
 use std::cell::RefCell;

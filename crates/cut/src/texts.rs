@@ -1,0 +1,88 @@
+//! Writes the texts that the page fetches when it needs them: questions, lessons, labs, concepts, and source code.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use orrery_gather::Atlas;
+
+use crate::{Done, digest};
+
+/// Texts by their path in the page's folder.
+pub type Texts = BTreeMap<String, String>;
+
+/// The files and folders that are published as they are: where each is in the project, where it goes, and how the
+/// names of the wanted files end.
+const COPIED: [(&str, &str, &str); 6] = [
+    ("crates/atlas/src/algorithms", "source", ".rs"),
+    ("crates/core/src/sim/stack.rs", "source/stack.rs", ""),
+    ("src/explore/shipped", "explore", ""),
+    ("src/lab/shipped", "labs", ""),
+    ("src/lesson/shipped", "lessons", ""),
+    ("src/lesson/lectures.json", "lessons/lectures.json", ""),
+];
+
+/// The files that `embedded_text!` may name: a folder, and the end of their names.
+const EMBEDDED: [(&str, &str); 3] = [
+    ("static", ".css"),
+    ("docs", "language.md"),
+    ("crates/atlas/src/algorithms/atomic_commitment/two_phase_commit", "questions.json"),
+];
+
+/// Writes each text of the project in `source` to its own file in `page`, and returns them all.
+pub fn write(source: &Path, page: &Path) -> Done<Texts> {
+    let atlas = Atlas::read(source)?;
+    let mut texts = Texts::new();
+    for (from, to, ending) in COPIED {
+        read_into(&mut texts, &source.join(from), to, ending)?;
+    }
+    texts.extend(atlas.questions()?.into_iter().map(|(id, text)| (format!("questions/{id}.json"), text)));
+    texts.insert("lessons/challenges.json".to_owned(), atlas.challenges()?);
+    for (name, text) in &texts {
+        write_if_changed(&page.join(name), text)?;
+    }
+    Ok(texts)
+}
+
+/// Writes all texts into one more file, and returns its name. `src/ui/browser/texts.rs` says why.
+pub fn write_bundle(texts: &Texts, page: &Path) -> Done<String> {
+    let text = serde_json::to_string(texts)?;
+    let name = format!("texts-{}.json", digest(text.as_bytes()));
+    fs::write(page.join(&name), text)?;
+    Ok(name)
+}
+
+/// Writes the texts that a page that is being edited fetches instead of having them compiled in: see `src/embedded.rs`.
+pub fn write_embedded(source: &Path, page: &Path) -> Done {
+    let mut texts = Texts::from(Atlas::read(source)?.tables()?.map(|(name, table)| (name.to_owned(), table)));
+    for (folder, ending) in EMBEDDED {
+        read_into(&mut texts, &source.join(folder), folder, ending)?;
+    }
+    write_if_changed(&page.join("embedded.json"), &serde_json::to_string(&texts)?)
+}
+
+/// Adds a file, or the files in a folder and its subfolders, if their names end this way.
+fn read_into(texts: &mut Texts, path: &Path, name: &str, ending: &str) -> Done {
+    if path.is_dir() {
+        for entry in fs::read_dir(path)? {
+            let entry = entry?;
+            let file_name = entry.file_name().to_string_lossy().into_owned();
+            // Editors and file managers leave hidden files behind, which may not be text at all.
+            if !file_name.starts_with('.') {
+                read_into(texts, &entry.path(), &format!("{name}/{file_name}"), ending)?;
+            }
+        }
+    } else if name.ends_with(ending) {
+        let text = fs::read_to_string(path).map_err(|error| format!("{} cannot be read: {error}", path.display()))?;
+        texts.insert(name.to_owned(), text);
+    }
+    Ok(())
+}
+
+fn write_if_changed(file: &Path, text: &str) -> Done {
+    if fs::read(file).is_ok_and(|old| old == text.as_bytes()) {
+        return Ok(());
+    }
+    file.parent().map_or(Ok(()), fs::create_dir_all)?;
+    Ok(fs::write(file, text)?)
+}

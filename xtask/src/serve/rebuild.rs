@@ -1,0 +1,103 @@
+//! Brings the served page up to date after an edit.
+//!
+//! Trunk builds the page once. It would repeat every step after every edit, so from then on this module runs only the
+//! steps that are needed. The files have no digests in their names, so each one can be replaced by itself.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::SystemTime;
+
+use crate::process::{cannot_start, cargo_command};
+use crate::{Failure, TaskResult, root, target_folder, tools};
+
+/// The files that tell Trunk what to do.
+const TRUNK_SETTINGS: [&str; 2] = ["Trunk.toml", "index.html"];
+
+/// These ask the allocators of rustc and of wasm-bindgen for huge pages. Both programs touch hundreds of megabytes, and
+/// they would otherwise spend a sixth of their time on page faults.
+const HUGE_PAGES: [(&str, &str); 2] =
+    [("MALLOC_CONF", "thp:always,metadata_thp:always"), ("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")];
+
+pub struct Builder {
+    folder: PathBuf,
+    needs_trunk: bool,
+    /// When the program that is in the folder was compiled.
+    compiled_at: Option<SystemTime>,
+}
+
+impl Builder {
+    pub fn new(folder: PathBuf) -> Self {
+        Self { folder, needs_trunk: true, compiled_at: None }
+    }
+
+    /// Updates the page after these files have changed. A failure includes the output of the tool that failed.
+    pub fn update(&mut self, changed: &[PathBuf]) -> TaskResult {
+        self.needs_trunk |= changed.iter().any(|file| TRUNK_SETTINGS.iter().any(|name| file == Path::new(name)));
+        if self.needs_trunk {
+            let mut trunk = tools::trunk()?;
+            trunk.args(["build", "--filehash", "false", "--dist"]).arg(&self.folder);
+            run(trunk.env("ORRERY_SERVE", "1"), "trunk build")?;
+            (self.needs_trunk, self.compiled_at) = (false, compiled_at());
+            return Ok(());
+        }
+        changed.iter().try_for_each(|file| self.copy_if_static(file))?;
+        // Cargo knows best which files are compiled in, and it answers quickly if none of them has changed.
+        let mut cargo = cargo_command("build --quiet --bin orrery-page --features editing --target");
+        run(cargo.arg(tools::WASM), "cargo build")?;
+        if self.compiled_at != compiled_at() {
+            self.replace_program()?;
+            self.compiled_at = compiled_at();
+        }
+        let mut cut = cargo_command("run --quiet --package orrery-cut --profile tool -- --texts");
+        run(cut.arg(&self.folder), "gathering the texts")
+    }
+
+    fn copy_if_static(&self, file: &Path) -> TaskResult {
+        let (from, Ok(name)) = (root().join(file), file.strip_prefix("static")) else { return Ok(()) };
+        let to = self.folder.join(name);
+        if from.is_file() && to.parent().is_some_and(Path::is_dir) {
+            fs::copy(from, &to).map_err(|error| format!("{} cannot be written: {error}.", to.display()))?;
+        }
+        Ok(())
+    }
+
+    fn replace_program(&self) -> TaskResult {
+        // The files are written elsewhere first, so that the browser never gets half of one.
+        let staging = self.folder.with_extension("staging");
+        let mut bindgen = tools::wasm_bindgen()?;
+        bindgen.args(["--target=web", "--no-typescript", "--no-demangle", "--out-dir"]).arg(&staging).arg(program());
+        run(&mut bindgen, "wasm-bindgen")?;
+        for name in ["orrery-page.js", "orrery-page_bg.wasm"] {
+            let to = self.folder.join(name);
+            fs::rename(staging.join(name), &to)
+                .map_err(|error| format!("{} cannot be written: {error}.", to.display()))?;
+        }
+        Ok(())
+    }
+}
+
+fn program() -> PathBuf {
+    target_folder().join(tools::WASM).join("debug/orrery-page.wasm")
+}
+
+fn compiled_at() -> Option<SystemTime> {
+    fs::metadata(program()).and_then(|metadata| metadata.modified()).ok()
+}
+
+/// Runs a command and prints its error output as it comes. If the command fails, that output is kept for the page.
+fn run(command: &mut Command, what: &str) -> TaskResult {
+    if cfg!(target_os = "linux") {
+        command.envs(HUGE_PAGES.into_iter().filter(|(name, _)| std::env::var_os(name).is_none()));
+    }
+    let mut child = command.stderr(Stdio::piped()).spawn().map_err(|error| cannot_start(command, &error))?;
+    let mut output = String::new();
+    for line in child.stderr.take().into_iter().flat_map(|errors| BufReader::new(errors).lines().map_while(Result::ok))
+    {
+        eprintln!("{line}");
+        output += &format!("{line}\n");
+    }
+    let status = child.wait().map_err(|error| cannot_start(command, &error))?;
+    if status.success() { Ok(()) } else { Err(Failure(format!("{output}{what} failed; the reason is above."))) }
+}
