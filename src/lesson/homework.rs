@@ -129,6 +129,11 @@ impl Homework {
         Some(source.and_then(Homework::new).map(|homework| (homework, part)))
     }
 
+    /// Whether a text is the file of a lesson, even one that has errors.
+    pub(crate) fn is_file(text: &str) -> bool {
+        is_lesson_file(strip_bom(text).trim())
+    }
+
     /// The title and the code, as the table of grades shows them.
     pub fn label(&self) -> String {
         format!("{} (homework {})", self.lesson.title, self.code)

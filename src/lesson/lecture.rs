@@ -20,6 +20,7 @@ use thiserror::Error;
 
 use super::beat::Lesson;
 use super::packed::{PackedError, pack_link, unpack_link};
+use crate::model::strip_bom;
 use crate::question::QuestionRef;
 
 /// Beginning of the fragment that holds a lecture.
@@ -118,7 +119,7 @@ impl Lecture {
             return Err(LectureError::LongFile);
         }
         let lecture: Lecture =
-            serde_json::from_str(text).map_err(|error| LectureError::Json { problem: error.to_string() })?;
+            serde_json::from_str(strip_bom(text)).map_err(|error| LectureError::Json { problem: error.to_string() })?;
         lecture.validate()
     }
 
@@ -142,9 +143,8 @@ impl Lecture {
             #[serde(rename = "steps")]
             _steps: IgnoredAny,
         }
-        text.len() <= MAX_FILE_BYTES
-            && text.trim_start().starts_with('{')
-            && serde_json::from_str::<LectureProbe>(text).is_ok()
+        let text = strip_bom(text);
+        text.trim_start().starts_with('{') && serde_json::from_str::<LectureProbe>(text).is_ok()
     }
 
     pub fn is_link(text: &str) -> bool {

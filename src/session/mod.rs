@@ -145,8 +145,8 @@ pub(crate) use page::speaker::SpeakerNotes;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use questions::exercise::MAX_SENTENCE_CHARS;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use work::actions::FileRequest;
+pub(crate) use update::storage::{connect_store, save_changes};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use work::autosave::{connect_store, save_changes};
+pub(crate) use work::actions::FileRequest;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use work::view::{ItemList, ItemRow, StoreStatus};

@@ -3,21 +3,48 @@
 //! A feature, such as the search for bugs or the drawing of a run, sees what is shown and changes itself. Whatever else
 //! is to happen it returns.
 
+use std::rc::Rc;
+
 use crate::document::{Density, Exercise, OpenedDocument};
 use crate::explore::Glossary;
+use crate::model::ProcessId;
+use crate::question::{Question, QuestionRef};
+use crate::scene::draw::theme::Theme;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::timestamps::TimestampKind;
-use crate::session::message::{Input, Panel, SessionMessage};
+use crate::session::lecture::presentation::Presentation;
+use crate::session::message::{
+    ChallengeContinuation, Continuation, Input, LectureContinuation, LessonContinuation, Panel, SessionMessage,
+    WriteContinuation,
+};
+use crate::session::questions::draft::QuestionDraft;
+use crate::session::run::policy::{Guide, Waiting};
 use crate::session::shown::Shown;
 use crate::sim::Plan;
+use crate::trace::Decision;
 
-/// Response of a tool to a message: changes that the session makes in their order, then a notice.
+/// What is to happen after a feature has handled a message.
+///
+/// None of it has happened yet when the feature returns. To see the result, a feature adds a [`Continuation`].
 #[derive(Default)]
+#[must_use]
 pub(super) struct Response {
-    pub changes: Vec<SessionChange>,
-    pub notice: Option<Notice>,
-    /// Messages that are handled last, in their order.
-    pub follow_ups: Vec<FollowUp>,
+    /// The session finishes each effect, with everything that it causes, before it starts the next one.
+    pub effects: Vec<Effect>,
+}
+
+/// One thing that a response asks for.
+pub(super) enum Effect {
+    Change(SessionChange),
+    Notice(Notice),
+    /// A private message, usually to the feature that has responded.
+    Continue(Continuation),
+    /// A message that goes straight to its feature, as part of the message that caused it.
+    Forward(SessionMessage),
+    /// Like `Forward`, but it also clears the notice and announces where the playhead has moved.
+    Apply(SessionMessage),
+    /// A message that goes through every step, as if the user had sent it.
+    Send(Input),
 }
 
 /// Change of the session that a tool asks for, because it changes only itself.
@@ -44,35 +71,145 @@ pub(super) enum SessionChange {
     LeaveQuestion,
     SetGlossary(Glossary),
     SetDensity(Density),
+    /// Opens the text of a file like `OpenDocument`, but doesn't record ahead or close the panel.
+    ReadDocument(String),
+    /// Replaces the run in a way that Undo takes back. With `extends_last_edit`, it adds no undo step of its own.
+    ReplaceRun {
+        run: Box<Shown>,
+        extends_last_edit: bool,
+    },
+    /// Makes these moves in order, and stops at the first one that is refused.
+    Replay(Vec<Decision>),
+    Playback(PlaybackChange),
+    Question(QuestionChange),
+    View(ViewChange),
+    SetGuide(Guide),
+    SetWaiting(Waiting),
+    /// Removes the notice unless it reports a refusal.
+    DismissInformation,
+}
+
+/// A change to the playhead, or to how far the run is recorded.
+pub(super) enum PlaybackChange {
+    SetPlaying(bool),
+    /// Goes to this event, or without a notice to the last one that is recorded.
+    JumpTo(u32),
+    /// Pauses at this event, which playback has just reached or passed.
+    StopAt(u32),
+    /// Plays on to this event, and stops there.
+    PlayUntil(u32),
+    /// Records the run up to and including this event.
+    RecordThrough(u32),
+    RecordAhead,
+}
+
+/// A change to the question that is asked about the run.
+pub(super) enum QuestionChange {
+    /// Opens the scenario of a question, and asks it there.
+    Open(QuestionRef),
+    /// Asks this question about the shown run.
+    Ask(Rc<Question>),
+    /// Goes to the user's own question with this index.
+    GoToOwn(u16),
+    /// Highlights the answers, or reveals the right one if they are highlighted already.
+    FrameOrReveal,
+    /// Plays on to the deciding event without an answer.
+    Reveal,
+    /// Treats the question as answered, and plays its turn.
+    PlayTurn,
+    /// Lets the question take its next phase if the playhead has reached it.
+    Refresh,
+    /// Puts an unfinished question into the form.
+    Edit(Box<QuestionDraft>),
+}
+
+/// A change to how the run is shown.
+pub(super) enum ViewChange {
+    SetPresentation(Option<Presentation>),
+    SetTheme(Theme),
+    HideTimestamps,
+    /// Replaces the notes on events.
+    SetNotes(Vec<(u32, String)>),
+    /// Lets the cut pass this process after this many of its events.
+    MoveCut(ProcessId, u32),
+    SelectLine(Option<u16>),
+    SetExplained(Option<u8>),
+}
+
+/// Lets each kind of change and continuation stand for a response that has only that effect.
+macro_rules! responses {
+    ($($kind:ident => $effect:ident $(($group:path))?,)*) => {
+        $(impl From<$kind> for Response {
+            fn from(value: $kind) -> Response {
+                $(let value = $group(value);)?
+                Response { effects: vec![Effect::$effect(value)] }
+            }
+        })*
+    };
+}
+
+responses! {
+    SessionChange => Change,
+    PlaybackChange => Change(SessionChange::Playback),
+    QuestionChange => Change(SessionChange::Question),
+    ViewChange => Change(SessionChange::View),
+    Notice => Notice,
+    Continuation => Continue,
+    LessonContinuation => Continue(Continuation::Lesson),
+    ChallengeContinuation => Continue(Continuation::Challenge),
+    LectureContinuation => Continue(Continuation::Lecture),
+    WriteContinuation => Continue(Continuation::Write),
+}
+
+impl<Part: Into<Response>> From<Option<Part>> for Response {
+    fn from(part: Option<Part>) -> Response {
+        part.map_or_else(Response::default, Into::into)
+    }
 }
 
 impl Response {
     pub fn with_changes(changes: impl Into<Vec<SessionChange>>) -> Response {
-        Response { changes: changes.into(), ..Response::default() }
+        Response { effects: changes.into().into_iter().map(Effect::Change).collect() }
+    }
+
+    /// Begins a response with a change or a continuation.
+    pub fn of(first: impl Into<Response>) -> Response {
+        first.into()
+    }
+
+    /// Adds a change, a continuation, or a whole response after the effects so far.
+    pub fn and(mut self, next: impl Into<Response>) -> Response {
+        self.effects.extend(next.into().effects);
+        self
+    }
+
+    /// Forwards a message to its feature.
+    pub fn forward(message: impl Into<SessionMessage>) -> Response {
+        Response::default().then(message)
     }
 
     /// Tells the person something.
     pub fn notify(text: String) -> Response {
-        Response { notice: Some(Notice { text, bad: false }), ..Response::default() }
+        Notice { text, bad: false }.into()
     }
 
     /// Tells the person why something was not done.
     pub fn refuse(text: String) -> Response {
-        Response { notice: Some(Notice { text, bad: true }), ..Response::default() }
+        Notice { text, bad: true }.into()
     }
 
     /// Adds a message that is forwarded after the changes.
     pub fn then(mut self, message: impl Into<SessionMessage>) -> Response {
-        self.follow_ups.push(FollowUp::Forward(message.into()));
+        self.effects.push(Effect::Forward(message.into()));
         self
     }
 
     pub fn apply(message: SessionMessage) -> Response {
-        Response { follow_ups: vec![FollowUp::Apply(message)], ..Response::default() }
+        Response { effects: vec![Effect::Apply(message)] }
     }
 
     pub fn send(input: impl Into<Input>) -> Response {
-        Response { follow_ups: vec![FollowUp::Send(input.into())], ..Response::default() }
+        Response { effects: vec![Effect::Send(input.into())] }
     }
 }
 
@@ -82,14 +219,4 @@ pub struct Notice {
     pub text: String,
     /// Whether something was refused or went wrong, rather than merely being told.
     pub bad: bool,
-}
-
-/// A message that a feature sends in response to another one. This is how it reaches a feature that it may not use.
-pub(super) enum FollowUp {
-    /// Goes straight to its feature, as part of the message that caused it.
-    Forward(SessionMessage),
-    /// Also clears the notice, and announces where the playhead has moved.
-    Apply(SessionMessage),
-    /// Goes through every step, as if the user had sent it.
-    Send(Input),
 }

@@ -210,7 +210,7 @@ impl Session {
     }
 }
 
-/// The features of a session, borrowed apart from its [`Stage`], so that one of them can drive the run.
+/// The features of a session, borrowed apart from its [`Stage`], so that one of them can change while it reads the run.
 pub(super) struct Features<'a> {
     pub explore: &'a mut Explore,
     pub checks: &'a mut CheckPanel,

@@ -9,37 +9,31 @@ use crate::session::analysis::compare::update_comparison;
 use crate::session::analysis::explanation::{explain_next_violation, toggle_explanation};
 use crate::session::events::causality::update_causality;
 use crate::session::interfere::split::update_split;
+use crate::session::lecture::edit::StepSources;
 use crate::session::message::{CausalityMessage, Input, LabMessage, LessonMessage, SessionMessage};
 use crate::session::questions::draft::set_draft_ending;
 use crate::session::questions::exercise::update_exercise;
-use crate::session::session::Session;
+use crate::session::response::Response;
+use crate::session::session::{Features, Session};
 use crate::session::setup::plan::set_field;
 use crate::session::setup::script::edit_script;
+use crate::session::shown::Shown;
+use crate::session::update::storage::update_work;
 use crate::session::view::arena::update_arena;
 use crate::session::view::lens::update_lens;
 use crate::session::view::options::update_view;
 use crate::session::watch::changed::notify_change_outcome;
-use crate::session::work::actions::update_work;
-use crate::session::work::autosave::follow_message;
 use crate::{catalog, document, explore};
 
-const ALL_TOOLS: Tools = Tools {
-    apply: dispatch_to_tool,
-    handle: dispatch_input,
-    after_message: refresh_tools,
-    resume_lesson: Session::resume_pending_lesson,
-};
+const ALL_TOOLS: Tools = Tools { handle: dispatch_input, after_message: refresh_tools };
 
 /// Entry points into the code of the tools.
 #[derive(Clone, Copy)]
 struct Tools {
-    apply: fn(&mut Session, SessionMessage),
-    /// Handles a message that isn't a released one.
+    /// Hands a message to its tool.
     handle: fn(&mut Session, Input),
     /// After any message: lessons and challenges judge what was done.
     after_message: fn(&mut Session, &SessionMessage),
-    /// After a file has arrived: a lesson may have been waiting for it.
-    resume_lesson: fn(&mut Session),
 }
 
 thread_local! {
@@ -59,24 +53,16 @@ pub fn has_algorithm(id: &str) -> bool {
     catalog::find(id).is_some()
 }
 
-/// Applies a message that needs the tools, or refuses it while they are not loaded.
-pub(super) fn apply(session: &mut Session, message: SessionMessage) {
-    match TOOLS.get() {
-        Some(tools) => (tools.apply)(session, message),
-        None => refuse_until_loaded(session),
-    }
+pub(super) fn are_loaded() -> bool {
+    TOOLS.get().is_some()
 }
 
-/// Like [`apply`], for a message that isn't a released one.
+/// Handles a message that needs the tools, or refuses it while they are not loaded.
 pub(super) fn handle(session: &mut Session, input: Input) {
     match TOOLS.get() {
         Some(tools) => (tools.handle)(session, input),
-        None => refuse_until_loaded(session),
+        None => session.stage().refuse("This part of the page has not arrived yet: try again in a moment.".to_owned()),
     }
-}
-
-fn refuse_until_loaded(session: &mut Session) {
-    session.stage().refuse("This part of the page has not arrived yet: try again in a moment.".to_owned());
 }
 
 /// Lets the tools react to any message. Does nothing before they are loaded, when no lesson or challenge can be open.
@@ -86,29 +72,30 @@ pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
     }
 }
 
-/// Continues a lesson that was waiting for a file. Before the tools are loaded, no lesson can be waiting.
-pub(super) fn resume_lesson(session: &mut Session) {
-    if let Some(tools) = TOOLS.get() {
-        (tools.resume_lesson)(session);
-    }
-}
-
 fn refresh_tools(session: &mut Session, message: &SessionMessage) {
-    follow_message(session, message);
+    ask(session, |features, shown| features.work.follow_message(message, shown));
+    notify_change_outcome(&mut session.stage(), message);
+    ask(session, |features, shown| features.lectures.continue_lecture_after(message, shown, features.learning));
+    ask(session, |features, shown| features.learning.regrade_lesson(message, shown));
+    ask(session, |features, shown| features.challenges.rejudge_challenge(message, shown));
     let (stage, features) = &mut session.parts();
-    notify_change_outcome(stage, message);
-    features.lectures.continue_lecture_after(message, stage, features.learning);
-    features.learning.regrade_lesson(message, stage);
-    features.challenges.rejudge_challenge(message, stage, features.learning);
     features.labs.refresh_too_late(stage);
     features.explore.drop_stale_lab_moves(stage);
     session.pass_on_run_changes();
 }
 
+/// Shows the run to a feature, and carries out its response.
+fn ask(session: &mut Session, feature: impl FnOnce(&mut Features<'_>, &Shown) -> Response) {
+    let (stage, features) = &mut session.parts();
+    let response = feature(features, stage);
+    session.respond(response);
+}
+
 fn dispatch_input(session: &mut Session, input: Input) {
     let (stage, features) = &mut session.parts();
     let response = match input {
-        Input::Released(message) => return session.update(message),
+        Input::Released(message) => return dispatch_to_tool(session, message),
+        Input::FileArrived => return session.resume_pending_lesson(),
         Input::PlayOnTo(text) => {
             set_draft_ending(stage, text);
             return features.work.questions.save(None, stage);
@@ -142,16 +129,17 @@ fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
             return session.on_lesson_loaded(&id, text.as_deref());
         }
 
-        // These features drive the run, step by step.
-        SessionMessage::Lesson(message) => return features.learning.update(message, stage),
-        SessionMessage::Challenge(message) => return features.challenges.update(message, stage, features.learning),
+        // These only read the run, and return what should happen.
+        SessionMessage::Lesson(message) => features.learning.update(message, stage),
+        SessionMessage::Challenge(message) => features.challenges.update(message, stage, features.learning),
         SessionMessage::Lecture(message) => {
-            return features.lectures.update(message, stage, features.learning, features.drawing);
+            let (learning, drawing) = (&*features.learning, &*features.drawing);
+            let sources =
+                StepSources { learning, drawing, undo_stack: stage.undo_stack, shares_undone: *stage.shares_undone };
+            features.lectures.update(message, stage, &sources)
         }
         SessionMessage::Present(message) => features.lectures.update_presentation(message, stage, features.learning),
-        SessionMessage::Write(message) => features.writing.update(message, stage, features.learning, features.checks),
-
-        // These only read the run, and return what should happen.
+        SessionMessage::Write(message) => features.writing.update(message, stage, features.learning),
         SessionMessage::Keymap(message) => stage.view.keymap.update(message),
         SessionMessage::Explore(message) => features.explore.update(message, stage),
         SessionMessage::Lab(LabMessage::Search(moves)) => features.explore.open_lab_search(moves),
@@ -165,8 +153,7 @@ fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
             let response = features.checks.update(message, stage);
             session.respond(response);
             // The search may be one that the editor has started.
-            let (stage, features) = &mut session.parts();
-            return features.writing.open_found_bug(stage, features.checks);
+            return ask(session, |features, shown| features.writing.open_found_bug(shown, features.checks));
         }
 
         SessionMessage::Playback(_)

@@ -433,9 +433,8 @@ impl CheckPanel {
     /// Opens the same schedule with all rules kept, up to where none of its steps is possible any more.
     fn restore_rule(&self, goal: usize) -> Response {
         let restored = self.last.as_ref().and_then(|check| check.replay_with_all_rules(goal));
-        restored.map_or_else(Response::default, |restored| Response {
-            changes: open_document(&restored.document, None).changes,
-            ..Response::notify(restored.sentence)
+        restored.map_or_else(Response::default, |restored| {
+            open_document(&restored.document, None).and(Response::notify(restored.sentence))
         })
     }
 

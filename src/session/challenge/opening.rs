@@ -10,11 +10,10 @@ use crate::lesson::{
 use crate::session::Phase;
 use crate::session::challenge::follow::reveal_impossible;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{ChallengeMessage, Panel};
+use crate::session::message::{ChallengeContinuation, ChallengeMessage, LessonContinuation, Panel, PlaybackMessage};
+use crate::session::response::{Response, SessionChange};
 use crate::session::run::policy::Guide;
-use crate::session::run::stage::Stage;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
-use crate::session::watch::marks::next_milestone;
 use crate::sim::Plan;
 use crate::trace::{BranchTree, Decision};
 
@@ -75,82 +74,64 @@ impl Challenges {
     pub(in crate::session) fn update(
         &mut self,
         message: ChallengeMessage,
-        stage: &mut Stage<'_>,
-        learning: &mut Learning,
-    ) {
-        match message {
-            ChallengeMessage::ShowList(is_listed) => {
+        shown: &Shown,
+        learning: &Learning,
+    ) -> Response {
+        let current = self.open.as_ref().map(|open| (open.index, open.attempt.is_rule_off));
+        match (message, current) {
+            (ChallengeMessage::ShowList(is_listed), _) => {
                 self.is_list_shown = is_listed;
                 // Allow another fetch: the network may be back.
-                stage.waiting.failed_lesson_files.remove(CHALLENGES_FILE_ID);
-                (stage.view.panel, stage.playback.playing) = (Panel::Learn, false);
+                let mut waiting = shown.waiting.clone();
+                waiting.failed_lesson_files.remove(CHALLENGES_FILE_ID);
+                Response::of(SessionChange::SetWaiting(waiting)).and(SessionChange::ShowPanel(Panel::Learn))
             }
-            ChallengeMessage::Open(index) => self.begin_challenge(usize::from(index), false, stage, learning),
-            ChallengeMessage::OpenLink(link) => self.open_challenge_link(link, stage, learning),
-            ChallengeMessage::Next => self.begin_next_challenge(stage, learning),
-            message => {
-                let Some(open) = self.open.clone() else {
-                    return stage.refuse("No challenge is open.".to_owned());
-                };
-                match message {
-                    ChallengeMessage::Restart => {
-                        self.begin_challenge(open.index, open.attempt.is_rule_off, stage, learning)
-                    }
-                    ChallengeMessage::WithoutRule => self.begin_challenge(open.index, true, stage, learning),
-                    ChallengeMessage::Solve => self.solve_challenge(open.index, stage, learning),
-                    ChallengeMessage::GiveUp => self.give_up_challenge(&open, stage, learning),
-                    _ => {
-                        if let Some(open) = self.open.as_mut().filter(|_| stage.is_in_challenge()) {
-                            open.shows_hint = !open.shows_hint;
-                        }
-                    }
+            (ChallengeMessage::Open(index), _) => self.begin_challenge(usize::from(index), false),
+            (ChallengeMessage::OpenLink(link), _) => self.open_challenge_link(link, shown),
+            (ChallengeMessage::Next, _) => self.begin_next_challenge(shown, learning),
+            (_, None) => Response::refuse("No challenge is open.".to_owned()),
+            (ChallengeMessage::Restart, Some((index, is_rule_off))) => self.begin_challenge(index, is_rule_off),
+            (ChallengeMessage::WithoutRule, Some((index, _))) => self.begin_challenge(index, true),
+            (ChallengeMessage::GiveUp, Some((index, false))) if self.list()[index].impossible.is_some() => {
+                self.open.as_mut().filter(|_| shown.is_in_challenge()).map(reveal_impossible).into()
+            }
+            (ChallengeMessage::GiveUp | ChallengeMessage::Solve, Some((index, _))) => self.solve_challenge(index),
+            (ChallengeMessage::ToggleHint, Some(_)) => {
+                if let Some(open) = self.open.as_mut().filter(|_| shown.is_in_challenge()) {
+                    open.shows_hint = !open.shows_hint;
                 }
+                Response::default()
             }
         }
     }
 
-    /// Opens the link that arrived before the file of challenges was loaded.
-    pub(in crate::session) fn open_pending_challenge(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
-        if let Some(link) = stage.waiting.pending_link.take() {
-            self.open_challenge_link(link, stage, learning);
-        }
-    }
-
-    fn open_challenge_link(&mut self, link: String, stage: &mut Stage<'_>, learning: &mut Learning) {
+    fn open_challenge_link(&mut self, link: String, shown: &Shown) -> Response {
         if self.list().is_empty() {
             // The file of challenges is fetched and awaited like that of a lesson.
-            stage.waiting.failed_lesson_files.remove(CHALLENGES_FILE_ID);
-            stage.waiting.pending_beat = Some((CHALLENGES_FILE_ID.to_owned(), None));
-            stage.waiting.pending_link = Some(link);
-            return;
+            let mut waiting = shown.waiting.clone();
+            waiting.failed_lesson_files.remove(CHALLENGES_FILE_ID);
+            waiting.pending_beat = Some((CHALLENGES_FILE_ID.to_owned(), None));
+            waiting.pending_link = Some(link);
+            return SessionChange::SetWaiting(waiting).into();
         }
         let attempt = match Attempt::from_link(&link) {
             Ok(attempt) => attempt,
-            Err(error) => return stage.refuse(format!("Not opened: {error}.")),
+            Err(error) => return Response::refuse(format!("Not opened: {error}.")),
         };
-        let challenges = self.list().clone();
-        match challenges.iter().position(|challenge| challenge.id == attempt.challenge) {
+        match self.list().iter().position(|challenge| challenge.id == attempt.challenge) {
             Some(index) => {
-                self.begin_challenge(index, attempt.is_rule_off, stage, learning);
-                self.replay_attempt(&attempt.decisions, stage, learning);
+                self.begin_challenge(index, attempt.is_rule_off).and(ChallengeContinuation::Replay(attempt.decisions))
             }
-            None => stage.refuse("Not opened: there is no such challenge.".to_owned()),
+            None => Response::refuse("Not opened: there is no such challenge.".to_owned()),
         }
     }
 
-    fn begin_challenge(&mut self, index: usize, without_rule: bool, stage: &mut Stage<'_>, learning: &mut Learning) {
-        if let Err(error) = self.try_begin_challenge(index, without_rule, stage, learning) {
-            stage.refuse(format!("This challenge cannot begin: {error}."));
-        }
+    fn begin_challenge(&mut self, index: usize, without_rule: bool) -> Response {
+        self.try_begin_challenge(index, without_rule)
+            .unwrap_or_else(|error| Response::refuse(format!("This challenge cannot begin: {error}.")))
     }
 
-    fn try_begin_challenge(
-        &mut self,
-        index: usize,
-        without_rule: bool,
-        stage: &mut Stage<'_>,
-        learning: &mut Learning,
-    ) -> Result<(), String> {
+    fn try_begin_challenge(&mut self, index: usize, without_rule: bool) -> Result<Response, String> {
         let challenges = self.list().clone();
         let challenge = challenges.get(index).ok_or("there is no such challenge")?;
         let without_rule = without_rule && challenge.impossible.is_some();
@@ -162,10 +143,6 @@ impl Challenges {
         // What was tried before the rule was left out says nothing of what can be done now.
         let previous = self.open.take();
         let previous = previous.filter(|open| open.index == index && open.attempt.is_rule_off == without_rule);
-        stage.open_run(shown);
-        stage.guide = Guide::Challenge;
-        learning.open = None;
-        (stage.view.density, stage.view.panel) = (Density::Simple, Panel::None);
         let attempt = Attempt { challenge: challenge.id.clone(), is_rule_off: without_rule, decisions: Vec::new() };
         self.open = Some(OpenChallenge {
             index,
@@ -182,42 +159,31 @@ impl Challenges {
             remark: None,
             failed_attempts: previous.map_or_else(Vec::new, |open| open.failed_attempts),
         });
-        Ok(())
+        Ok(Response::of(SessionChange::OpenRun(Box::new(shown)))
+            .and(SessionChange::SetGuide(Guide::Challenge))
+            .and(LessonContinuation::Close)
+            .and(SessionChange::SetDensity(Density::Simple))
+            .and(SessionChange::SetPanel(Panel::None)))
     }
 
     /// Plays a shortest solution from where the person begins.
-    fn solve_challenge(&mut self, index: usize, stage: &mut Stage<'_>, learning: &mut Learning) {
-        self.begin_challenge(index, true, stage, learning);
+    fn solve_challenge(&mut self, index: usize) -> Response {
         let solution = self.list().get(index).map(|challenge| challenge.solution.clone());
-        self.replay_attempt(&solution.unwrap_or_default(), stage, learning);
-        stage.toggle_play(next_milestone);
-        if let Some(mut open) = self.take_challenge(stage) {
-            self.advance_challenge(&mut open, stage, learning);
-            self.open = Some(open);
-        }
-    }
-
-    fn give_up_challenge(&mut self, open: &OpenChallenge, stage: &mut Stage<'_>, learning: &mut Learning) {
-        let is_impossible = self.list()[open.index].impossible.is_some();
-        if is_impossible && !open.attempt.is_rule_off {
-            if let Some(mut open) = self.take_challenge(stage) {
-                reveal_impossible(stage, learning, &mut open);
-                self.open = Some(open);
-            }
-        } else {
-            self.solve_challenge(open.index, stage, learning);
-        }
+        self.begin_challenge(index, true)
+            .and(ChallengeContinuation::Replay(solution.unwrap_or_default()))
+            .then(PlaybackMessage::TogglePlay)
+            .and(ChallengeContinuation::Advance)
     }
 
     /// Begins the next unsolved challenge, or shows the list if there is none.
-    fn begin_next_challenge(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
+    fn begin_next_challenge(&mut self, shown: &Shown, learning: &Learning) -> Response {
         let (count, first_index) = (self.list().len(), self.open.as_ref().map_or(0, |open| open.index + 1));
         let next = (first_index..count)
             .chain(0..first_index.saturating_sub(1))
             .find(|index| !self.has_solved(*index, learning));
         match next {
-            Some(index) => self.begin_challenge(index, false, stage, learning),
-            None => self.update(ChallengeMessage::ShowList(true), stage, learning),
+            Some(index) => self.begin_challenge(index, false),
+            None => self.update(ChallengeMessage::ShowList(true), shown, learning),
         }
     }
 
@@ -234,9 +200,10 @@ impl Challenges {
         shown.waiting.pending_link.as_deref().or(open_link).filter(|link| !link.is_empty())
     }
 
-    /// Takes out the open challenge if its run is shown, so that it can change while it is judged. The caller puts
-    /// it back.
-    pub(super) fn take_challenge(&mut self, shown: &Shown) -> Option<OpenChallenge> {
-        self.open.take_if(|_| shown.is_in_challenge())
+    /// The open challenge and its definition, if its run is shown.
+    pub(super) fn shown_challenge(&mut self, shown: &Shown) -> Option<(&mut OpenChallenge, &Challenge)> {
+        let open = self.open.as_mut().filter(|_| shown.is_in_challenge())?;
+        let challenge = self.list.get()?.get(open.index)?;
+        Some((open, challenge))
     }
 }

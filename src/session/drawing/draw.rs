@@ -253,11 +253,10 @@ impl DrawingPanel {
             DrawMessage::Clear => self.answers = Map::new(),
             DrawMessage::Step => return self.open_as_run(),
             DrawMessage::Ask => {
-                let mut response = self.open_as_run();
-                response
-                    .changes
-                    .extend([SessionChange::SetDensity(Density::Tools), SessionChange::ShowPanel(Panel::Exercise)]);
-                return response;
+                return self
+                    .open_as_run()
+                    .and(SessionChange::SetDensity(Density::Tools))
+                    .and(SessionChange::ShowPanel(Panel::Exercise));
             }
         }
         Response::default()

@@ -72,7 +72,7 @@ impl DrawingPanel {
             DrawMessage::Blanks(blanks),
         ];
         for message in messages {
-            self.update(message, shown);
+            _ = self.update(message, shown);
         }
         // The link has no answers, so they come from the last time that the user worked on this worksheet.
         let sheet = SavedDrawing::of(self);

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use crate::lesson::Lecture;
-use crate::session::drawing::draw::DrawingPanel;
+use crate::session::lecture::edit::StepSources;
 use crate::session::lecture::place::{PausedLecture, RunIdentity, StepProgress};
 use crate::session::lecture::votes::Votes;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{LectureId, LectureMessage, Panel};
-use crate::session::run::stage::Stage;
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
 /// Lecture that is being given. A slide with its question precedes the steps, and one with its takeaway follows them.
@@ -88,35 +88,35 @@ impl LectureLibrary {
     pub(in crate::session) fn update(
         &mut self,
         message: LectureMessage,
-        stage: &mut Stage<'_>,
-        learning: &mut Learning,
-        drawing: &DrawingPanel,
-    ) {
+        shown: &Shown,
+        sources: &StepSources<'_>,
+    ) -> Response {
         match message {
             LectureMessage::Loaded(text) => {
                 let all = text.map(|text| Lecture::read_all(&text)).unwrap_or_default();
                 self.has_load_failed = all.is_empty();
                 self.shipped = all;
+                Response::default()
             }
-            LectureMessage::RestoreSaved(text) => self.own = Lecture::read_all(&text),
-            LectureMessage::Import(text) => self.import_lecture(&text, stage),
+            LectureMessage::RestoreSaved(text) => {
+                self.own = Lecture::read_all(&text);
+                Response::default()
+            }
+            LectureMessage::Import(text) => self.import_lecture(&text),
             LectureMessage::Select(lecture_id) => {
                 self.selected = lecture_id;
-                stage.view.panel = Panel::Learn;
+                SessionChange::SetPanel(Panel::Learn).into()
             }
-            LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id, learning) {
-                Some(lecture) => self.present_lecture(
-                    OpenLecture::new(Rc::new(lecture), 0),
-                    self.wants_notes_window(stage),
-                    stage,
-                    learning,
-                ),
-                None => stage.refuse("This lecture is not here. Learn lists those that are.".to_owned()),
+            LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id, sources.learning) {
+                Some(lecture) => {
+                    self.present_lecture(OpenLecture::new(Rc::new(lecture), 0), self.wants_notes_window(shown), shown)
+                }
+                None => Response::refuse("This lecture is not here. Learn lists those that are.".to_owned()),
             },
-            LectureMessage::Resume => self.resume_lecture(stage, learning),
-            LectureMessage::AddVotes(answer, by) => self.add_votes(answer, by, stage),
-            LectureMessage::VoteAgain => self.vote_again(stage),
-            message => self.edit_lecture(message, stage, learning, drawing),
+            LectureMessage::Resume => self.resume_lecture(shown),
+            LectureMessage::AddVotes(answer, by) => self.add_votes(answer, by, shown),
+            LectureMessage::VoteAgain => self.vote_again(shown),
+            message => self.edit_lecture(message, shown, sources),
         }
     }
 
@@ -133,25 +133,27 @@ impl LectureLibrary {
         shown.view.panel == Panel::Learn && self.shipped.is_empty() && !self.has_load_failed
     }
 
-    pub(in crate::session) fn import_lecture(&mut self, text: &str, stage: &mut Stage<'_>) {
-        let parsed = if Lecture::is_link(text) { Lecture::from_link(text) } else { Lecture::read(text) };
+    pub(in crate::session) fn import_lecture(&mut self, text: &str) -> Response {
+        let parsed = if Lecture::is_link(text) && !Lecture::is_file(text) {
+            Lecture::from_link(text)
+        } else {
+            Lecture::read(text)
+        };
         match parsed {
             Ok(lecture) => {
-                self.add_own_lecture(lecture, stage);
-                stage.notify("The lecture is among yours now.".to_owned());
+                self.add_own_lecture(lecture).and(Response::notify("The lecture is among yours now.".to_owned()))
             }
-            Err(error) => stage.refuse(format!("Not opened: {error}.")),
+            Err(error) => Response::refuse(format!("Not opened: {error}.")),
         }
     }
 
     /// Puts a lecture at the beginning of the person's own, and shows its steps.
-    pub(in crate::session) fn add_own_lecture(&mut self, lecture: Lecture, stage: &mut Stage<'_>) {
+    pub(in crate::session) fn add_own_lecture(&mut self, lecture: Lecture) -> Response {
         self.own.retain(|own| *own != lecture);
         self.own.insert(0, lecture);
         self.selected = Some(LectureId::Own(0));
         self.bump_revision();
-        stage.view.panel = Panel::Learn;
-        stage.playback.playing = false;
+        SessionChange::ShowPanel(Panel::Learn).into()
     }
 
     /// Whether the notes window should be open. It stays open while a lecture is paused.

@@ -8,88 +8,82 @@ use crate::session::lecture::view::step_title;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{LectureField, LectureId, LectureMessage};
 use crate::session::questions::sharing::{linkable_question, question_fragment};
+use crate::session::response::Response;
+use crate::session::run::branches::UndoStack;
 use crate::session::run::sharing::fragment_to_share;
-use crate::session::run::stage::Stage;
+use crate::session::shown::Shown;
 
 /// Longest text that is written into a field, in characters.
 pub const MAX_FIELD_CHARS: usize = 1_000;
 /// Title of a lecture that has none yet.
 const DEFAULT_TITLE: &str = "A lecture of my own";
 
+/// What a new step of a lecture is made from, besides the shown run.
+pub(in crate::session) struct StepSources<'a> {
+    pub learning: &'a Learning,
+    pub drawing: &'a DrawingPanel,
+    pub undo_stack: &'a UndoStack,
+    /// Whether undone forks are shared with a run.
+    pub shares_undone: bool,
+}
+
 impl LectureLibrary {
     pub(in crate::session) fn edit_lecture(
         &mut self,
         message: LectureMessage,
-        stage: &mut Stage<'_>,
-        learning: &Learning,
-        drawing: &DrawingPanel,
-    ) {
+        shown: &Shown,
+        sources: &StepSources<'_>,
+    ) -> Response {
+        let learning = sources.learning;
         match message {
-            LectureMessage::New => self.add_lecture_step(current_lecture_item(stage, learning), true, stage, learning),
-            LectureMessage::Copy(id) => {
-                if let Some(lecture) = self.lecture(&id, learning) {
-                    self.add_own_lecture(lecture, stage);
-                }
-            }
-            LectureMessage::Delete(index) => {
-                let index = usize::from(index);
-                if index < self.own.len() {
-                    let removed = self.own.remove(index);
-                    let text = format!("“{}” is deleted.", removed.title);
-                    (self.last_deleted, self.selected) = (Some((index, removed)), None);
-                    self.bump_revision();
-                    stage.notify(text);
-                }
+            LectureMessage::New => self.add_lecture_step(current_lecture_item(shown, sources), true, shown, learning),
+            LectureMessage::Copy(id) => self.lecture(&id, learning).map(|lecture| self.add_own_lecture(lecture)).into(),
+            LectureMessage::Delete(index) if usize::from(index) < self.own.len() => {
+                let removed = self.own.remove(usize::from(index));
+                let text = format!("“{}” is deleted.", removed.title);
+                (self.last_deleted, self.selected) = (Some((usize::from(index), removed)), None);
+                self.bump_revision();
+                Response::notify(text)
             }
             LectureMessage::UndoDelete => {
                 if let Some((index, lecture)) = self.last_deleted.take() {
                     self.own.insert(index.min(self.own.len()), lecture);
                     self.bump_revision();
                 }
+                Response::default()
             }
             LectureMessage::AddShown => {
-                self.add_lecture_step(current_lecture_item(stage, learning), false, stage, learning)
+                self.add_lecture_step(current_lecture_item(shown, sources), false, shown, learning)
             }
-            LectureMessage::AddDrawing => self.add_lecture_step(drawing_item(drawing), false, stage, learning),
-            LectureMessage::RemoveStep(index) => {
-                _ = self.with_selected_lecture(
-                    |lecture| {
-                        if usize::from(index) < lecture.steps.len() && lecture.steps.len() > 1 {
-                            lecture.steps.remove(usize::from(index));
-                        }
-                    },
-                    stage,
-                )
-            }
-            LectureMessage::MoveStep(index, by) => {
-                _ = self.with_selected_lecture(
-                    |lecture| {
-                        let from = usize::from(index);
-                        let to = from.saturating_add_signed(isize::from(by)).min(lecture.steps.len().saturating_sub(1));
-                        if from < lecture.steps.len() {
-                            let step = lecture.steps.remove(from);
-                            lecture.steps.insert(to, step);
-                        }
-                    },
-                    stage,
-                )
-            }
+            LectureMessage::AddDrawing => self.add_lecture_step(drawing_item(sources.drawing), false, shown, learning),
+            LectureMessage::RemoveStep(index) => self.with_selected_lecture(|lecture| {
+                if usize::from(index) < lecture.steps.len() && lecture.steps.len() > 1 {
+                    lecture.steps.remove(usize::from(index));
+                }
+            }),
+            LectureMessage::MoveStep(index, by) => self.with_selected_lecture(|lecture| {
+                let from = usize::from(index);
+                let to = from.saturating_add_signed(isize::from(by)).min(lecture.steps.len().saturating_sub(1));
+                if from < lecture.steps.len() {
+                    let step = lecture.steps.remove(from);
+                    lecture.steps.insert(to, step);
+                }
+            }),
             LectureMessage::SetField(field, text) => {
-                _ = self.with_selected_lecture(|lecture| set_field(lecture, field, &text), stage)
+                self.with_selected_lecture(|lecture| set_field(lecture, field, &text))
             }
-            _ => {}
+            _ => Response::default(),
         }
     }
 
-    /// Changes the selected lecture. Returns whether the person has one of their own to change.
-    fn with_selected_lecture(&mut self, change: impl FnOnce(&mut Lecture), stage: &mut Stage<'_>) -> bool {
+    /// Changes the selected lecture, or refuses if the user doesn't have one.
+    fn with_selected_lecture(&mut self, change: impl FnOnce(&mut Lecture)) -> Response {
         let own = match self.selected {
             Some(LectureId::Own(index)) => self.own.get_mut(usize::from(index)),
             _ => self.own.first_mut(),
         };
         let Some(lecture) = own else {
-            stage.refuse("There is no lecture of your own yet: Learn begins one.".to_owned());
-            return false;
+            return Response::refuse("There is no lecture of your own yet: Learn begins one.".to_owned());
         };
         let paused = self.interrupted.as_mut().filter(|paused| *paused.open.lecture == *lecture);
         change(lecture);
@@ -97,7 +91,7 @@ impl LectureLibrary {
             paused.follow_edit(lecture);
         }
         self.bump_revision();
-        true
+        Response::default()
     }
 
     /// Puts a step at the end of a lecture, or at the beginning of a new one.
@@ -105,69 +99,66 @@ impl LectureLibrary {
         &mut self,
         item: Result<LectureItem, &'static str>,
         is_new_lecture: bool,
-        stage: &mut Stage<'_>,
+        shown: &Shown,
         learning: &Learning,
-    ) {
+    ) -> Response {
         let step = match item {
             Ok(item) => LectureStep { show: item, ask: String::new(), minutes: 2, note: String::new() },
-            Err(why) => return stage.refuse(why.to_owned()),
+            Err(why) => return Response::refuse(why.to_owned()),
         };
         if is_new_lecture || self.own.is_empty() {
-            return self.add_own_lecture(
-                Lecture { title: DEFAULT_TITLE.to_owned(), steps: vec![step], ..Lecture::default() },
-                stage,
-            );
+            return self.add_own_lecture(Lecture {
+                title: DEFAULT_TITLE.to_owned(),
+                steps: vec![step],
+                ..Lecture::default()
+            });
         }
-        let title = step_title(stage, learning, &step);
+        let title = step_title(shown, learning, &step);
         let mut success_notice = None;
-        self.with_selected_lecture(
-            |lecture| {
-                lecture.steps.push(step);
-                // A lecture that fails to parse again would be lost at the next visit.
-                match Lecture::read(&lecture.to_json()) {
-                    Ok(_) => {
-                        success_notice = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title))
-                    }
-                    Err(_) => _ = lecture.steps.pop(),
-                }
-            },
-            stage,
-        );
+        _ = self.with_selected_lecture(|lecture| {
+            lecture.steps.push(step);
+            // A lecture that fails to parse again would be lost at the next visit.
+            match Lecture::read(&lecture.to_json()) {
+                Ok(_) => success_notice = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
+                Err(_) => _ = lecture.steps.pop(),
+            }
+        });
         match success_notice {
-            Some(text) => stage.notify(text),
-            None => stage.refuse("This lecture is full: take a step out, or begin another one.".to_owned()),
+            Some(text) => Response::notify(text),
+            None => Response::refuse("This lecture is full: take a step out, or begin another one.".to_owned()),
         }
     }
 }
 
 /// The shown lesson, question or run as a lecture item, or why it cannot be one.
-fn current_lecture_item(stage: &Stage<'_>, learning: &Learning) -> Result<LectureItem, &'static str> {
+fn current_lecture_item(shown: &Shown, sources: &StepSources<'_>) -> Result<LectureItem, &'static str> {
+    let StepSources { learning, undo_stack, shares_undone, .. } = *sources;
     // Homework isn't stored with the page, so a step can't refer to it by its id.
-    if let Some((id, place)) = learning.lesson_and_beat(stage).filter(|(id, _)| crate::lesson::LESSON_IDS.contains(id))
+    if let Some((id, place)) = learning.lesson_and_beat(shown).filter(|(id, _)| crate::lesson::LESSON_IDS.contains(id))
     {
         return Ok(LectureItem::Lesson(format!("{id}/{}", place + 1)));
     }
-    if let Some(active) = stage
+    if let Some(active) = shown
         .questions
         .active
         .as_ref()
         .filter(|active| active.turn_consequence.is_some() && !active.question.scenario.is_empty())
     {
-        let (algorithm, scenario) = (stage.run.entry.card.id, &active.question.scenario);
+        let (algorithm, scenario) = (shown.run.entry.card.id, &active.question.scenario);
         return Ok(LectureItem::QuestionTurn(format!("{algorithm}/{scenario}/{}", active.index + 1)));
     }
-    if let Some(place) = linkable_question(stage, stage.undo_stack, *stage.shares_undone) {
+    if let Some(place) = linkable_question(shown, undo_stack, shares_undone) {
         return Ok(LectureItem::Question(place.to_path()));
     }
-    let (title, link) = match (stage.question_view(), &stage.run.shipped) {
-        (Some(question), _) => (question.ask, question_fragment(stage).unwrap_or_default()),
-        (None, Some(shipped)) if stage.is_as_shipped() => {
-            let of = format!("{}/{}", stage.run.entry.card.id, shipped.id);
+    let (title, link) = match (shown.question_view(), &shown.run.shipped) {
+        (Some(question), _) => (question.ask, question_fragment(shown).unwrap_or_default()),
+        (None, Some(shipped)) if shown.is_as_shipped() => {
+            let of = format!("{}/{}", shown.run.entry.card.id, shipped.id);
             // With the playhead at the end, the whole run is added.
-            let from = Some(stage.playback.event).filter(|event| *event < stage.story_end()).unwrap_or(0);
+            let from = Some(shown.playback.event).filter(|event| *event < shown.story_end()).unwrap_or(0);
             return Ok(LectureItem::Run(RunExcerpt { of, from, to: None }));
         }
-        (None, _) => (stage.run.title.clone(), fragment_to_share(stage, stage.undo_stack, *stage.shares_undone)),
+        (None, _) => (shown.run.title.clone(), fragment_to_share(shown, undo_stack, shares_undone)),
     };
     match link.is_empty() {
         true => Err("This run is too large for a lecture. Save it as a file, and open it beside."),

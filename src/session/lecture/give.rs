@@ -4,19 +4,17 @@ use crate::catalog;
 use crate::lesson::{LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
 use crate::question::QuestionRef;
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
-use crate::session::lecture::place::{RunIdentity, StepProgress, catch_up};
-use crate::session::lecture::presentation::begin_presentation;
+use crate::session::lecture::place::{RunIdentity, StepProgress};
+use crate::session::lecture::presentation::{begin_presentation, change_presentation};
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{LessonMessage, Panel, PresentMessage, QuestionMessage, SessionMessage};
-use crate::session::opening::kind::TextKind;
-use crate::session::opening::replay::open_document_text;
-use crate::session::questions::asked::{
-    next_question, open_question, play_on_without_answer, refresh_question, retry_loading,
+use crate::session::message::{
+    Continuation, LectureContinuation, LessonContinuation, LessonMessage, Panel, QuestionMessage, RunMessage,
+    SessionMessage,
 };
-use crate::session::questions::exercise::go_to_own_question;
-use crate::session::questions::story::{frame_or_reveal_answer, remote_control_stops};
-use crate::session::questions::turn::play_turn;
-use crate::session::run::stage::Stage;
+use crate::session::questions::asked::next_question;
+use crate::session::questions::story::remote_control_stops;
+use crate::session::response::{PlaybackChange, QuestionChange, Response, SessionChange};
+use crate::session::run::policy::Waiting;
 use crate::session::shown::Shown;
 use crate::session::{Density, DrawingPanel, ExerciseView, Phase};
 
@@ -62,54 +60,70 @@ impl LectureLibrary {
     }
 
     /// Presents a lecture at its current step. The run stays as it is unless that step is waiting to be shown.
-    pub(super) fn present_lecture(
-        &mut self,
-        open: OpenLecture,
-        shows_notes: bool,
-        stage: &mut Stage<'_>,
-        learning: &mut Learning,
-    ) {
-        if stage.view.presenting.is_none() {
-            begin_presentation(stage);
-        }
-        stage.view.presenting.iter_mut().for_each(|presenting| presenting.shows_notes |= shows_notes);
-        stage.view.panel = Panel::None;
+    pub(super) fn present_lecture(&mut self, open: OpenLecture, shows_notes: bool, shown: &Shown) -> Response {
+        let mut response = match shown.view.presenting {
+            None => begin_presentation(shown, shows_notes),
+            Some(_) => change_presentation(shown, |it| it.shows_notes |= shows_notes),
+        };
         if open.step_number == 0 {
-            (stage.view.density, stage.playback.playing) = (Density::Simple, false);
+            response = response.and(SessionChange::SetDensity(Density::Simple)).and(PlaybackChange::SetPlaying(false));
         }
         (self.open, self.interrupted) = (Some(open), None);
-        self.show_waiting_step(stage, learning);
+        response.and(SessionChange::SetPanel(Panel::None)).and(LectureContinuation::ShowStep)
+    }
+
+    pub(in crate::session) fn continue_with(
+        &mut self,
+        next: LectureContinuation,
+        shown: &Shown,
+        learning: &Learning,
+    ) -> Response {
+        let has_step = self.lecture_step().is_some();
+        let Some(open) = &mut self.open else { return Response::default() };
+        match next {
+            LectureContinuation::ShowStep => self.show_waiting_step(shown, learning),
+            // The step's lesson is still loading, so the step keeps waiting.
+            LectureContinuation::RestoreQuestion if shown.waiting.pending_beat.is_some() => Response::default(),
+            LectureContinuation::RestoreQuestion => Response::of(QuestionChange::Refresh)
+                .and(open.waiting.map(|progress| progress.restore_question(shown)))
+                .and(LectureContinuation::FinishStep),
+            LectureContinuation::FinishStep => {
+                open.step_run = Some(RunIdentity::of(shown));
+                open.waiting.take().filter(|_| has_step).map(|progress| progress.restore_event(shown)).into()
+            }
+            LectureContinuation::LeaveIfStillAt(event) => {
+                let next_step = open.step_number + 1;
+                (shown.playback.event == event).then(|| self.go_to_lecture_step(next_step, shown)).into()
+            }
+        }
     }
 
     /// Shows a step of the lecture that is given.
-    fn go_to_lecture_step(&mut self, step_number: usize, stage: &mut Stage<'_>, learning: &mut Learning) {
-        let Some(open) = &mut self.open else { return };
+    fn go_to_lecture_step(&mut self, step_number: usize, shown: &Shown) -> Response {
+        let Some(open) = &mut self.open else { return Response::default() };
         if step_number > open.lecture.steps.len() + usize::from(!open.lecture.remember.is_empty()) {
-            return stage.notify("This is the end of the lecture.".to_owned());
+            return Response::notify("This is the end of the lecture.".to_owned());
         }
         (open.step_number, open.waiting) = (step_number, Some(StepProgress::default()));
-        // Files that failed to load earlier get another chance.
-        stage.waiting.pending_beat = None;
-        retry_loading(stage);
-        if let Some(presenting) = &mut stage.view.presenting {
+        Response::of(SessionChange::SetWaiting(Waiting { pending_beat: None, ..shown.waiting.clone() }))
+            // Files that failed to load earlier get another chance.
+            .then(QuestionMessage::RetryLoading)
             // Overlays of the previous step would hide this one.
-            (presenting.framed, presenting.code, presenting.counts_votes) = (false, false, false);
-        }
-        self.show_waiting_step(stage, learning);
+            .and(change_presentation(shown, |it| (it.framed, it.code, it.counts_votes) = (false, false, false)))
+            .and(LectureContinuation::ShowStep)
     }
 
     /// Shows the step that was waiting for a file, if `message` says that a file has arrived.
     pub(in crate::session) fn continue_lecture_after(
-        &mut self,
+        &self,
         message: &SessionMessage,
-        stage: &mut Stage<'_>,
-        learning: &mut Learning,
-    ) {
-        if matches!(
-            message,
-            SessionMessage::Question(QuestionMessage::Loaded(..)) | SessionMessage::Lesson(LessonMessage::Loaded(..))
-        ) {
-            self.show_waiting_step(stage, learning);
+        shown: &Shown,
+        learning: &Learning,
+    ) -> Response {
+        match message {
+            SessionMessage::Question(QuestionMessage::Loaded(..))
+            | SessionMessage::Lesson(LessonMessage::Loaded(..)) => self.show_waiting_step(shown, learning),
+            _ => Response::default(),
         }
     }
 
@@ -129,170 +143,141 @@ impl LectureLibrary {
     }
 
     /// Shows the current step if it is waiting and its files are loaded.
-    fn show_waiting_step(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
-        let Some(progress) = self.open.as_ref().and_then(|open| open.waiting) else { return };
-        if self.has_step_failed_to_load(stage, learning) {
-            return stage
-                .refuse("This step couldn't be loaded. Check your connection, or skip it with Page Down.".into());
+    fn show_waiting_step(&self, shown: &Shown, learning: &Learning) -> Response {
+        if self.open.as_ref().is_none_or(|open| open.waiting.is_none()) {
+            return Response::default();
         }
-        if self.missing_questions(stage).is_some() {
-            return stage.notify("Loading the question …".to_owned());
+        if self.has_step_failed_to_load(shown, learning) {
+            return Response::refuse(
+                "This step couldn't be loaded. Check your connection, or skip it with Page Down.".into(),
+            );
         }
-        stage.feedback.notice.take_if(|notice| !notice.bad);
-        stage.view.density = Density::Simple;
-        if let Some(step) = self.lecture_step().cloned() {
-            self.show_lecture_step(&step, stage, learning);
-            if stage.waiting.pending_beat.is_some() {
-                return;
-            }
-            refresh_question(stage, &PresentMessage::On.into());
-            catch_up(stage, learning, progress);
+        if self.missing_questions(shown).is_some() {
+            return Response::notify("Loading the question …".to_owned());
         }
-        let step_run = RunIdentity::of(stage);
-        if let Some(open) = &mut self.open {
-            (open.waiting, open.step_run) = (None, Some(step_run));
+        let response = Response::of(SessionChange::DismissInformation).and(SessionChange::SetDensity(Density::Simple));
+        match self.lecture_step() {
+            Some(step) => response.and(show_item(&step.show, shown)).and(LectureContinuation::RestoreQuestion),
+            None => response.and(LectureContinuation::FinishStep),
         }
     }
 
-    /// Shows a step. If that fails, a notice says why.
-    fn show_lecture_step(&mut self, step: &LectureStep, stage: &mut Stage<'_>, learning: &mut Learning) {
-        match &step.show {
-            LectureItem::Question(path) | LectureItem::QuestionTurn(path) => match QuestionRef::parse(path) {
-                Some(question_id) if matches!(step.show, LectureItem::Question(_)) => open_question(stage, question_id),
-                Some(question_id) => show_question_turn(stage, learning, question_id),
-                None => stage.refuse(format!("There is no question “{path}”.")),
-            },
-            LectureItem::Run(excerpt) => show_excerpt(stage, excerpt),
-            LectureItem::Lesson(path) => {
-                let (id, beat) = parse_lesson_step(path);
-                learning.update(LessonMessage::OpenAt(id.to_owned(), beat), stage);
-            }
-            LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => {
-                // The drawing covers the run, so digit keys must not answer the run's question.
-                (stage.questions.active, stage.playback.playing) = (None, false);
-                if DrawingPanel::from_link(link).is_none() {
-                    stage.refuse("The drawing of this step is damaged: add it to the lecture again.".to_owned());
-                }
-            }
-            LectureItem::SharedLink { link, .. } => {
-                match TextKind::of(link) {
-                    TextKind::Submissions => learning.open_submissions(link, stage),
-                    TextKind::LectureFile | TextKind::LectureLink => self.import_lecture(link, stage),
-                    TextKind::Homework => learning.open_homework(link, stage),
-                    TextKind::Backup | TextKind::Program | TextKind::Worksheet | TextKind::Run => {
-                        open_document_text(stage, link)
-                    }
-                }
-                stage.record_ahead();
-                stage.view.density = Density::Simple;
-            }
-        }
-    }
-
-    /// Goes on in the lecture. Returns false if none is given, or if the run has steps left before its question.
-    pub(in crate::session) fn advance_lecture(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) -> bool {
-        let Some(open) = &self.open else { return false };
-        let (step_number, event) = (open.step_number, stage.playback.event);
+    /// Goes on in the lecture. Without one, or before the question of a step, it goes on in the run.
+    pub(in crate::session) fn advance_lecture(&mut self, shown: &Shown, learning: &Learning) -> Response {
+        let Some(open) = &self.open else { return Continuation::NextStoryStep.into() };
+        let (next_step, event) = (open.step_number + 1, shown.playback.event);
         if open.waiting.is_some() {
-            if self.has_step_failed_to_load(stage, learning) {
-                self.go_to_lecture_step(step_number + 1, stage, learning);
-            }
-            return true;
+            return self
+                .has_step_failed_to_load(shown, learning)
+                .then(|| self.go_to_lecture_step(next_step, shown))
+                .into();
         }
         let Some(step) = self.lecture_step().filter(|_| self.lecture_drawing_link().is_none()) else {
-            self.go_to_lecture_step(step_number + 1, stage, learning);
-            return true;
+            return self.go_to_lecture_step(next_step, shown);
         };
         let end = match &step.show {
             LectureItem::Run(RunExcerpt { to: Some(to), .. }) => *to,
-            _ => stage.story_end(),
+            _ => shown.story_end(),
         };
-        let active = stage.questions.active.as_ref();
-        let own_question = active.filter(|active| active.question.scenario.is_empty() && !stage.is_in_lesson());
-        let next_own_question = own_question.and_then(|_| next_question(stage)).filter(|next| next.scenario.is_empty());
+        let active = shown.questions.active.as_ref();
+        let own_question = active.filter(|active| active.question.scenario.is_empty() && !shown.is_in_lesson());
+        let next_own_question = own_question.and_then(|_| next_question(shown)).filter(|next| next.scenario.is_empty());
         // Unless the speaker's own question says where it ends, the audience also sees the rest of its run.
         let plays_to_end = active.is_none() || own_question.is_some_and(|own| own.question.decides.is_none());
         match (active.map(|active| (active.phase, active.stop_event)), next_own_question) {
-            (Some((Phase::Coming | Phase::Running, _)), _) => learning.skip_to_outcome(stage),
+            (Some((Phase::Coming | Phase::Running, _)), _) => Response::forward(QuestionMessage::Arrive),
             // The steps before the question are told one by one.
-            (Some((Phase::Open, stop)), _) if event < stop => return false,
-            (Some((Phase::Open, _)), _) => frame_or_reveal_answer(stage),
-            (_, Some(next)) => go_to_own_question(stage, next.index),
-            _ if has_open_blanks(stage, learning) => {
-                if let Some(beat) = learning.shown_beat(stage) {
-                    beat.phase = Phase::Told;
-                }
-            }
+            (Some((Phase::Open, stop)), _) if event < stop => Continuation::NextStoryStep.into(),
+            (Some((Phase::Open, _)), _) => QuestionChange::FrameOrReveal.into(),
+            (_, Some(next)) => QuestionChange::GoToOwn(next.index).into(),
+            _ if has_open_blanks(shown, learning) => LessonContinuation::RevealBlanks.into(),
             _ if plays_to_end && event < end => {
-                let next = remote_control_stops(stage).into_iter().find(|step| *step > event && *step <= end);
-                stage.recording_mut().record_to(end.saturating_add(1));
-                stage.seek(next.unwrap_or(end));
-                if stage.playback.event == event {
-                    // The run ends before the excerpt does.
-                    self.go_to_lecture_step(step_number + 1, stage, learning);
-                }
+                let next = remote_control_stops(shown).into_iter().find(|step| *step > event && *step <= end);
+                Response::of(PlaybackChange::RecordThrough(end))
+                    .and(PlaybackChange::JumpTo(next.unwrap_or(end)))
+                    // The run may end before the excerpt does.
+                    .and(LectureContinuation::LeaveIfStillAt(event))
             }
-            _ => self.go_to_lecture_step(step_number + 1, stage, learning),
+            _ => self.go_to_lecture_step(next_step, shown),
         }
-        true
     }
 
-    /// Goes back in the lecture. Returns false if none is given, or if its question is to be asked again.
-    pub(in crate::session) fn go_back_in_lecture(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) -> bool {
+    /// Goes back in the lecture. Without one, or after the answer to a question, it goes back in the run.
+    pub(in crate::session) fn go_back_in_lecture(&mut self, shown: &Shown) -> Response {
         let Some(step_number) = self.open.as_ref().map(|open| open.step_number) else {
-            return false;
+            return Continuation::PreviousStoryStep.into();
         };
         let is_waiting = self.open.as_ref().is_some_and(|open| open.waiting.is_some());
         let from = match self.lecture_step().map(|step| &step.show) {
-            _ if is_waiting => stage.playback.event,
+            _ if is_waiting => shown.playback.event,
             Some(LectureItem::Run(excerpt)) => excerpt.from,
-            Some(_) if self.lecture_drawing_link().is_some() => stage.playback.event,
-            Some(LectureItem::QuestionTurn(_)) => stage.playback.event,
-            Some(_) => match &stage.questions.active {
+            Some(_) if self.lecture_drawing_link().is_some() => shown.playback.event,
+            Some(LectureItem::QuestionTurn(_)) => shown.playback.event,
+            Some(_) => match &shown.questions.active {
                 // Back before the answer, the question is open again.
-                Some(question) if question.phase == Phase::Open => stage.playback.event,
-                Some(_) => return false,
+                Some(question) if question.phase == Phase::Open => shown.playback.event,
+                Some(_) => return Continuation::PreviousStoryStep.into(),
                 None => 0,
             },
-            None => stage.playback.event,
+            None => shown.playback.event,
         };
-        if stage.playback.event > from {
+        if shown.playback.event > from {
             let earlier =
-                remote_control_stops(stage).into_iter().rfind(|step| *step < stage.playback.event).unwrap_or(0);
-            stage.seek(earlier.max(from));
-        } else if step_number > 0 {
-            self.go_to_lecture_step(step_number - 1, stage, learning);
+                remote_control_stops(shown).into_iter().rfind(|step| *step < shown.playback.event).unwrap_or(0);
+            return PlaybackChange::JumpTo(earlier.max(from)).into();
         }
-        true
+        step_number.checked_sub(1).map(|previous| self.go_to_lecture_step(previous, shown)).into()
+    }
+}
+
+/// Shows the content of a step. If that fails, a notice says why.
+fn show_item(item: &LectureItem, shown: &Shown) -> Response {
+    match item {
+        LectureItem::Question(path) | LectureItem::QuestionTurn(path) => match QuestionRef::parse(path) {
+            Some(question_id) if matches!(item, LectureItem::Question(_)) => QuestionChange::Open(question_id).into(),
+            Some(question_id) => show_question_turn(shown, question_id),
+            None => Response::refuse(format!("There is no question “{path}”.")),
+        },
+        LectureItem::Run(excerpt) => show_excerpt(excerpt),
+        LectureItem::Lesson(path) => {
+            let (id, beat) = parse_lesson_step(path);
+            Response::forward(LessonMessage::OpenAt(id.to_owned(), beat))
+        }
+        LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => {
+            let refusal = "The drawing of this step is damaged: add it to the lecture again.";
+            // The drawing covers the run, so digit keys must not answer the run's question.
+            Response::of(SessionChange::LeaveQuestion)
+                .and(PlaybackChange::SetPlaying(false))
+                .and(DrawingPanel::from_link(link).is_none().then(|| Response::refuse(refusal.to_owned())))
+        }
+        LectureItem::SharedLink { link, .. } => Response::forward(RunMessage::Open(link.clone()))
+            .and(PlaybackChange::RecordAhead)
+            .and(SessionChange::SetDensity(Density::Simple)),
     }
 }
 
 /// Applies a question's turn: the change of the run that gives another answer. The question is first opened, if
 /// need be, and played to its end.
-fn show_question_turn(stage: &mut Stage<'_>, learning: &Learning, question_id: QuestionRef) {
-    let is_open = stage.question_view().and_then(|question| question.place).as_ref() == Some(&question_id);
-    if !is_open || stage.questions.active.as_ref().is_some_and(|question| question.turn_consequence.is_some()) {
-        open_question(stage, question_id);
-    }
-    play_on_without_answer(stage);
-    learning.skip_to_outcome(stage);
-    if let Some(question) = &mut stage.questions.active {
-        question.phase = Phase::Told;
-    }
-    play_turn(stage, false);
+fn show_question_turn(shown: &Shown, question_id: QuestionRef) -> Response {
+    let is_open = shown.question_view().and_then(|question| question.place).as_ref() == Some(&question_id);
+    let has_turned = shown.questions.active.as_ref().is_some_and(|question| question.turn_consequence.is_some());
+    Response::of((!is_open || has_turned).then_some(QuestionChange::Open(question_id)))
+        .and(QuestionChange::Reveal)
+        .then(QuestionMessage::Arrive)
+        .and(QuestionChange::PlayTurn)
 }
 
-fn show_excerpt(stage: &mut Stage<'_>, excerpt: &RunExcerpt) {
+fn show_excerpt(excerpt: &RunExcerpt) -> Response {
     let target = QuestionRef::parse(&excerpt.of);
     let entry = target.as_ref().and_then(|target| catalog::find(target.algorithm.as_deref()?));
     let shipped = entry.zip(target).and_then(|(entry, target)| Some((entry, entry.scenario(&target.scenario)?)));
     let Some((entry, shipped)) = shipped else {
-        return stage.refuse(format!("There is no run “{}”.", excerpt.of));
+        return Response::refuse(format!("There is no run “{}”.", excerpt.of));
     };
     let mut run = Shown::shipped(entry, shipped);
     run.recording_mut().record_to(excerpt.from.saturating_add(1));
     run.playback.event = excerpt.from.min(run.recording().last());
-    stage.open_run(run);
+    SessionChange::OpenRun(Box::new(run)).into()
 }
 
 /// Whether the step is a lesson's exercise with blanks whose solution isn't shown yet.

@@ -7,13 +7,11 @@ use serde::{Deserialize, Serialize};
 use crate::lesson::Lecture;
 use crate::session::Phase;
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
+use crate::session::lecture::presentation::change_presentation;
 use crate::session::lecture::votes::Votes;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{LectureMessage, PresentMessage, SpeakerMessage};
-use crate::session::questions::asked::{play_on_without_answer, refresh_question};
-use crate::session::questions::exercise::go_to_own_question;
-use crate::session::response::Response;
-use crate::session::run::stage::Stage;
+use crate::session::message::{LectureMessage, QuestionMessage, SpeakerMessage};
+use crate::session::response::{PlaybackChange, QuestionChange, Response};
 use crate::session::shown::Shown;
 use crate::sim::Plan;
 
@@ -132,7 +130,7 @@ impl LectureLibrary {
     pub(in crate::session) fn update_speaker(
         &mut self,
         message: SpeakerMessage,
-        stage: &mut Stage<'_>,
+        shown: &Shown,
         learning: &Learning,
     ) -> Response {
         match message {
@@ -146,31 +144,30 @@ impl LectureLibrary {
                     open,
                     progress: StepProgress::default(),
                     run_serial: None,
-                    shows_notes: self.wants_notes_window(stage),
+                    shows_notes: self.wants_notes_window(shown),
                 });
-                return Response::send(LectureMessage::Resume);
+                Response::send(LectureMessage::Resume)
             }
             SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
-                Some(bookmark) => return self.restore_bookmark(bookmark, stage),
-                None => {
-                    stage.refuse("Orrery couldn't restore your place in the lecture. Open it from Learn.".to_owned())
-                }
+                Some(bookmark) => self.restore_bookmark(bookmark, shown),
+                None => Response::refuse(
+                    "Orrery couldn't restore your place in the lecture. Open it from Learn.".to_owned(),
+                ),
             },
             SpeakerMessage::NotesClosed { was_blocked } => {
-                stage.view.presenting.iter_mut().for_each(|presenting| presenting.shows_notes = false);
                 self.interrupted.iter_mut().for_each(|paused| paused.shows_notes = false);
-                if was_blocked {
-                    stage.refuse("The browser blocked the notes window. Press N, or allow pop-ups.".to_owned());
-                }
+                let refusal = "The browser blocked the notes window. Press N, or allow pop-ups.";
+                change_presentation(shown, |it| it.shows_notes = false)
+                    .and(was_blocked.then(|| Response::refuse(refusal.to_owned())))
             }
+            SpeakerMessage::Escape => self.leave_presentation(shown),
         }
-        Response::default()
     }
 
-    fn restore_bookmark(&mut self, Bookmark { lecture, place }: Bookmark, stage: &mut Stage<'_>) -> Response {
+    fn restore_bookmark(&mut self, Bookmark { lecture, place }: Bookmark, shown: &Shown) -> Response {
         let mut open = OpenLecture::new(lecture, place.step_number);
         // The run that the address names may still be loading, in which case it gets the next serial number.
-        let serial = stage.run.opened + u32::from(stage.run.is_placeholder);
+        let serial = shown.run.opened + u32::from(shown.run.is_placeholder);
         // The address doesn't say whether an answer was revealed, so a paused step is shown again unless its run was
         // changed.
         open.waiting = Some(place.progress).filter(|progress| place.is_paused && *progress != StepProgress::default());
@@ -185,14 +182,15 @@ impl LectureLibrary {
     }
 
     /// Pauses the lecture when the presentation ends, so that it can be continued.
-    pub(in crate::session) fn leave_lecture(&mut self, shows_notes: bool, stage: &mut Stage<'_>) {
-        let Some(open) = self.open.take() else { return };
+    pub(in crate::session) fn leave_lecture(&mut self, shows_notes: bool, shown: &Shown) -> Response {
+        let Some(open) = self.open.take() else { return Response::default() };
         if !(1..=open.lecture.steps.len()).contains(&open.step_number) {
-            return;
+            return Response::default();
         }
-        stage.notify(format!("The lecture is paused at step {}. Press Shift+P to continue.", open.step_number));
-        let (progress, run_serial) = (step_progress(stage, &open), Some(stage.run.opened));
+        let text = format!("The lecture is paused at step {}. Press Shift+P to continue.", open.step_number);
+        let (progress, run_serial) = (step_progress(shown, &open), Some(shown.run.opened));
         self.interrupted = Some(PausedLecture { open, progress, run_serial, shows_notes });
+        Response::notify(text)
     }
 
     /// Whether the run is still the one that was shown when a lecture was paused.
@@ -202,15 +200,15 @@ impl LectureLibrary {
     }
 
     /// Continues the paused lecture. If its run is still shown, the speaker's changes to that run stay.
-    pub(in crate::session) fn resume_lecture(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
-        let keeps_run = self.is_at_paused_lecture(stage);
+    pub(in crate::session) fn resume_lecture(&mut self, shown: &Shown) -> Response {
+        let keeps_run = self.is_at_paused_lecture(shown);
         let Some(PausedLecture { mut open, progress, shows_notes, .. }) = self.interrupted.take() else {
-            return stage.refuse("No lecture is paused. You can start one from Learn.".to_owned());
+            return Response::refuse("No lecture is paused. You can start one from Learn.".to_owned());
         };
         if !keeps_run {
             open.waiting = Some(progress);
         }
-        self.present_lecture(open, shows_notes, stage, learning);
+        self.present_lecture(open, shows_notes, shown)
     }
 }
 
@@ -230,29 +228,21 @@ fn step_progress(shown: &Shown, open: &OpenLecture) -> StepProgress {
     }
 }
 
-/// Moves on to `progress` in a step that has just been shown.
-pub(super) fn catch_up(stage: &mut Stage<'_>, learning: &Learning, progress: StepProgress) {
-    if progress == StepProgress::default() {
-        return;
+impl StepProgress {
+    /// Brings the question of a step that has just been shown to this point.
+    pub(super) fn restore_question(self, shown: &Shown) -> Response {
+        // This skips the playback that is under way, and lets the question take its next phase.
+        let settle =
+            |change: QuestionChange| Response::of(change).then(QuestionMessage::Arrive).and(QuestionChange::Refresh);
+        let own_question = self.own_question.filter(|_| !shown.questions.exercise.questions.is_empty());
+        Response::of(own_question.map(|index| settle(QuestionChange::GoToOwn(index))))
+            .and(self.is_revealed.then(|| settle(QuestionChange::Reveal)))
     }
 
-    if let Some(index) = progress.own_question.filter(|_| !stage.questions.exercise.questions.is_empty()) {
-        go_to_own_question(stage, index);
-        settle_question(stage, learning);
+    /// Goes to the event of this point, as far as the question allows.
+    pub(super) fn restore_event(self, shown: &Shown) -> Response {
+        let Some(event) = self.event else { return Response::default() };
+        let event = event.min(shown.reveal_limit().unwrap_or(MAX_EVENT));
+        Response::of(PlaybackChange::RecordThrough(event)).and(PlaybackChange::JumpTo(event))
     }
-    if progress.is_revealed {
-        play_on_without_answer(stage);
-        settle_question(stage, learning);
-    }
-    if let Some(event) = progress.event {
-        let event = event.min(stage.reveal_limit().unwrap_or(MAX_EVENT));
-        stage.recording_mut().record_to(event + 1);
-        stage.seek(event);
-    }
-}
-
-/// Skips the playback that is under way, and lets the question take its next phase.
-fn settle_question(stage: &mut Stage<'_>, learning: &Learning) {
-    learning.skip_to_outcome(stage);
-    refresh_question(stage, &PresentMessage::On.into());
 }

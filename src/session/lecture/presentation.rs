@@ -8,9 +8,7 @@ use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{Panel, PresentMessage, SessionMessage};
 use crate::session::questions::exercise::all_notes;
-use crate::session::questions::story::{next_story_step, previous_story_step};
-use crate::session::response::Response;
-use crate::session::run::stage::Stage;
+use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
 
 /// State of a presentation.
@@ -49,64 +47,47 @@ pub struct PresentationCaption {
 }
 
 impl LectureLibrary {
-    pub(in crate::session) fn toggle_presentation(&mut self, stage: &mut Stage<'_>) {
-        match stage.view.presenting.take() {
-            Some(presenting) => {
-                (stage.view.looks.theme, stage.view.density) = presenting.previous_view;
-                self.leave_lecture(presenting.shows_notes, stage);
-            }
-            None => begin_presentation(stage),
-        }
+    pub(in crate::session) fn toggle_presentation(&mut self, shown: &Shown) -> Response {
+        let Some(presenting) = shown.view.presenting else { return begin_presentation(shown, false) };
+        let (theme, density) = presenting.previous_view;
+        Response::of(ViewChange::SetPresentation(None))
+            .and(ViewChange::SetTheme(theme))
+            .and(SessionChange::SetDensity(density))
+            .and(self.leave_lecture(presenting.shows_notes, shown))
     }
 
-    /// Leaves the presentation, or first closes what lies over it. Returns whether there was one.
-    pub(in crate::session) fn leave_presentation(&mut self, stage: &mut Stage<'_>) -> bool {
-        if let Some(presenting) = &mut stage.view.presenting {
-            for overlay in [&mut presenting.counts_votes, &mut presenting.code] {
-                if !presenting.curtain && std::mem::take(overlay) {
-                    return true;
-                }
-            }
-            if presenting.curtain {
-                toggle_blank_screen(stage);
-                return true;
-            }
+    /// Leaves the presentation, or first closes what lies over it.
+    pub(in crate::session) fn leave_presentation(&mut self, shown: &Shown) -> Response {
+        match shown.view.presenting {
+            None => Response::default(),
+            Some(Presentation { curtain: true, .. }) => toggle_blank_screen(shown),
+            Some(Presentation { counts_votes: true, .. }) => change_presentation(shown, |it| it.counts_votes = false),
+            Some(Presentation { code: true, .. }) => change_presentation(shown, |it| it.code = false),
+            Some(_) => self.toggle_presentation(shown),
         }
-        let was_presenting = stage.view.presenting.is_some();
-        if was_presenting {
-            self.toggle_presentation(stage);
-        }
-        was_presenting
     }
 
     pub(in crate::session) fn update_presentation(
         &mut self,
         message: PresentMessage,
-        stage: &mut Stage<'_>,
-        learning: &mut Learning,
+        shown: &Shown,
+        learning: &Learning,
     ) -> Response {
+        let is_presenting = shown.view.presenting.is_some();
         match message {
-            PresentMessage::Toggle if stage.view.presenting.is_none() && self.is_at_paused_lecture(stage) => {
-                self.resume_lecture(stage, learning)
+            PresentMessage::Toggle if !is_presenting && self.is_at_paused_lecture(shown) => self.resume_lecture(shown),
+            PresentMessage::Toggle => self.toggle_presentation(shown),
+            PresentMessage::Curtain => toggle_blank_screen(shown),
+            PresentMessage::Spotlight if !is_presenting => {
+                Response::refuse("The spotlight is for a room. Shift P presents the run to one.".to_owned())
             }
-            PresentMessage::Toggle => self.toggle_presentation(stage),
-            PresentMessage::Curtain => toggle_blank_screen(stage),
-            PresentMessage::Spotlight => toggle_spotlight(stage),
-            PresentMessage::On => {
-                if !self.advance_lecture(stage, learning) {
-                    return next_story_step(stage);
-                }
-            }
-            PresentMessage::Back => {
-                if !self.go_back_in_lecture(stage, learning) {
-                    return previous_story_step(stage);
-                }
-            }
-            PresentMessage::Code => toggle_presenter_flag(stage, |presenting| &mut presenting.code),
-            PresentMessage::ToggleNotes => toggle_presenter_flag(stage, |presenting| &mut presenting.shows_notes),
-            PresentMessage::ToggleVotes => toggle_presenter_flag(stage, |presenting| &mut presenting.counts_votes),
+            PresentMessage::Spotlight => change_presentation(shown, |it| it.spot = !it.spot),
+            PresentMessage::On => self.advance_lecture(shown, learning),
+            PresentMessage::Back => self.go_back_in_lecture(shown),
+            PresentMessage::Code => change_presentation(shown, |it| it.code = !it.code),
+            PresentMessage::ToggleNotes => change_presentation(shown, |it| it.shows_notes = !it.shows_notes),
+            PresentMessage::ToggleVotes => change_presentation(shown, |it| it.counts_votes = !it.counts_votes),
         }
-        Response::default()
     }
 }
 
@@ -146,42 +127,31 @@ pub(crate) fn caption(shown: &Shown) -> PresentationCaption {
     }
 }
 
-pub(in crate::session) fn begin_presentation(stage: &mut Stage<'_>) {
-    let previous_view = (stage.view.looks.theme, stage.view.density);
-    let (curtain, spot, code, framed, shows_notes, counts_votes) = (false, false, false, false, false, false);
-    stage.view.presenting =
-        Some(Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view });
+pub(in crate::session) fn begin_presentation(shown: &Shown, shows_notes: bool) -> Response {
+    let previous_view = (shown.view.looks.theme, shown.view.density);
+    let (curtain, spot, code, framed, counts_votes) = (false, false, false, false, false);
+    let presentation = Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view };
     // Only the view *All tools* can show two forks at once.
-    if stage.questions.active.is_some() || stage.comparison.compare.is_none() {
-        stage.view.density = Density::Simple;
-    }
-    stage.view.looks.theme = Theme::Projector;
-    stage.view.panel = Panel::None;
+    let is_simple = shown.questions.active.is_some() || shown.comparison.compare.is_none();
+    Response::of(ViewChange::SetPresentation(Some(presentation)))
+        .and(is_simple.then_some(SessionChange::SetDensity(Density::Simple)))
+        .and(ViewChange::SetTheme(Theme::Projector))
+        .and(SessionChange::SetPanel(Panel::None))
 }
 
-pub(in crate::session) fn toggle_blank_screen(stage: &mut Stage<'_>) {
-    let Some(presenting) = &mut stage.view.presenting else { return };
-    presenting.curtain = !presenting.curtain;
-    let is_blank = presenting.curtain;
+pub(in crate::session) fn toggle_blank_screen(shown: &Shown) -> Response {
+    let Some(Presentation { curtain: was_blank, .. }) = shown.view.presenting else { return Response::default() };
     // Playback towards a question or an answer resumes when the screen is visible again.
     let is_playing_phase = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
-    let resumes = stage.questions.active.as_ref().is_some_and(|active| is_playing_phase(active.phase));
-    stage.playback.playing = resumes && !is_blank;
+    let resumes = shown.questions.active.as_ref().is_some_and(|active| is_playing_phase(active.phase));
+    change_presentation(shown, |it| it.curtain = !was_blank).and(PlaybackChange::SetPlaying(resumes && was_blank))
 }
 
-pub(in crate::session) fn toggle_spotlight(stage: &mut Stage<'_>) {
-    match &mut stage.view.presenting {
-        Some(presenting) => presenting.spot = !presenting.spot,
-        None => stage.refuse("The spotlight is for a room. Shift P presents the run to one.".to_owned()),
-    }
-}
-
-/// Turns something on or off while the run is presented.
-fn toggle_presenter_flag(stage: &mut Stage<'_>, flag: fn(&mut Presentation) -> &mut bool) {
-    if let Some(presenting) = &mut stage.view.presenting {
-        let flag = flag(presenting);
-        *flag = !*flag;
-    }
+/// Asks for a changed copy of the presentation, if there is one.
+pub(super) fn change_presentation(shown: &Shown, change: impl FnOnce(&mut Presentation)) -> Response {
+    let Some(mut presentation) = shown.view.presenting else { return Response::default() };
+    change(&mut presentation);
+    ViewChange::SetPresentation(Some(presentation)).into()
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::Map;
 use crate::session::lecture::desk::LectureLibrary;
-use crate::session::run::stage::Stage;
+use crate::session::response::Response;
 use crate::session::shown::Shown;
 
 /// Most votes for one answer.
@@ -46,22 +46,24 @@ impl LectureLibrary {
         Some((votes, answer_count))
     }
 
-    pub(in crate::session) fn add_votes(&mut self, answer: u16, by: i16, stage: &mut Stage<'_>) {
-        let Some((votes, _)) = self.current_votes_mut(stage) else {
-            return stage.refuse("There is no question to vote on.".to_owned());
+    pub(in crate::session) fn add_votes(&mut self, answer: u16, by: i16, shown: &Shown) -> Response {
+        let Some((votes, _)) = self.current_votes_mut(shown) else {
+            return Response::refuse("There is no question to vote on.".to_owned());
         };
         if let Some(count) = votes.last_mut().and_then(|round| round.get_mut(usize::from(answer))) {
             *count = count.saturating_add_signed(by).min(MAX_VOTES);
         }
+        Response::default()
     }
 
-    pub(in crate::session) fn vote_again(&mut self, stage: &mut Stage<'_>) {
-        let Some((votes, answer_count)) = self.current_votes_mut(stage) else {
-            return stage.refuse("There is no question to vote on.".to_owned());
+    pub(in crate::session) fn vote_again(&mut self, shown: &Shown) -> Response {
+        let Some((votes, answer_count)) = self.current_votes_mut(shown) else {
+            return Response::refuse("There is no question to vote on.".to_owned());
         };
         if votes.len() > 1 {
             votes.remove(0);
         }
         votes.push(vec![0; answer_count]);
+        Response::default()
     }
 }

@@ -6,38 +6,57 @@ use crate::question::notes_in;
 use crate::session::Phase;
 use crate::session::lesson::learning::{Learning, OpenBeat};
 use crate::session::lesson::reach::is_out_of_reach;
-use crate::session::message::{Panel, SessionMessage};
-use crate::session::questions::asked::skip_playback;
-use crate::session::run::stage::Stage;
+use crate::session::message::{LessonContinuation, Panel, PanelMessage, SessionMessage};
+use crate::session::response::{PlaybackChange, Response, ViewChange};
 use crate::session::shown::Shown;
 
 impl Learning {
     /// Grades the open beat again after a message.
-    pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage, stage: &mut Stage<'_>) {
-        if stage.view.panel != Panel::Learn {
+    pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage, shown: &Shown) -> Response {
+        if shown.view.panel != Panel::Learn {
             // Once the summary of a lesson is closed, Learn opens with its list again.
             self.finished_lesson = None;
         }
         if matches!(message, SessionMessage::Lesson(_)) || self.open.is_none() {
-            return;
+            return Response::default();
         }
-        let Some(mut open) = self.take_beat(stage) else { return };
-        self.record_answer(&mut open, stage);
-        if message.handling().changes_run && open.phase == Phase::Open {
-            self.judge_task(&mut open, stage);
-        }
+        let Some(mut open) = self.take_beat(shown) else { return Response::default() };
+        self.record_answer(&mut open, shown);
+        let is_judged = message.handling().changes_run && open.phase == Phase::Open;
+        let outcome = if is_judged { self.judge_task(&mut open, shown) } else { None };
         if message.handling().changes_run || matches!(message, SessionMessage::Playback(_)) {
-            self.refresh_reach(&mut open, stage);
+            self.refresh_reach(&mut open, shown);
         }
-        stop_at_outcome(stage, &mut open);
-        self.refresh_beat_notes(&open, stage);
+        let response = match outcome {
+            Some(event) => Response::of(PlaybackChange::RecordThrough(event))
+                // The notice about the move would compete with the outcome.
+                .then(PanelMessage::Dismiss)
+                .and(LessonContinuation::PlayToOutcome),
+            None => stop_at_outcome(shown, &mut open).and(self.beat_notes(&open, shown)),
+        };
         self.open = Some(open);
+        response
+    }
+
+    /// Plays on to the event that shows that the task is done, or to the end of the run if that comes first.
+    pub(super) fn play_to_outcome(&mut self, shown: &Shown) -> Response {
+        let Some(mut open) = self.take_beat(shown) else { return Response::default() };
+        let mut response = Response::default();
+        if let Some(event) = open.evidence.as_mut().and_then(|evidence| evidence.event.as_mut()) {
+            *event = (*event).min(shown.recording().last()).max(shown.playback.event);
+            response = PlaybackChange::SetPlaying(shown.playback.event < *event).into();
+        }
+        let response = response.and(stop_at_outcome(shown, &mut open)).and(self.beat_notes(&open, shown));
+        self.open = Some(open);
+        response
     }
 
     /// Annotates events with the beat's notes and with the timestamps that it mentions, unless those are its answers.
-    pub(super) fn refresh_beat_notes(&self, open: &OpenBeat, stage: &mut Stage<'_>) {
-        let run = stage.recording();
-        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)) else { return };
+    pub(super) fn beat_notes(&self, open: &OpenBeat, shown: &Shown) -> Response {
+        let run = shown.recording();
+        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)) else {
+            return Response::default();
+        };
         let mut notes = match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => blanks.notes(run, open.phase == Phase::Told),
             Some(Exercise::Do(_, task)) if matches!(task.until, Goal::Apart(_)) => {
@@ -50,9 +69,7 @@ impl Learning {
         let mut text_notes = notes_in(&beat.notes, run);
         text_notes.retain(|(event, _)| notes.iter().all(|(stamped, _)| stamped != event));
         notes.append(&mut text_notes);
-        if stage.questions.exercise.notes.is_empty() {
-            stage.questions.notes = notes;
-        }
+        shown.questions.exercise.notes.is_empty().then_some(ViewChange::SetNotes(notes)).into()
     }
 
     /// The last event up to which the run plays, once a task is done.
@@ -83,8 +100,8 @@ impl Learning {
 
     /// Records an answer as soon as it is given, without waiting for the deciding event, provided that the run is
     /// unchanged.
-    fn record_answer(&mut self, open: &mut OpenBeat, stage: &mut Stage<'_>) {
-        let Some(asked) = stage.questions.active.as_ref().filter(|asked| asked.turn_consequence.is_none()) else {
+    fn record_answer(&mut self, open: &mut OpenBeat, shown: &Shown) {
+        let Some(asked) = shown.questions.active.as_ref().filter(|asked| asked.turn_consequence.is_none()) else {
             return;
         };
         let (phase, answer) = (asked.phase, asked.given_answer.clone());
@@ -94,8 +111,8 @@ impl Learning {
         }
         let Some(answer) = answer.filter(|_| matches!(phase, Phase::Running | Phase::Told)) else { return };
         if open.phase == Phase::Open
-            && stage.recording().decisions() == open.given_moves
-            && **stage.recording().plan() == *open.plan
+            && shown.recording().decisions() == open.given_moves
+            && **shown.recording().plan() == *open.plan
         {
             self.record_try(open, Work::Answer(answer.clone()));
             self.record_work(open, Work::Answer(answer));
@@ -103,40 +120,37 @@ impl Learning {
         open.phase = phase;
     }
 
-    fn judge_task(&mut self, open: &mut OpenBeat, stage: &mut Stage<'_>) {
+    /// Judges the moves so far. If they complete the task, returns the event that shows it.
+    fn judge_task(&mut self, open: &mut OpenBeat, shown: &Shown) -> Option<u32> {
         let lessons = self.lessons().clone();
         let beat = lessons.get(&open.lesson_id).and_then(|lesson| lesson.beats.get(open.beat_index));
-        let Some(Exercise::Do(_, task)) = beat.and_then(|beat| beat.exercise()) else { return };
-        let moves = stage.recording().decisions().to_vec();
+        let Some(Exercise::Do(_, task)) = beat.and_then(|beat| beat.exercise()) else { return None };
+        let moves = shown.recording().decisions().to_vec();
         if !moves.is_empty() && !matches!(task.until, Goal::Cut { .. }) {
             self.record_try(open, Work::Acts(moves.clone()));
         }
         open.remark = None;
-        match task.judge(stage.recording(), &open.plan, open.start_event) {
+        match task.judge(shown.recording(), &open.plan, open.start_event) {
             TaskStatus::Open => {}
             TaskStatus::Beside(why) => open.remark = Some(why),
             TaskStatus::Done(mut evidence) => {
-                let horizon = task.horizon(open.start_event);
-                stage.recording_mut().record_to(evidence.event.unwrap_or(horizon).saturating_add(1));
-                let event = evidence.event.unwrap_or(horizon).min(stage.recording().last()).max(stage.playback.event);
-                evidence.event = Some(event);
+                let event = *evidence.event.get_or_insert(task.horizon(open.start_event));
                 (open.evidence, open.phase) = (Some(evidence), Phase::Running);
-                // The notice about the act would compete with the outcome.
-                stage.feedback.notice = None;
-                stage.playback.playing = stage.playback.event < event;
                 self.record_work(open, Work::Acts(moves));
+                return Some(event);
             }
         }
+        None
     }
 
     /// Grades blanks or a cut. These are graded only on request.
-    pub(in crate::session) fn check_beat(&mut self, open: &mut OpenBeat, stage: &mut Stage<'_>) {
+    pub(in crate::session) fn check_beat(&mut self, open: &mut OpenBeat, shown: &Shown) -> Response {
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)).cloned() else {
-            return;
+            return Response::default();
         };
         match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => {
-                let grades = blanks.grade(&stage.run.branches.get(0).recording, &open.blank_texts);
+                let grades = blanks.grade(&shown.run.branches.get(0).recording, &open.blank_texts);
                 let filled = Work::Filled(open.blank_texts.clone());
                 if open.blank_texts.iter().any(|text| !text.trim().is_empty()) {
                     self.record_try(open, filled.clone());
@@ -146,33 +160,26 @@ impl Learning {
                     self.record_work(open, filled);
                 }
                 open.blank_grades = Some(grades);
-                self.refresh_beat_notes(open, stage);
+                return self.beat_notes(open, shown);
             }
             Some(Exercise::Do(_, task)) => {
-                let Goal::Cut { is, .. } = &task.until else { return };
-                let cut = stage
+                let Goal::Cut { is, .. } = &task.until else { return Response::default() };
+                let cut = shown
                     .causality
                     .cut
                     .clone()
-                    .unwrap_or_else(|| stage.recording().causal_order().frontier_at(open.start_event));
+                    .unwrap_or_else(|| shown.recording().causal_order().frontier_at(open.start_event));
                 self.record_try(open, Work::Cut(cut.0.clone()));
-                if is.is_met_by(stage.recording(), open.start_event, &cut.0) {
+                if is.is_met_by(shown.recording(), open.start_event, &cut.0) {
                     (open.phase, open.remark) = (Phase::Told, None);
                     self.record_work(open, Work::Cut(cut.0));
                 } else {
-                    open.remark = Some(wrong_cut_reason(stage, &cut));
+                    open.remark = Some(wrong_cut_reason(shown, &cut));
                 }
             }
             _ => {}
         }
-    }
-
-    /// Skips the playback that leads to a question, to its answer, or to the outcome of a task.
-    pub(in crate::session) fn skip_to_outcome(&self, stage: &mut Stage<'_>) {
-        match self.task_outcome_event(stage).filter(|_| stage.reveal_limit().is_none()) {
-            Some(outcome) => stage.seek(outcome),
-            None => skip_playback(stage),
-        }
+        Response::default()
     }
 }
 
@@ -189,13 +196,12 @@ fn wrong_cut_reason(shown: &Shown, cut: &Frontier) -> String {
 }
 
 /// Stops playback once it reaches the event that shows that the task is done.
-fn stop_at_outcome(stage: &mut Stage<'_>, open: &mut OpenBeat) {
-    let outcome_event = open.evidence.as_ref().and_then(|evidence| evidence.event);
-    if let Some(outcome_event) =
-        outcome_event.filter(|outcome_event| open.phase == Phase::Running && stage.playback.event >= *outcome_event)
-    {
-        stage.playback.event = outcome_event;
-        stage.playback.playing = false;
-        open.phase = Phase::Told;
+fn stop_at_outcome(shown: &Shown, open: &mut OpenBeat) -> Response {
+    match open.evidence.as_ref().and_then(|evidence| evidence.event) {
+        Some(outcome) if open.phase == Phase::Running && shown.playback.event >= outcome => {
+            open.phase = Phase::Told;
+            PlaybackChange::StopAt(outcome).into()
+        }
+        _ => Response::default(),
     }
 }

@@ -6,7 +6,7 @@ use crate::document::{Document, DocumentBranch, DocumentView, Exercise};
 use crate::lesson::{Homework, HomeworkError};
 use crate::session::lesson::learning::Learning;
 use crate::session::message::Panel;
-use crate::session::run::stage::Stage;
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
 /// The person's own questions about the shown fork, as homework. Returns `None` if there are no such questions.
@@ -30,15 +30,14 @@ pub fn homework_of(shown: &Shown) -> Option<Result<Homework, HomeworkError>> {
 
 impl Learning {
     /// Opens a link to homework or the file of a lesson.
-    pub(in crate::session) fn open_homework(&mut self, text: &str, stage: &mut Stage<'_>) {
+    pub(in crate::session) fn open_homework(&mut self, text: &str, shown: &Shown) -> Response {
         match Homework::read(text) {
-            None => {}
-            Some(Err(error)) => stage.refuse(format!("The homework can't be opened: {error}.")),
+            None => Response::default(),
+            Some(Err(error)) => Response::refuse(format!("The homework can't be opened: {error}.")),
             Some(Ok((homework, part))) => {
                 let id = homework.lesson.id.clone();
                 Rc::make_mut(self.lessons_mut()).add_homework(homework);
-                stage.view.panel = Panel::None;
-                self.open_lesson(id, part, stage);
+                Response::of(SessionChange::SetPanel(Panel::None)).and(self.open_lesson(id, part, shown))
             }
         }
     }

@@ -7,16 +7,15 @@ use crate::catalog;
 use crate::lesson::{
     Exercise, Gradebook, Homework, LESSON_IDS, Lesson, Lessons, Progress, StartedRun, Work, clean_learner_name,
 };
-use crate::question::{self, Question};
-use crate::scene::input::timestamps::TimestampKind;
+use crate::question;
 use crate::session::Phase;
-use crate::session::events::cut::cut_at;
-use crate::session::message::{LessonMessage, Panel};
-use crate::session::questions::asked::ask_question;
+use crate::session::lesson::blanks::{TypedBlanks, clean_blank};
+use crate::session::message::{LessonContinuation, LessonMessage, Panel};
+use crate::session::response::{QuestionChange, Response, SessionChange, ViewChange};
 use crate::session::run::policy::Guide;
-use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::sim::Plan;
+use crate::store::Shelf;
 use crate::trace::{BranchTree, Decision};
 
 /// The loaded lessons, and the progress in them.
@@ -29,6 +28,8 @@ pub struct Learning {
     /// Name under which lessons are handed in; empty if nobody asked for one.
     pub learner_name: String,
     pub(in crate::session) open: Option<OpenBeat>,
+    /// The text in blanks that have not been solved yet.
+    pub(in crate::session) typed_blanks: Shelf<TypedBlanks>,
     /// The submissions that a teacher has opened.
     pub(crate) submissions: Gradebook,
     /// The id of the lesson whose summary is shown, and the student's own grades in it.
@@ -76,53 +77,83 @@ impl Learning {
         self.lessons.get_mut().expect("the line above has filled the cell")
     }
 
-    pub(in crate::session) fn update(&mut self, message: LessonMessage, stage: &mut Stage<'_>) {
+    pub(in crate::session) fn update(&mut self, message: LessonMessage, shown: &Shown) -> Response {
         match message {
-            LessonMessage::Open(id) => self.open_lesson(id, None, stage),
-            LessonMessage::OpenAt(id, beat) => self.open_lesson(id, Some(usize::from(beat)), stage),
-            LessonMessage::Go(beat) => self.go_to_beat(|_| usize::from(beat), stage),
-            LessonMessage::Next => self.go_to_beat(|beat| beat + 1, stage),
-            LessonMessage::Previous => self.go_to_beat(|beat| beat.saturating_sub(1), stage),
-            LessonMessage::Again => self.go_to_beat(|beat| beat, stage),
-            LessonMessage::Leave => self.leave_lesson(stage),
+            LessonMessage::Open(id) => return self.open_lesson(id, None, shown),
+            LessonMessage::OpenAt(id, beat) => return self.open_lesson(id, Some(usize::from(beat)), shown),
+            LessonMessage::Go(beat) => return self.go_to_beat(|_| usize::from(beat), shown),
+            LessonMessage::Next => return self.go_to_beat(|beat| beat + 1, shown),
+            LessonMessage::Previous => return self.go_to_beat(|beat| beat.saturating_sub(1), shown),
+            LessonMessage::Again => {
+                self.forget_typed_blanks();
+                return self.go_to_beat(|beat| beat, shown);
+            }
+            LessonMessage::Leave => return self.close_beat(shown).and(SessionChange::LeaveQuestion),
             LessonMessage::Hint => {
-                if let Some(open) = self.shown_beat(stage) {
+                if let Some(open) = self.shown_beat(shown) {
                     open.shows_hint = !open.shows_hint;
                 }
             }
             LessonMessage::Fill(index, text) => {
-                if let Some(open) = self.shown_beat(stage)
+                if let Some(open) = self.shown_beat(shown)
                     && let Some(blank) = open.blank_texts.get_mut(usize::from(index))
                 {
-                    *blank = text.chars().filter(|letter| !letter.is_control()).take(60).collect();
+                    *blank = clean_blank(&text);
                     open.blank_grades = None;
+                    self.save_typed_blanks(shown);
                 }
             }
             LessonMessage::Cut(process, event_count) => {
-                cut_at(stage, process, event_count);
-                if let Some(open) = self.shown_beat(stage) {
+                if let Some(open) = self.shown_beat(shown) {
                     open.remark = None;
                 }
+                return ViewChange::MoveCut(process, event_count).into();
             }
             LessonMessage::Check => {
-                if let Some(mut open) = self.take_beat(stage) {
-                    self.check_beat(&mut open, stage);
+                if let Some(mut open) = self.take_beat(shown) {
+                    let response = self.check_beat(&mut open, shown);
+                    let is_solved = open.phase == Phase::Told;
                     self.open = Some(open);
+                    if is_solved {
+                        self.forget_typed_blanks();
+                    }
+                    return response;
                 }
             }
             LessonMessage::Forget => {
                 self.progress = Progress::default();
                 self.learner_name.clear();
                 self.noted += 1;
-                stage.notify("What you have done in lessons is forgotten.".to_owned());
+                self.forget_all_typed_blanks();
+                return Response::notify("What you have done in lessons is forgotten.".to_owned());
             }
             // The file may be that of the challenges, so the session takes it.
             LessonMessage::Loaded(..) => {}
             LessonMessage::Recall(text) => self.progress = Progress::read(&text),
-            LessonMessage::Receive(link) => self.open_submissions(&link, stage),
+            LessonMessage::Receive(link) => return self.open_submissions(&link),
             LessonMessage::SetLearnerName(name) => self.learner_name = clean_learner_name(&name),
             LessonMessage::PutAway => (self.submissions, self.finished_lesson) = Default::default(),
         }
+        Response::default()
+    }
+
+    pub(in crate::session) fn continue_with(&mut self, next: LessonContinuation, shown: &Shown) -> Response {
+        match next {
+            LessonContinuation::Annotate => return self.open.as_ref().map(|open| self.beat_notes(open, shown)).into(),
+            LessonContinuation::PlayToOutcome => return self.play_to_outcome(shown),
+            LessonContinuation::GradeSubmissions => self.grade_submissions(shown),
+            LessonContinuation::Close => self.open = None,
+            LessonContinuation::RevealBlanks => {
+                if let Some(open) = self.shown_beat(shown) {
+                    open.phase = Phase::Told;
+                }
+            }
+            LessonContinuation::RecordSolved(challenge, moves) => {
+                self.progress.record_work(&challenge, 0, Work::Acts(moves));
+                self.noted += 1;
+            }
+        }
+        Response::default()
     }
 
     /// The algorithms whose questions are needed for a lesson, by id.
@@ -144,52 +175,51 @@ impl Learning {
             || question_algorithm.is_some_and(|algorithm| shown.waiting.failed_question_files.contains(algorithm))
     }
 
-    fn go_to_beat(&mut self, new_index: impl FnOnce(usize) -> usize, stage: &mut Stage<'_>) {
+    fn go_to_beat(&mut self, new_index: impl FnOnce(usize) -> usize, shown: &Shown) -> Response {
         let Some(open) = &self.open else {
-            return stage.refuse("No lesson is open.".to_owned());
+            return Response::refuse("No lesson is open.".to_owned());
         };
         let order = self.lessons().get(&open.lesson_id).map(Lesson::beat_order).unwrap_or_default();
         let current_index = order.iter().position(|beat| *beat == open.beat_index).unwrap_or(0);
         let beat = order.get(new_index(current_index)).copied().unwrap_or(order.len());
-        self.open_lesson(open.lesson_id.clone(), Some(beat), stage);
+        self.open_lesson(open.lesson_id.clone(), Some(beat), shown)
     }
 
     /// Begins this beat, or the first one that is not done.
-    pub(in crate::session) fn open_lesson(&mut self, id: String, beat: Option<usize>, stage: &mut Stage<'_>) {
+    pub(in crate::session) fn open_lesson(&mut self, id: String, beat: Option<usize>, shown: &Shown) -> Response {
         let Some(lesson) = self.lessons().get(&id) else {
             if !LESSON_IDS.contains(&id.as_str()) {
-                return stage.refuse(format!("There is no lesson “{id}”."));
+                return Response::refuse(format!("There is no lesson “{id}”."));
             }
-            stage.waiting.failed_lesson_files.remove(&id);
-            stage.waiting.pending_beat = Some((id, beat));
-            return;
+            let mut waiting = shown.waiting.clone();
+            waiting.failed_lesson_files.remove(&id);
+            waiting.pending_beat = Some((id, beat));
+            return SessionChange::SetWaiting(waiting).into();
         };
         let is_unfinished = |index: &usize| self.progress.work_in(&id).get(*index).is_none_or(Option::is_none);
         let order = lesson.beat_order();
         let index = beat.or_else(|| order.iter().copied().find(is_unfinished)).or(order.first().copied()).unwrap_or(0);
         if index >= lesson.beats.len() {
             let finished = (id.clone(), Gradebook::of(self.hand_in(&id)));
-            self.close_beat(stage);
             self.finished_lesson = Some(finished);
-            stage.view.panel = Panel::Learn;
-            self.grade_submissions(stage);
-            return;
+            self.grade_submissions(shown);
+            return self.close_beat(shown).and(SessionChange::SetPanel(Panel::Learn));
         }
         let question_algorithm = lesson.beats[index].ask.as_ref().and_then(|question_id| question_id.algorithm.clone());
-        if let Some(algorithm) = question_algorithm.filter(|algorithm| !stage.view.questions.has(algorithm)) {
-            stage.waiting.failed_question_files.remove(&algorithm);
-            stage.waiting.pending_beat = Some((id, Some(index)));
-            return;
+        if let Some(algorithm) = question_algorithm.filter(|algorithm| !shown.view.questions.has(algorithm)) {
+            let mut waiting = shown.waiting.clone();
+            waiting.failed_question_files.remove(&algorithm);
+            waiting.pending_beat = Some((id, Some(index)));
+            return SessionChange::SetWaiting(waiting).into();
         }
         let lesson = lesson.clone();
-        if let Err(error) = self.begin_beat(&lesson, index, stage) {
-            stage.refuse(format!("This part of the lesson cannot begin: {error}."));
-        }
+        self.begin_beat(&lesson, index, shown)
+            .unwrap_or_else(|error| Response::refuse(format!("This part of the lesson cannot begin: {error}.")))
     }
 
-    fn begin_beat(&mut self, lesson: &Lesson, index: usize, stage: &mut Stage<'_>) -> Result<(), String> {
+    fn begin_beat(&mut self, lesson: &Lesson, index: usize, shown: &Shown) -> Result<Response, String> {
         let beat = &lesson.beats[index];
-        let questions = stage.view.questions.clone();
+        let questions = shown.view.questions.clone();
         let question = beat.question(&questions).map(|(setup, question)| (setup, question.clone()));
         let (setup, start, blanks) = match beat.exercise() {
             Some(Exercise::Do(setup, task)) => (setup.clone(), Some(&task.start), 0),
@@ -206,39 +236,33 @@ impl Learning {
         };
         let shipped = setup.scenario.as_deref().and_then(|id| catalog::find(&setup.algorithm)?.scenario(id));
         run.record_to(shipped.as_ref().map_or(start + 24, |shipped| shipped.events));
-        let mut shown = Shown::from_branches(entry, BranchTree::new(run), 0, start);
-        shown.run.title.clone_from(&lesson.title);
-        shown.run.shipped = shipped.filter(|shipped| shipped.plan == *plan);
-        stage.open_run(shown);
-        stage.guide = Guide::Lesson;
+        let mut next = Shown::from_branches(entry, BranchTree::new(run), 0, start);
+        next.run.title.clone_from(&lesson.title);
+        next.run.shipped = shipped.filter(|shipped| shipped.plan == *plan);
         self.finished_lesson = None;
-        if blanks > 0 {
-            // The stamps would be the answers.
-            stage.view.looks.stamp = TimestampKind::None;
-        }
         self.open = Some(OpenBeat {
             lesson_id: lesson.id.clone(),
             beat_index: index,
-            run_serial: stage.run.opened,
+            // Opening the run gives it the next serial number.
+            run_serial: shown.run.opened + 1,
             plan,
             given_moves,
             start_event: start,
             phase: Phase::Open,
             evidence: None,
             shows_hint: false,
-            blank_texts: vec![String::new(); blanks],
+            blank_texts: self.restored_blanks(&lesson.id, index, blanks, shown),
             blank_grades: None,
             remark: None,
             is_out_of_reach: false,
             last_try: None,
         });
-        if let Some((_, question)) = question {
-            ask_question(stage, Rc::<Question>::new(question), 0);
-        }
-        if let Some(open) = &self.open {
-            self.refresh_beat_notes(open, stage);
-        }
-        Ok(())
+        Ok(Response::of(SessionChange::OpenRun(Box::new(next)))
+            .and(SessionChange::SetGuide(Guide::Lesson))
+            // The timestamps would give away the answers.
+            .and((blanks > 0).then_some(ViewChange::HideTimestamps))
+            .and(question.map(|(_, question)| QuestionChange::Ask(Rc::new(question))))
+            .and(LessonContinuation::Annotate))
     }
 
     /// The lesson whose run is shown, or that is to begin as soon as its files are here: its id, and the beat from 0.
@@ -248,20 +272,13 @@ impl Learning {
         awaited.or_else(|| open.map(|open| (open.lesson_id.as_str(), open.beat_index)))
     }
 
-    pub(in crate::session) fn leave_lesson(&mut self, stage: &mut Stage<'_>) {
-        self.close_beat(stage);
-        stage.questions.active = None;
-    }
-
-    fn close_beat(&mut self, stage: &mut Stage<'_>) {
+    fn close_beat(&mut self, shown: &Shown) -> Response {
         self.open = None;
-        if stage.is_in_lesson() {
-            stage.guide = Guide::Nobody;
-        }
+        shown.is_in_lesson().then_some(SessionChange::SetGuide(Guide::Nobody)).into()
     }
 
     /// The open beat, if its run is shown.
-    pub(in crate::session) fn shown_beat(&mut self, shown: &Shown) -> Option<&mut OpenBeat> {
+    fn shown_beat(&mut self, shown: &Shown) -> Option<&mut OpenBeat> {
         self.open.as_mut().filter(|_| shown.is_in_lesson())
     }
 

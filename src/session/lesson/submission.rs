@@ -2,8 +2,9 @@
 
 use crate::lesson::{Grade, Gradebook, HandIn, Row, SubmissionReport};
 use crate::session::lesson::learning::Learning;
-use crate::session::message::Panel;
-use crate::session::run::stage::Stage;
+use crate::session::message::{LessonContinuation, Panel, QuestionMessage};
+use crate::session::response::{Response, SessionChange};
+use crate::session::shown::Shown;
 
 /// One submitted solution, in short.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,39 +67,37 @@ impl Learning {
     }
 
     /// Opens and grades all submission links in a text.
-    pub(in crate::session) fn open_submissions(&mut self, text: &str, stage: &mut Stage<'_>) {
+    pub(in crate::session) fn open_submissions(&mut self, text: &str) -> Response {
         let gradebook = match Gradebook::read(text) {
             Ok(gradebook) => gradebook,
-            Err(error) => return stage.refuse(format!("Not opened: {error}.")),
+            Err(error) => return Response::refuse(format!("Not opened: {error}.")),
         };
         match gradebook.rows.as_slice() {
-            [] => return stage.refuse("Not opened: there is no link to a lesson in it.".to_owned()),
+            [] => return Response::refuse("Not opened: there is no link to a lesson in it.".to_owned()),
             [row] if row.problem().is_some() => {
-                return stage.refuse(format!("Not opened: {}.", row.problem().unwrap_or_default()));
+                return Response::refuse(format!("Not opened: {}.", row.problem().unwrap_or_default()));
             }
             _ => {}
         }
         (self.submissions, self.finished_lesson) = (gradebook, None);
         // Files that failed to load earlier get another chance.
-        stage.waiting.failed_lesson_files.clear();
-        stage.waiting.failed_question_files.clear();
-        stage.view.panel = Panel::Learn;
-        stage.playback.playing = false;
-        self.grade_submissions(stage);
+        Response::forward(QuestionMessage::RetryLoading)
+            .and(SessionChange::ShowPanel(Panel::Learn))
+            .and(LessonContinuation::GradeSubmissions)
     }
 
     /// Grades the submissions, and a lesson that has just ended, once their lessons and questions are loaded.
-    pub(in crate::session) fn grade_submissions(&mut self, stage: &mut Stage<'_>) {
+    pub(in crate::session) fn grade_submissions(&mut self, shown: &Shown) {
         let is_fetched = |algorithm: &String| {
-            stage.view.questions.has(algorithm) || stage.waiting.failed_question_files.contains(algorithm)
+            shown.view.questions.has(algorithm) || shown.waiting.failed_question_files.contains(algorithm)
         };
         let has_work = !self.submissions.rows.is_empty() || self.finished_lesson.is_some();
-        if !has_work || !self.algorithms_of_lessons(stage).iter().all(is_fetched) {
+        if !has_work || !self.algorithms_of_lessons(shown).iter().all(is_fetched) {
             return;
         }
-        let questions = stage.view.questions.clone();
+        let questions = shown.view.questions.clone();
         let lessons = self.lessons().clone();
-        let is_loading = |lesson: &str| !stage.waiting.failed_lesson_files.contains(lesson);
+        let is_loading = |lesson: &str| !shown.waiting.failed_lesson_files.contains(lesson);
         self.submissions.grade(&lessons, &questions, is_loading);
         if let Some((_, finished)) = &mut self.finished_lesson {
             finished.grade(&lessons, &questions, is_loading);

@@ -13,6 +13,8 @@ pub enum Input {
     Speaker(SpeakerMessage),
     /// Sets the step up to which the run plays after the question that is being written. Empty text means automatic.
     PlayOnTo(String),
+    /// A file has been fetched or has failed to load, so whatever was waiting for it can go on.
+    FileArrived,
 }
 
 impl<Message: Into<SessionMessage>> From<Message> for Input {

@@ -90,4 +90,6 @@ pub enum SpeakerMessage {
     Restore(String),
     /// The notes window was closed, or the browser refused to open it.
     NotesClosed { was_blocked: bool },
+    /// Closes what lies over the presentation, or else leaves the presentation.
+    Escape,
 }

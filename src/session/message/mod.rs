@@ -4,6 +4,7 @@
 
 mod analysis;
 mod challenge;
+mod continuation;
 mod drawing;
 mod events;
 mod explore;
@@ -34,6 +35,9 @@ pub use analysis::{
     SweepSorting,
 };
 pub use challenge::ChallengeMessage;
+pub(super) use continuation::{
+    ChallengeContinuation, Continuation, LectureContinuation, LessonContinuation, WriteContinuation,
+};
 pub use drawing::DrawMessage;
 pub use events::{CausalityMessage, EventFilterMessage};
 pub use explore::{ExploreMessage, ExplorePage};

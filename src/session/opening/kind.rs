@@ -12,10 +12,11 @@ pub(in crate::session) enum TextKind {
     Backup,
     Program,
     LectureFile,
+    LessonFile,
     /// One or more links to work that students have handed in.
     Submissions,
     LectureLink,
-    /// A link to homework, or the file of a lesson.
+    /// A link to homework.
     Homework,
     /// A link to a drawing with blanks to fill in.
     Worksheet,
@@ -30,6 +31,7 @@ impl TextKind {
             _ if is_backup(text) => TextKind::Backup,
             _ if is_program(text) => TextKind::Program,
             _ if Lecture::is_file(text) => TextKind::LectureFile,
+            _ if Homework::is_file(text) => TextKind::LessonFile,
             _ if LessonWork::is_link(text) => TextKind::Submissions,
             _ if Lecture::is_link(text) => TextKind::LectureLink,
             _ if Homework::read(text).is_some() => TextKind::Homework,

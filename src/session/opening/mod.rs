@@ -3,4 +3,3 @@
 pub(in crate::session) mod kind;
 pub(in crate::session) mod reading;
 pub(in crate::session) mod replay;
-pub(in crate::session) mod respond;

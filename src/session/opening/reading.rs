@@ -194,10 +194,15 @@ fn open_without_preview(text: &str) -> Option<Response> {
     match TextKind::of(text) {
         TextKind::Backup => Some(Response::send(WorkMessage::Import(text.to_owned()))),
         TextKind::Program => Some(close_panel().then(RunMessage::Open(text.to_owned()))),
-        TextKind::Submissions | TextKind::LectureLink if !is_only_a_link => None,
-        TextKind::Submissions | TextKind::LectureLink | TextKind::LectureFile => {
-            Some(close_panel().then(RunMessage::Opening(OpenMessage::Begin(text.to_owned()))))
+        TextKind::Run => None,
+        TextKind::Submissions | TextKind::LectureLink | TextKind::Homework | TextKind::Worksheet if !is_only_a_link => {
+            None
         }
-        TextKind::Homework | TextKind::Worksheet | TextKind::Run => None,
+        TextKind::Submissions
+        | TextKind::LectureLink
+        | TextKind::Homework
+        | TextKind::Worksheet
+        | TextKind::LectureFile
+        | TextKind::LessonFile => Some(close_panel().then(RunMessage::Opening(OpenMessage::Begin(text.to_owned())))),
     }
 }

@@ -15,7 +15,7 @@ pub(in crate::session) enum Guide {
 
 /// What is to be opened once its file has been fetched, and the files that couldn't be. Opening another run cancels
 /// what is pending.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(in crate::session) struct Waiting {
     /// The id of a lesson, and the index of the beat to open in it.
     pub pending_beat: Option<(String, Option<usize>)>,

@@ -10,8 +10,8 @@ use crate::session::run::policy::Guide;
 use crate::session::shown::{Shown, View};
 use crate::session::state::lens::LensView;
 
-/// What a feature gets when it has to drive the run: it can seek, open another run, add to the undo history, and tell
-/// the user something. It can't reach another feature from here.
+/// Write access to the run: it can seek, open another run, add to the undo history, and tell the user something.
+/// Features never get it. They return a response, which the session carries out here.
 ///
 /// It dereferences to [`Shown`].
 pub(in crate::session) struct Stage<'a> {

@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use crate::lesson::{CHALLENGES_FILE_ID, leak_goal_texts};
-use crate::session::message::{OpenMessage, Panel, RunMessage};
+use crate::session::message::{ChallengeMessage, Input, OpenMessage, Panel, RunMessage};
 use crate::session::opening::kind::TextKind;
 use crate::session::opening::replay::{begin_reading_document, finish_replay, replay_slice, stop_opening};
+use crate::session::response::Response;
 use crate::session::session::{Session, Workspace};
 use crate::session::tools;
 
@@ -40,16 +41,14 @@ impl Session {
 
     fn begin_opening(&mut self, text: &str) {
         let (stage, features) = &mut self.parts();
-        match TextKind::of(text) {
-            TextKind::Submissions => features.learning.open_submissions(text, stage),
-            TextKind::LectureFile | TextKind::LectureLink => features.lectures.import_lecture(text, stage),
-            TextKind::Homework => features.learning.open_homework(text, stage),
-            TextKind::Worksheet => {
-                let response = features.drawing.open_worksheet(text, stage, &features.work.drawings);
-                self.respond(response);
-            }
-            TextKind::Backup | TextKind::Program | TextKind::Run => begin_reading_document(stage, text),
-        }
+        let response = match TextKind::of(text) {
+            TextKind::Submissions => features.learning.open_submissions(text),
+            TextKind::LectureFile | TextKind::LectureLink => features.lectures.import_lecture(text),
+            TextKind::LessonFile | TextKind::Homework => features.learning.open_homework(text, stage),
+            TextKind::Worksheet => features.drawing.open_worksheet(text, stage, &features.work.drawings),
+            TextKind::Backup | TextKind::Program | TextKind::Run => return begin_reading_document(stage, text),
+        };
+        self.respond(response);
     }
 
     /// Takes the file of a lesson or of the challenges, or notes that it couldn't be fetched.
@@ -74,11 +73,18 @@ impl Session {
         if !features.learning.lesson_load_failed(stage)
             && let Some((lesson, beat)) = stage.waiting.pending_beat.take()
         {
-            match lesson.as_str() {
-                CHALLENGES_FILE_ID => features.challenges.open_pending_challenge(stage, features.learning),
+            let response = match lesson.as_str() {
+                CHALLENGES_FILE_ID => stage
+                    .waiting
+                    .pending_link
+                    .take()
+                    .map(|link| Response::forward(ChallengeMessage::OpenLink(link)))
+                    .into(),
                 _ => features.learning.open_lesson(lesson, beat, stage),
-            }
+            };
+            self.respond(response);
         }
+        let (stage, features) = &mut self.parts();
         features.learning.grade_submissions(stage);
     }
 
@@ -86,7 +92,10 @@ impl Session {
     pub(super) fn receive_file(&mut self, store: impl FnOnce(&mut Session)) {
         let had_failed = self.has_load_failed();
         store(self);
-        tools::resume_lesson(self);
+        // No lesson can be waiting before the tools are loaded.
+        if tools::are_loaded() {
+            self.handle(Input::FileArrived);
+        }
         if !had_failed && self.has_load_failed() {
             // A panel would cover the message about the failure.
             self.view.panel = Panel::None;

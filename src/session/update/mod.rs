@@ -3,9 +3,14 @@
 //! Only this folder and `tools.rs` know all features. The features never call back.
 
 mod files;
+mod kinds;
 mod limits;
 mod panels;
+mod respond;
 mod route;
 mod steps;
+// Outside the browser, only tests save work.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(in crate::session) mod storage;
 #[cfg(test)]
 mod tests;

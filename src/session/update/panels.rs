@@ -2,7 +2,7 @@
 
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::split::end_split;
-use crate::session::message::{Panel, PanelMessage};
+use crate::session::message::{Input, Panel, PanelMessage, SpeakerMessage};
 use crate::session::opening::replay::stop_opening;
 use crate::session::session::Session;
 
@@ -35,9 +35,11 @@ impl Session {
             stage.view.keymap.awaits = None;
         } else if stage.selection.split.open {
             end_split(stage);
-        } else if !std::mem::take(&mut stage.view.looks.moving)
-            && !features.lectures.leave_presentation(stage)
-            && stage.selection.program_line.take().is_none()
+        } else if stage.view.looks.moving {
+            stage.view.looks.moving = false;
+        } else if stage.view.presenting.is_some() {
+            self.handle(Input::Speaker(SpeakerMessage::Escape));
+        } else if stage.selection.program_line.take().is_none()
             && stage.causality.slide.take().is_none()
             && stage.causality.explained.take().is_none()
             && stage.comparison.compare.take().is_none()

@@ -1,11 +1,9 @@
-//! Hands a message to its feature, and does what the feature asks for in return.
+//! Hands a message to its feature.
 
 use crate::session::interfere::act::update_act;
 use crate::session::interfere::selection::update_selection;
 use crate::session::message::{ChallengeMessage, LessonMessage, QuestionMessage, SessionMessage};
-use crate::session::opening::respond::apply_response;
-use crate::session::questions::asked::update_question;
-use crate::session::response::{FollowUp, Response};
+use crate::session::questions::asked::{skip_playback, update_question};
 use crate::session::session::Session;
 use crate::session::tools;
 use crate::session::watch::marks::next_milestone;
@@ -19,10 +17,15 @@ impl Session {
             SessionMessage::Select(message) => update_selection(stage, message),
             SessionMessage::Act(message) => update_act(stage, message),
             SessionMessage::Branch(message) => stage.update_branches(message),
-            SessionMessage::Question(QuestionMessage::Arrive) => features.learning.skip_to_outcome(stage),
+            SessionMessage::Question(QuestionMessage::Arrive) => {
+                match features.learning.task_outcome_event(stage).filter(|_| stage.reveal_limit().is_none()) {
+                    Some(outcome) => stage.seek(outcome),
+                    None => skip_playback(stage),
+                }
+            }
             SessionMessage::Question(message) => self.route_question(message),
             SessionMessage::Panel(message) => self.update_panel(message),
-            message => tools::apply(self, message),
+            message => tools::handle(self, message.into()),
         }
         self.pass_on_run_changes();
     }
@@ -30,24 +33,11 @@ impl Session {
     /// Lessons and challenges share their keys with questions, and wait for the same files.
     fn route_question(&mut self, message: QuestionMessage) {
         match message {
-            QuestionMessage::Again if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Restart.into()),
-            QuestionMessage::Next if self.is_in_lesson() => tools::apply(self, LessonMessage::Next.into()),
-            QuestionMessage::Next if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Next.into()),
+            QuestionMessage::Again if self.is_in_challenge() => tools::handle(self, ChallengeMessage::Restart.into()),
+            QuestionMessage::Next if self.is_in_lesson() => tools::handle(self, LessonMessage::Next.into()),
+            QuestionMessage::Next if self.is_in_challenge() => tools::handle(self, ChallengeMessage::Next.into()),
             QuestionMessage::Loaded(..) => self.receive_file(|session| update_question(&mut session.stage(), message)),
             message => update_question(&mut self.stage(), message),
-        }
-    }
-
-    /// Does what a feature has asked for.
-    pub(in crate::session) fn respond(&mut self, response: Response) {
-        let follow_ups = apply_response(&mut self.stage(), response);
-        self.pass_on_run_changes();
-        for follow_up in follow_ups {
-            match follow_up {
-                FollowUp::Forward(message) => self.route(message),
-                FollowUp::Apply(message) => self.apply(message),
-                FollowUp::Send(input) => self.handle(input),
-            }
         }
     }
 
@@ -58,6 +48,8 @@ impl Session {
             // The checker's settings are specific to an algorithm.
             *features.checks = features.checks.with_defaults();
         }
-        features.writing.follow_opening(stage);
+        if std::mem::take(&mut stage.run_changes.has_opened_document) {
+            features.writing.forget_open_program();
+        }
     }
 }

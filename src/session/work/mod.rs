@@ -2,7 +2,6 @@
 
 pub(in crate::session) mod actions;
 pub(in crate::session) mod autosave;
-pub(in crate::session) mod kinds;
 pub(in crate::session) mod questions;
 #[cfg(test)]
 mod tests;

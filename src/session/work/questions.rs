@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::session::message::{ExerciseMessage, Panel};
-use crate::session::opening::replay::open_document_text;
-use crate::session::questions::draft::{AnswerDraft, Claim, MAX_DRAFT_ANSWERS, QuestionDraft, grade_draft, new_draft};
-use crate::session::run::stage::Stage;
+use crate::session::message::{Continuation, ExerciseMessage, Panel};
+use crate::session::questions::draft::{AnswerDraft, Claim, MAX_DRAFT_ANSWERS, QuestionDraft, new_draft};
+use crate::session::response::{QuestionChange, Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::NO_PROCESS;
 use crate::store::Shelf;
@@ -71,30 +70,31 @@ impl QuestionDrafts {
     }
 
     /// Opens the run of an unfinished question, and puts the question back into the form.
-    pub(in crate::session) fn continue_question(&mut self, index: usize, stage: &mut Stage<'_>) {
-        let Some(saved) = self.shelf.items().get(index).cloned() else { return };
-        let serial = stage.run.opened;
-        open_document_text(stage, &saved.run);
-        if stage.run.opened == serial {
-            return;
-        }
+    pub(in crate::session) fn continue_question(&mut self, index: usize, shown: &Shown) -> Response {
+        let Some(saved) = self.shelf.items().get(index) else { return Response::default() };
+        Response::of(SessionChange::ReadDocument(saved.run.clone()))
+            .and(Continuation::QuestionRunOpened { index, old_serial: shown.run.opened })
+    }
+
+    /// Puts an unfinished question into the form, unless its run couldn't be opened.
+    pub(in crate::session) fn fill_form(&mut self, index: usize, old_serial: u32, shown: &Shown) -> Response {
+        let Some(saved) = self.shelf.items().get(index).filter(|_| shown.run.opened != old_serial).cloned() else {
+            return Response::default();
+        };
         let SavedQuestion { stop, situation, ask, mut answers, consequence, play_on_to, .. } = saved.clone();
         answers.resize_with(answers.len().clamp(2, MAX_DRAFT_ANSWERS), AnswerDraft::default);
         for answer in &mut answers {
             // An imported file may name a process that the run doesn't have.
             if let Claim::Says(process) | Claim::Variable(process, _) = answer.claim
                 && process != NO_PROCESS
-                && process.0 >= stage.recording().plan().processes
+                && process.0 >= shown.recording().plan().processes
             {
                 answer.claim = Claim::Otherwise;
             }
         }
-        let stop = stop.clamp(stage.recording().first(), stage.recording().last());
-        stage.questions.active = None;
-        stage.questions.draft =
-            Some(QuestionDraft { stop, situation, ask, answers, consequence, play_on_to, ..new_draft(stage) });
-        grade_draft(stage);
-        self.open = Some((saved, stage.run.opened));
-        stage.view.panel = Panel::Exercise;
+        let stop = stop.clamp(shown.recording().first(), shown.recording().last());
+        let draft = QuestionDraft { stop, situation, ask, answers, consequence, play_on_to, ..new_draft(shown) };
+        self.open = Some((saved, shown.run.opened));
+        Response::of(QuestionChange::Edit(Box::new(draft))).and(SessionChange::SetPanel(Panel::Exercise))
     }
 }

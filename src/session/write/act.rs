@@ -6,13 +6,14 @@ use std::rc::Rc;
 use crate::document::Density;
 use crate::program::{self, ProgramError};
 use crate::session::analysis::check::CheckPanel;
-use crate::session::analysis::explanation::toggle_explanation;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{BranchMessage, FieldId, LinkField, Panel, SessionMessage, WriteMessage};
-use crate::session::opening::replay::open_document_text;
-use crate::session::response::Response;
-use crate::session::run::stage::Stage;
+use crate::session::message::{
+    BranchMessage, CausalityMessage, FieldId, LessonMessage, LinkField, Panel, SessionMessage, WriteContinuation,
+    WriteMessage,
+};
+use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
+use crate::session::write::bug::explain_at_playhead;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples::{EXAMPLE_PROGRAMS, algorithm_name_in};
 use crate::session::write::follow::with_other_program;
@@ -72,51 +73,48 @@ impl WritingPanel {
         draft.filter(|draft| draft.running_text == program_text(shown))
     }
 
-    pub(in crate::session) fn update(
-        &mut self,
-        message: WriteMessage,
-        stage: &mut Stage<'_>,
-        learning: &mut Learning,
-        checks: &mut CheckPanel,
-    ) -> Response {
+    pub(in crate::session) fn update(&mut self, message: WriteMessage, shown: &Shown, learning: &Learning) -> Response {
         match message {
-            WriteMessage::Show => self.show_writing(stage, learning),
+            WriteMessage::Show => {
+                return Response::of(SessionChange::SetPanel(Panel::None))
+                    .and(leave_lesson(learning))
+                    .and(WriteContinuation::EnsureProgram)
+                    .and(SessionChange::SetDensity(Density::Simple));
+            }
             WriteMessage::ToggleList => self.is_choosing_program = !self.is_choosing_program,
             WriteMessage::CloseList => self.is_choosing_program = false,
-            WriteMessage::ChangeAlgorithm => self.convert_to_program(stage, learning),
-            WriteMessage::SetText(text) => self.set_program_text(text, stage),
-            WriteMessage::ApplyCorrection => self.apply_correction(stage),
+            WriteMessage::ChangeAlgorithm => return self.convert_to_program(shown, learning),
+            WriteMessage::SetText(text) => return self.set_program_text(text, shown),
+            WriteMessage::ApplyCorrection => return self.apply_correction(shown),
             WriteMessage::OpenExample(index) => {
                 if let Some(example) = EXAMPLE_PROGRAMS.get(index) {
-                    self.leave_program(stage);
+                    let saved = self.leave_program(shown);
                     self.saved.open_name = None;
-                    self.open_program(example.text, stage);
-                    self.is_choosing_program = true;
+                    return saved.and(self.open_example(example.text));
                 }
             }
-            WriteMessage::OpenSaved(index) => self.open_saved_program(index, stage),
+            WriteMessage::OpenSaved(index) => return self.open_saved_program(index, shown),
             WriteMessage::DeleteSaved(index) => {
-                let removed = self.saved.remove(index);
-                if let Some(program) = removed {
-                    stage.notify(format!("“{}” is deleted. Undo brings it back.", program.name));
+                if let Some(program) = self.saved.remove(index) {
+                    let text = format!("“{}” is deleted. Undo brings it back.", program.name);
                     self.last_deleted = Some((index, self.with_draft(program)));
+                    return Response::notify(text);
                 }
             }
             WriteMessage::SelectLine(line) => {
-                stage.selection.program_line = Some(line).filter(|line| stage.selection.program_line != Some(*line));
-                stage.playback.playing = false;
+                let line = Some(line).filter(|line| shown.selection.program_line != Some(*line));
+                return Response::of(ViewChange::SelectLine(line)).and(PlaybackChange::SetPlaying(false));
             }
-            WriteMessage::DeselectLine => stage.selection.program_line = None,
-            WriteMessage::Undo => self.undo_writing(stage),
-            WriteMessage::FindBug(faults) => self.find_bug(&faults, stage, checks),
+            WriteMessage::DeselectLine => return ViewChange::SelectLine(None).into(),
+            WriteMessage::Undo => return self.undo_writing(shown),
+            WriteMessage::FindBug(faults) => return self.find_bug(faults, shown),
             WriteMessage::AllowOvertaking => {
                 let allow = SessionMessage::Field(FieldId::Links(None, LinkField::Order), "0".to_owned());
                 return Response::apply(allow).then(WriteMessage::FindBug(String::new()));
             }
-            WriteMessage::BackToRun => self.close_found_bug(stage),
+            WriteMessage::BackToRun => return self.close_found_bug(shown),
             WriteMessage::Explain(property) => {
-                stage.causality.explained = None;
-                toggle_explanation(stage, property);
+                return Response::of(ViewChange::SetExplained(None)).then(CausalityMessage::Explain(property));
             }
             WriteMessage::RestoreSaved(text) => {
                 self.saved.load_json(&text);
@@ -126,145 +124,154 @@ impl WritingPanel {
         Response::default()
     }
 
-    fn show_writing(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
-        stage.view.panel = Panel::None;
-        if learning.open.is_some() {
-            learning.leave_lesson(stage);
-        }
-        if stage.recording().plan().program.is_none() || stage.questions.active.is_some() {
-            if self.saved.list.is_empty() {
-                self.open_program(EXAMPLE_PROGRAMS[0].text, stage);
-                self.is_choosing_program = true;
-            } else {
-                self.open_saved_program(0, stage);
+    pub(in crate::session) fn continue_with(
+        &mut self,
+        next: WriteContinuation,
+        shown: &Shown,
+        checks: &CheckPanel,
+    ) -> Response {
+        match next {
+            WriteContinuation::EnsureProgram => self.ensure_program(shown),
+            // If its link is damaged, the previous program is still shown and must not be saved under this name.
+            WriteContinuation::SavedRunOpened { old_serial, .. } if shown.run.opened == old_serial => {
+                Response::default()
+            }
+            WriteContinuation::SavedRunOpened { name, .. } => Response::of(PlaybackChange::RecordAhead)
+                .and(self.show_program())
+                .and(WriteContinuation::ContinueSaved(name)),
+            WriteContinuation::ContinueSaved(name) => self.continue_saved_program(name, shown),
+            WriteContinuation::Recognize => self.recognize_program(shown),
+            WriteContinuation::Edit(text) if text == self.editor_text(shown) => Response::default(),
+            WriteContinuation::Edit(text) => self
+                .keep_program_replaced_by(&text, shown)
+                .and(self.follow_text(text, shown))
+                .and(WriteContinuation::SaveEdit),
+            WriteContinuation::Save => self.save_program(shown),
+            WriteContinuation::SaveEdit => self.save_edit(shown),
+            WriteContinuation::SaveAfterUndo => self.save_after_undo(shown),
+            WriteContinuation::Search(faults) => self.start_search(&faults, shown),
+            WriteContinuation::SearchStarted => {
+                self.search_number = checks.last.as_ref().filter(|check| check.running).map(|check| check.number);
+                ViewChange::SelectLine(None).into()
+            }
+            WriteContinuation::BugOpened { open_name } => {
+                self.saved.open_name = open_name;
+                explain_at_playhead(shown)
+            }
+            WriteContinuation::BugClosed { text, open_name } => {
+                self.saved.open_name = open_name;
+                // Keep the edits that were made since the search.
+                (text != self.editor_text(shown)).then(|| self.set_program_text(text, shown)).into()
             }
         }
-        stage.view.density = Density::Simple;
     }
 
-    /// Opens a program with its initial run.
-    fn open_program(&mut self, text: &str, stage: &mut Stage<'_>) {
-        self.open_run_text(text, stage);
-        stage.record_ahead();
-        self.show_program(stage);
+    fn ensure_program(&mut self, shown: &Shown) -> Response {
+        if shown.recording().plan().program.is_some() && shown.questions.active.is_none() {
+            Response::default()
+        } else if self.saved.list.is_empty() {
+            self.open_example(EXAMPLE_PROGRAMS[0].text)
+        } else {
+            self.open_saved_program(0, shown)
+        }
+    }
+
+    /// Opens an example with its initial run, and offers the other programs beside it.
+    fn open_example(&mut self, text: &str) -> Response {
+        self.is_choosing_program = true;
+        Response::of(SessionChange::OpenDocument(text.to_owned())).and(self.show_program())
     }
 
     /// Shows the program of the run that has just been opened.
-    pub(in crate::session) fn show_program(&mut self, stage: &mut Stage<'_>) {
-        (stage.view.density, stage.view.panel) = (Density::Simple, Panel::None);
+    pub(in crate::session) fn show_program(&mut self) -> Response {
         (self.draft, self.edited_line, self.found_bug) = (None, None, None);
+        show_editor()
     }
 
-    fn open_saved_program(&mut self, index: usize, stage: &mut Stage<'_>) {
+    fn open_saved_program(&mut self, index: usize, shown: &Shown) -> Response {
         let saved = &self.saved;
-        let Some(program) = saved.list.get(index).cloned() else { return };
-        if saved.open_name.as_ref() == Some(&program.name) && program.text().as_deref() == Some(program_text(stage)) {
-            (stage.view.density, stage.view.panel) = (Density::Simple, Panel::None);
+        let Some(program) = saved.list.get(index).cloned() else { return Response::default() };
+        if saved.open_name.as_ref() == Some(&program.name) && program.text().as_deref() == Some(program_text(shown)) {
             self.is_choosing_program = false;
-            return;
+            return show_editor();
         }
-        self.leave_program(stage);
-        let serial = stage.run.opened;
-        self.open_run_text(&program.run, stage);
-        // If its link is damaged, the previous program is still shown and must not be saved under this name.
-        if stage.run.opened != serial {
-            stage.record_ahead();
-            self.show_program(stage);
-            self.continue_saved_program(program.name, stage);
-        }
+        self.leave_program(shown)
+            .and(SessionChange::ReadDocument(program.run))
+            .and(WriteContinuation::SavedRunOpened { name: program.name, old_serial: shown.run.opened })
     }
 
-    pub(super) fn set_program_text(&mut self, text: String, stage: &mut Stage<'_>) {
+    pub(super) fn set_program_text(&mut self, text: String, shown: &Shown) -> Response {
         self.is_choosing_program = false;
         (self.last_deleted, self.left_draft) = (None, None);
-        if algorithm_name_in(&text) != algorithm_name_in(program_text(stage)) {
-            // A counterexample does not apply to another algorithm.
-            self.close_found_bug(stage);
-        }
-        if text != self.editor_text(stage) {
-            self.keep_program_replaced_by(&text, stage);
-            self.follow_text(text, stage);
-            self.save_edit(stage);
-        }
+        // A counterexample does not apply to another algorithm.
+        let is_other_algorithm = algorithm_name_in(&text) != algorithm_name_in(program_text(shown));
+        Response::of(is_other_algorithm.then(|| self.close_found_bug(shown))).and(WriteContinuation::Edit(text))
     }
 
     /// Makes the run follow this text, or makes the text a draft if that isn't possible.
-    pub(super) fn follow_text(&mut self, text: String, stage: &mut Stage<'_>) {
-        let running_text = program_text(stage).to_owned();
+    pub(super) fn follow_text(&mut self, text: String, shown: &Shown) -> Response {
+        let running_text = program_text(shown).to_owned();
+        self.draft = None;
         if text == running_text {
-            self.draft = None;
-            return;
+            return Response::default();
         }
-        let line_mapping = LineMapping::between(&running_text, &text);
-        let failure = match program::parse_program(&text) {
-            Ok(program) => match with_other_program(stage, &program) {
-                Ok(next) => {
-                    self.adopt_edited_run(next, &line_mapping, stage);
-                    None
-                }
-                Err(why) => {
-                    stage.refuse(why);
-                    Some(Vec::new())
-                }
-            },
-            Err(errors) => Some(errors),
+        let (errors, response) = match program::parse_program(&text).map(|program| with_other_program(shown, &program))
+        {
+            Ok(Ok(next)) => return self.adopt_edited_run(next, &LineMapping::between(&running_text, &text), shown),
+            Ok(Err(why)) => (Vec::new(), Response::refuse(why)),
+            Err(errors) => (errors, Response::default()),
         };
-        let draft = failure.map(|errors| ProgramDraft { text, errors, running_text });
-        self.draft = draft;
+        self.draft = Some(ProgramDraft { text, errors, running_text });
+        response
     }
 
     /// Replaces the run by that of the edited program. Consecutive edits in one line share an undo entry.
-    fn adopt_edited_run(&mut self, mut next: Shown, line_mapping: &LineMapping, stage: &mut Stage<'_>) {
-        next.selection.program_line = stage.selection.program_line.and_then(|line| line_mapping.to_new(line));
+    fn adopt_edited_run(&mut self, mut next: Shown, line_mapping: &LineMapping, shown: &Shown) -> Response {
+        next.selection.program_line = shown.selection.program_line.and_then(|line| line_mapping.to_new(line));
         let line = line_mapping.first_changed().filter(|_| line_mapping.is_one_line_edit());
-        let is_same_edit = line.is_some() && self.edited_line == line && stage.undo_stack.can_undo();
+        let extends_last_edit = line.is_some() && self.edited_line == line;
         self.edited_line = line;
-        if is_same_edit {
-            stage.replace_run(next);
-        } else {
-            stage.replace_run_with_undo(next);
-        }
+        SessionChange::ReplaceRun { run: Box::new(next), extends_last_edit }.into()
     }
 
-    fn apply_correction(&mut self, stage: &mut Stage<'_>) {
-        let corrected_text = self.invalid_draft(stage).and_then(|draft| {
+    fn apply_correction(&mut self, shown: &Shown) -> Response {
+        let corrected_text = self.invalid_draft(shown).and_then(|draft| {
             let error = draft.errors.iter().find(|error| error.correction().is_some())?;
             with_correction(&draft.text, error)
         });
-        if let Some(text) = corrected_text {
-            self.set_program_text(text, stage);
-        }
+        corrected_text.map(|text| self.set_program_text(text, shown)).into()
     }
 
     /// Takes back the last change, of the programs, the text or the run.
-    fn undo_writing(&mut self, stage: &mut Stage<'_>) {
+    fn undo_writing(&mut self, shown: &Shown) -> Response {
         self.edited_line = None;
         if self.undo_delete() {
-            return;
+            return Response::default();
         }
         let left_draft = self.left_draft.take();
         if let Some(index) = self.saved.list.iter().position(|program| Some(&program.name) == left_draft.as_ref()) {
-            return self.open_saved_program(index, stage);
+            return self.open_saved_program(index, shown);
         }
-        if self.invalid_draft(stage).is_some() {
-            self.discard_draft(stage);
-        } else {
-            stage.update_branches(BranchMessage::Undo);
-        }
-        self.save_after_undo(stage);
+        let undo = match self.invalid_draft(shown) {
+            Some(_) => self.discard_draft(shown),
+            None => Response::forward(BranchMessage::Undo),
+        };
+        undo.and(WriteContinuation::SaveAfterUndo)
     }
 
-    pub(super) fn open_run_text(&mut self, text: &str, stage: &mut Stage<'_>) {
-        open_document_text(stage, text);
-        self.follow_opening(stage);
+    /// Forgets which saved program is open, because another document has been opened. Opening a saved program sets it again.
+    pub(in crate::session) fn forget_open_program(&mut self) {
+        self.saved.open_name = None;
     }
+}
 
-    /// Forgets which saved program is open if another document has been opened. Opening a saved program sets it again.
-    pub(in crate::session) fn follow_opening(&mut self, stage: &mut Stage<'_>) {
-        if std::mem::take(&mut stage.run_changes.has_opened_document) {
-            self.saved.open_name = None;
-        }
-    }
+fn show_editor() -> Response {
+    Response::with_changes([SessionChange::SetDensity(Density::Simple), SessionChange::SetPanel(Panel::None)])
+}
+
+/// Leaves the lesson if one is open.
+pub(super) fn leave_lesson(learning: &Learning) -> Response {
+    learning.open.as_ref().map(|_| Response::forward(LessonMessage::Leave)).into()
 }
 
 /// Text of the program that the run follows; empty if it follows none.

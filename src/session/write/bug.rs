@@ -2,9 +2,8 @@
 
 use crate::session::CheckJob;
 use crate::session::analysis::check::CheckPanel;
-use crate::session::message::{CheckMessage, PropertyReply};
-use crate::session::opening::respond::apply_response;
-use crate::session::run::stage::Stage;
+use crate::session::message::{CheckMessage, Continuation, PropertyReply, WriteContinuation};
+use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
 use crate::session::write::act::{FoundBug, WritingPanel};
 use crate::sim::{Action, PropertyStatus};
@@ -16,33 +15,34 @@ const MAX_REQUESTS: usize = 3;
 
 impl WritingPanel {
     /// Begins a search. `faults` is a budget such as “crashes=1”; without one the run's own faults are enough.
-    pub(in crate::session) fn find_bug(&mut self, faults: &str, stage: &mut Stage<'_>, checks: &mut CheckPanel) {
-        if self.invalid_draft(stage).is_some() {
-            return stage.refuse("The search waits until the program can be read.".to_owned());
+    pub(in crate::session) fn find_bug(&mut self, faults: String, shown: &Shown) -> Response {
+        if self.invalid_draft(shown).is_some() {
+            return Response::refuse("The search waits until the program can be read.".to_owned());
         }
-        self.close_found_bug(stage);
-        if let Some(violated) = stage.recording().world_at(0).violations().first() {
-            return stage.refuse(format!(
+        self.close_found_bug(shown).and(WriteContinuation::Search(faults))
+    }
+
+    /// Starts the search in the user's own run.
+    pub(super) fn start_search(&mut self, faults: &str, shown: &Shown) -> Response {
+        if let Some(violated) = shown.recording().world_at(0).violations().first() {
+            return Response::refuse(format!(
                 "No search is needed, for this is so from the start: {}.",
                 violated.violation.sentence.trim_end_matches('.')
             ));
         }
-        self.searched_plan = Some(stage.recording().plan().clone());
-        let script = &stage.recording().plan().script;
+        self.searched_plan = Some(shown.recording().plan().clone());
+        let script = &shown.recording().plan().script;
         let request_count = script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count();
         let budget = match faults {
             "" => String::new(),
             faults => format!("{faults},timers={TIMER_BUDGET},requests={}", request_count.clamp(2, MAX_REQUESTS)),
         };
-        stage.playback.playing = false;
-        // This also does what another algorithm would call for, which must not erase the budget later.
-        stage.run_changes.has_other_algorithm = false;
-        *checks = checks.with_defaults();
-        checks.budget = budget;
-        let response = checks.update(CheckMessage::Start, stage);
-        apply_response(stage, response);
-        let job_number = checks.last.as_ref().filter(|check| check.running).map(|check| check.number);
-        (self.search_number, stage.selection.program_line) = (job_number, None);
+        self.search_number = None;
+        Response::of(PlaybackChange::SetPlaying(false))
+            .and(Continuation::ResetChecker)
+            .then(CheckMessage::Budget(budget))
+            .then(CheckMessage::Start)
+            .and(WriteContinuation::SearchStarted)
     }
 
     /// The search that this page started, as long as program and settings are unchanged.
@@ -79,43 +79,36 @@ impl WritingPanel {
     }
 
     /// After progress of a search that was begun on this page: opens the shortest counterexample once it is over.
-    pub(in crate::session) fn open_found_bug(&mut self, stage: &mut Stage<'_>, checks: &mut CheckPanel) {
-        let Some(check) = self.bug_search_job(stage, checks).filter(|check| !check.running) else { return };
+    pub(in crate::session) fn open_found_bug(&mut self, shown: &Shown, checks: &CheckPanel) -> Response {
+        let Some(check) = self.bug_search_job(shown, checks).filter(|check| !check.running) else {
+            return Response::default();
+        };
         let length = |reply: &PropertyReply| match reply {
             PropertyReply::Found { events: events @ 1.., .. } => Some(*events),
             _ => None,
         };
         let found = check.news.answers.iter().enumerate().filter_map(|(goal, reply)| Some((length(reply)?, goal)));
-        let Some((_, goal)) = found.min() else { return };
-        let (states, original_run) = (check.news.states, stage.document().to_json().unwrap_or_default());
-        let open_name = self.saved.open_name.clone();
-        let response = checks.update(CheckMessage::Open(goal), stage);
-        apply_response(stage, response);
-        self.follow_opening(stage);
-        (self.found_bug, self.search_number, self.saved.open_name) =
-            (Some(FoundBug { state_count: states, original_run }), None, open_name);
-        explain_at_playhead(stage);
+        let Some((_, goal)) = found.min() else { return Response::default() };
+        let (states, original_run) = (check.news.states, shown.document().to_json().unwrap_or_default());
+        (self.found_bug, self.search_number) = (Some(FoundBug { state_count: states, original_run }), None);
+        Response::forward(CheckMessage::Open(goal))
+            .and(WriteContinuation::BugOpened { open_name: self.saved.open_name.clone() })
     }
 
     /// Returns from a counterexample to the run that was searched.
-    pub(in crate::session) fn close_found_bug(&mut self, stage: &mut Stage<'_>) {
-        if let Some(bug) = self.found_bug.take() {
-            let (text, open_name) = (self.editor_text(stage).to_owned(), self.saved.open_name.clone());
-            self.open_run_text(&bug.original_run, stage);
-            self.saved.open_name = open_name;
-            // Keep the edits that were made since the search.
-            if text != self.editor_text(stage) {
-                self.set_program_text(text, stage);
-            }
-        }
+    pub(in crate::session) fn close_found_bug(&mut self, shown: &Shown) -> Response {
+        let Some(bug) = self.found_bug.take() else { return Response::default() };
+        let (text, open_name) = (self.editor_text(shown).to_owned(), self.saved.open_name.clone());
+        Response::of(SessionChange::ReadDocument(bug.original_run))
+            .and(WriteContinuation::BugClosed { text, open_name })
     }
 }
 
 /// Explains the property that the event at the playhead violates.
-fn explain_at_playhead(stage: &mut Stage<'_>) {
-    let (world, event) = (stage.world(), stage.playback.event);
+pub(super) fn explain_at_playhead(shown: &Shown) -> Response {
+    let (world, event) = (shown.world(), shown.playback.event);
     let is_violated_here =
         |status: PropertyStatus| matches!(status, PropertyStatus::Broken { event: at, .. } if at == event);
     let property = world.property_statuses().into_iter().position(is_violated_here);
-    stage.causality.explained = property.and_then(|index| u8::try_from(index).ok());
+    ViewChange::SetExplained(property.and_then(|index| u8::try_from(index).ok())).into()
 }

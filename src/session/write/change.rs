@@ -10,8 +10,9 @@ use crate::document::Document;
 use crate::model::{Map, Parameter, Variant};
 use crate::program::{self, ALGORITHM_ID, ParameterDeclaration, Program, ProgramText};
 use crate::session::lesson::learning::Learning;
-use crate::session::run::stage::Stage;
-use crate::session::write::act::WritingPanel;
+use crate::session::response::{Response, SessionChange};
+use crate::session::shown::Shown;
+use crate::session::write::act::{WritingPanel, leave_lesson};
 use crate::session::write::examples::equivalent_program;
 use crate::session::write::follow::replay_document;
 use crate::sim::{CURRENT_RULES, Plan};
@@ -82,37 +83,38 @@ fn first_difference(one: &Recording, other: &Recording) -> Option<u32> {
 
 impl WritingPanel {
     /// Shows the same run at the same step with its algorithm as a program, which can be changed. Undo leads back.
-    pub(in crate::session) fn convert_to_program(&mut self, stage: &mut Stage<'_>, learning: &mut Learning) {
-        if stage.reveal_limit().is_some() {
-            return stage.refuse("A question is open: answer it first, then change the algorithm.".to_owned());
+    pub(in crate::session) fn convert_to_program(&mut self, shown: &Shown, learning: &Learning) -> Response {
+        if shown.reveal_limit().is_some() {
+            return Response::refuse("A question is open: answer it first, then change the algorithm.".to_owned());
         }
-        if stage.recording().plan().program.is_some() {
-            return; // It is a program already.
+        if shown.recording().plan().program.is_some() {
+            return Response::default(); // It is a program already.
         }
-        let entry = stage.run.entry;
+        let entry = shown.run.entry;
         let Some(program) =
             equivalent_program(entry.card.id).and_then(|example| program::parse_program(example.text).ok())
         else {
-            let name = stage.card().name.to_owned();
-            return stage.refuse(format!("There is no program of “{name}” yet: begin with an example under Write."));
+            let name = shown.card().name.to_owned();
+            return Response::refuse(format!(
+                "There is no program of “{name}” yet: begin with an example under Write."
+            ));
         };
-        let (document, missing) = with_equivalent_program(stage.document(), entry, &program);
-        let next = match replay_document(stage, &document) {
+        let (document, missing) = with_equivalent_program(shown.document(), entry, &program);
+        let next = match replay_document(shown, &document) {
             Ok(next) => next,
-            Err(why) => return stage.refuse(why),
+            Err(why) => return Response::refuse(why),
         };
-        let diverges_at = first_difference(stage.recording(), next.recording());
-        if learning.open.is_some() {
-            learning.leave_lesson(stage);
-        }
-        stage.replace_run_with_undo(next);
-        self.show_program(stage);
+        let diverges_at = first_difference(shown.recording(), next.recording());
         (self.saved.open_name, self.is_choosing_program) = (None, false);
-        if !missing.is_empty() {
+        let notice = if missing.is_empty() {
+            diverges_at.map(|event| format!("The program does something else here from step {event} on."))
+        } else {
             let missing: Vec<String> = missing.iter().map(ToString::to_string).collect();
-            stage.notify(format!("The program differs from this run: {}.", missing.join("; ").trim_end_matches('.')));
-        } else if let Some(event) = diverges_at {
-            stage.notify(format!("The program does something else here from step {event} on."));
-        }
+            Some(format!("The program differs from this run: {}.", missing.join("; ").trim_end_matches('.')))
+        };
+        leave_lesson(learning)
+            .and(SessionChange::ReplaceRun { run: Box::new(next), extends_last_edit: false })
+            .and(self.show_program())
+            .and(notice.map(Response::notify))
     }
 }

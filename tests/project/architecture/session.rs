@@ -12,6 +12,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The folders that may see the whole session. All others get only what they need, as arguments.
 const TOP_FOLDERS: [&str; 4] = ["work", "page", "update", "api"];
 
+/// The folders that change the run directly. Their state is part of `Shown`, or they open documents. Every other
+/// folder, including a new one, is a feature.
+const RUN_FOLDERS: [&str; 9] =
+    ["run", "interfere", "events", "view", "setup", "analysis", "watch", "questions", "opening"];
+
 /// Names of methods here that the standard library or the browser has too.
 const FOREIGN_NAMES: [&str; 3] = ["key", "source", "split"];
 
@@ -40,6 +45,30 @@ fn only_the_top_folders_see_the_whole_session() {
             assert!(is_top || !file.code.mentions(name), "{} names `{name}`; pass it what it needs instead", file.path);
         }
     }
+}
+
+#[test]
+fn a_feature_changes_the_run_only_through_its_response() {
+    for source in &sources(&["src/session"]) {
+        let Some(file) = File::of(source) else { continue };
+        let is_feature = |folder: &str| !RUN_FOLDERS.contains(&folder) && !["update", "api"].contains(&folder);
+        if file.folder.is_some_and(is_feature) {
+            let access = write_access(&source.text);
+            assert!(access.is_none(), "{} has {access:?}; take `&Shown` and return a `Response` instead", file.path);
+        }
+    }
+}
+
+/// The first way in which a file, apart from its tests, could change the run or another feature.
+fn write_access(text: &str) -> Option<String> {
+    let text = text.split_once("#[cfg(test)]\nmod tests {").map_or(text, |(code, _)| code);
+    let owners =
+        ["Session", "Workspace", "Shown", "Learning", "Challenges", "LectureLibrary", "WritingPanel", "CheckPanel"];
+    let borrows = owners.iter().map(|owner| format!("&mut {owner}"));
+    let is_used = |access: &String| {
+        text.match_indices(access.as_str()).any(|(at, _)| !text[at + access.len()..].starts_with(char::is_alphanumeric))
+    };
+    borrows.chain(["stage::Stage", "&mut Stage", "Features"].map(str::to_owned)).find(is_used)
 }
 
 #[test]
@@ -247,6 +276,16 @@ mod tests {
             assert!(uses_lesson(text), "{text}");
         }
         assert!(!uses_lesson("use crate::session::shown::Shown; fn play(shown: &Shown) { shown.empty() }"));
+    }
+
+    #[test]
+    fn write_access_is_told_from_read_access() {
+        for text in
+            ["fn go(stage: &mut Stage<'_>) {}", "type Go = Box<dyn Fn(&mut Session)>;", "fn go(_: &mut Learning) {}"]
+        {
+            assert!(write_access(text).is_some(), "{text}");
+        }
+        assert_eq!(write_access("fn go(shown: &Shown, change: &mut SessionChange) {}"), None);
     }
 
     #[test]

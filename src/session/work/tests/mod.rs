@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::session::message::{Input, ItemKind, WorkMessage};
-use crate::session::work::autosave::{connect_store, save_changes};
+use crate::session::update::storage::{connect_store, save_changes};
 use crate::session::work::view::{ItemList, StoreStatus};
 use crate::session::{EXAMPLE_PROGRAMS, LectureField, LectureMessage, RunMessage, Session, WriteMessage};
 use crate::store::{Backend, StorageError};
@@ -13,6 +13,8 @@ use crate::store::{Backend, StorageError};
 mod backup;
 
 mod cases;
+
+mod lessons;
 
 mod sequences;
 

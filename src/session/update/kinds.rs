@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use crate::lesson::{Lecture, Progress, clean_learner_name};
 use crate::model::digest_of;
 use crate::session::drawing::saved::SavedDrawing;
+use crate::session::lesson::blanks::TypedBlanks;
 use crate::session::session::{Session, Workspace};
 use crate::session::work::questions::SavedQuestion;
 use crate::session::write::act::is_writing;
@@ -16,7 +17,7 @@ use crate::store::{Section, Shape};
 /// One kind of work.
 pub struct Kind {
     pub section: Section,
-    /// What one item and several items are called, for a kind that is a list.
+    /// What one item and several items are called, unless the kind counts as progress.
     pub nouns: Option<(&'static str, &'static str)>,
     /// A number that is cheap to compute, and changes whenever the work does.
     pub revision: fn(&Workspace) -> u64,
@@ -26,7 +27,7 @@ pub struct Kind {
 }
 
 /// Every kind of work. Earlier releases use the same keys and values, so these can only gain optional fields.
-pub static KINDS: [Kind; 7] = [
+pub static KINDS: [Kind; 8] = [
     Kind {
         section: list("orrery.programs", read_item::<StoredProgram>, Some("name")),
         nouns: Some(("program", "programs")),
@@ -75,6 +76,13 @@ pub static KINDS: [Kind; 7] = [
         revision: |workspace| digest_of(&workspace.learning.learner_name),
         get: |workspace| workspace.learning.learner_name.as_str().into(),
         set: |session, value| session.workspace.learning.learner_name = clean_learner_name(&from_json::<String>(value)),
+    },
+    Kind {
+        section: list("orrery.blanks", read_item::<TypedBlanks>, None),
+        nouns: None,
+        revision: |workspace| workspace.learning.typed_blanks.revision().into(),
+        get: |workspace| json!(workspace.learning.typed_blanks.items()),
+        set: |session, value| session.workspace.learning.typed_blanks.load(from_json(value)),
     },
 ];
 
