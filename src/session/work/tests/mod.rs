@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::session::message::{Input, ItemKind, WorkMessage};
-use crate::session::update::storage::{connect_store, save_changes};
 use crate::session::work::view::{ItemList, StoreStatus};
-use crate::session::{EXAMPLE_PROGRAMS, LectureField, LectureMessage, RunMessage, Session, WriteMessage};
+use crate::session::{
+    EXAMPLE_PROGRAMS, LectureField, LectureMessage, RunMessage, Session, WriteMessage, connect_store, save_changes,
+};
 use crate::store::{Backend, StorageError};
 
 mod backup;
