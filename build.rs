@@ -1,10 +1,10 @@
 //! Gathers the texts in the algorithms' folders for `gathered_text!` in `src/embedded.rs`.
 
 use std::error::Error;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::{env, fs};
 
-use orrery_gather::{ALGORITHMS, Atlas};
+use orrery_gather::{ALGORITHMS_IN_PACKAGE, Atlas};
 
 fn main() -> Result<(), Box<dyn Error>> {
     if env::var_os("CARGO_FEATURE_EDITING").is_some() && env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
@@ -12,8 +12,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         println!("cargo::rerun-if-changed=build.rs");
         return Ok(());
     }
-    println!("cargo::rerun-if-changed={ALGORITHMS}");
-    let atlas = Atlas::read(Path::new("."))?;
+    let package = PathBuf::from(env::var("DEP_ORRERY_ATLAS_PACKAGE")?);
+    println!("cargo::rerun-if-changed={}", package.join(ALGORITHMS_IN_PACKAGE).display());
+    let atlas = Atlas::read_package(&package)?;
     let out = PathBuf::from(env::var("OUT_DIR")?);
     for (name, table) in atlas.tables()? {
         fs::write(out.join(name), table)?;

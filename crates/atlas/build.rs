@@ -9,7 +9,8 @@ use orrery_gather::{Algorithm, Atlas};
 
 fn main() -> Result<(), Box<dyn Error>> {
     // Cargo runs a build script in the folder of its package.
-    let atlas = Atlas::read(Path::new("../.."))?;
+    let atlas = Atlas::read_package(Path::new("."))?;
+    println!("cargo::metadata=package={}", env::var("CARGO_MANIFEST_DIR")?);
     // Watching whole folders would compile all algorithms again after every change to a text.
     atlas.sources.iter().for_each(|file| watch(file));
 

@@ -17,7 +17,8 @@ use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum, V
 use clap_complete::Shell;
 
 use super::error::CommandError;
-use super::subject::is_link;
+use super::serve::{ExportArguments, OpenArguments, ServerArguments};
+use super::subject::{is_address, is_link};
 use super::usage;
 use super::values::{self, EXPECTED_EVENT, WithCompletions, number_parser, one_of};
 
@@ -47,6 +48,12 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
+    /// Show Orrery in your browser.
+    Serve(ServerArguments),
+    #[command(after_help = help_footer("The page follows a program's file, so saving it updates the run.", SUBJECT_HELP))]
+    Open(OpenArguments),
+    #[command(after_help = SUBJECT_HELP)]
+    Export(ExportArguments),
     /// Lists the algorithms, their parameters, variants, properties, requests and scenarios.
     List {
         /// Only these; otherwise all.
@@ -65,6 +72,9 @@ pub enum Command {
         /// The variables of every process where the run ends.
         #[arg(long, overrides_with = "states")]
         states: bool,
+        /// Then show the run in your browser, and keep serving the page until you press Ctrl+C.
+        #[arg(long, overrides_with = "open")]
+        open: bool,
         #[command(flatten)]
         run: RunArguments,
     },
@@ -109,6 +119,8 @@ impl Command {
             Command::Sweep(options) => Some(&options.plan),
             Command::Check(options) => Some(&options.plan),
             Command::Link(options) => Some(&options.plan),
+            Command::Open(options) => Some(&options.subject.plan),
+            Command::Export(options) => Some(&options.subject.plan),
             _ => None,
         }
     }
@@ -366,6 +378,9 @@ pub struct CheckArguments {
     /// Where to write the counterexample.
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub save: Option<String>,
+    /// Then show the counterexample in your browser, and keep serving the page until you press Ctrl+C.
+    #[arg(long, overrides_with = "open")]
+    pub open: bool,
     /// One JSON object.
     #[arg(long, overrides_with = "json")]
     pub json: bool,
@@ -455,14 +470,16 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Request, CommandErr
 
 /// A surplus positional argument after an algorithm or a link. Only a file may be followed by more files.
 fn second_subject(plan: &PlanArguments) -> Option<&str> {
-    let is_algorithm_or_link = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
+    let is_algorithm_or_link =
+        catalog::find(&plan.subject).is_some() || is_link(&plan.subject) || is_address(&plan.subject);
     plan.files.first().filter(|_| is_algorithm_or_link).map(String::as_str)
 }
 
 /// The command line as Clap knows it. What follows an option that takes a value is its value, even if it begins with a
-/// hyphen: `--initial -5`.
+/// hyphen: `--initial -5`. The exception is an option whose value may be left out.
 pub fn clap_command() -> clap::Command {
-    let takes_value = |arg: &Arg| !arg.is_positional() && arg.get_action().takes_values();
+    let needs_value = |arg: &Arg| arg.get_num_args().is_none_or(|count| count.min_values() > 0);
+    let takes_value = |arg: &Arg| !arg.is_positional() && arg.get_action().takes_values() && needs_value(arg);
     let allow_hyphens = |arg: Arg| if takes_value(&arg) { arg.allow_hyphen_values(true) } else { arg };
     Arguments::command().mut_subcommands(|command| command.mut_args(allow_hyphens))
 }

@@ -18,7 +18,7 @@ use super::arguments::{CheckArguments, Reduction, SearchedLinks};
 use super::error::CommandError;
 use super::outcome::{ExitOutcome, print_stderr};
 use super::progress::Progress;
-use super::{run, source};
+use super::{run, serve, source};
 
 /// The verdict as JSON, on all properties together. These names are public: add, never rename.
 #[derive(Serialize)]
@@ -215,6 +215,9 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
             writeln!(out)?;
         }
         write_totals(&report, &staged_check, timed_out.then_some(max_seconds), out)?;
+    }
+    if options.open {
+        serve::open_counterexample(forked_document.as_ref(), &options.plan, out)?;
     }
     let found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     let violated = goal == SearchGoal::Violation && found;

@@ -8,7 +8,7 @@ use super::arguments::{self, Command, Request};
 use super::error::CommandError;
 use super::outcome::{ExitOutcome, print_stderr};
 use super::visible::EscapingWriter;
-use super::{check, completion, draw, history, link, list, mark, render, run, sweep};
+use super::{check, completion, draw, history, link, list, mark, render, run, serve, sweep};
 use crate::catalog::{self, CatalogEntry};
 
 const EXIT_VIOLATED: u8 = 1;
@@ -62,7 +62,16 @@ fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result
         Command::Mark { file, json, out: path } => mark::grade_submissions(&file, json, path.as_deref(), out)?,
         Command::Render(options) => render::render(&options, out)?,
         Command::Draw(options) => draw::draw(&options, out)?,
-        Command::Run { run, json, states } => return run::run(&run, json, states, out),
+        Command::Serve(options) => serve::serve(&options, out)?,
+        Command::Open(options) => serve::open(&options, out)?,
+        Command::Export(options) => serve::export(&options)?,
+        Command::Run { run, json, states, open } => {
+            let (outcome, document) = run::run(&run, json, states, out)?;
+            if open {
+                serve::open_result(&document, &run.plan, out)?;
+            }
+            return Ok(outcome);
+        }
         Command::Sweep(options) => return sweep::sweep(&options, out),
         Command::Check(options) => return check::check(&options, out),
         Command::History(options) => return history::history(&options, out),

@@ -23,7 +23,7 @@ pub fn completion(shell: Shell, out: &mut impl Write) -> Result<(), CommandError
         }
         // The generator offers names only for options.
         Shell::Fish => {
-            let condition = "__fish_seen_subcommand_from run render draw sweep check link list";
+            let condition = "__fish_seen_subcommand_from open export run render draw sweep check link list";
             script += &format!("complete -c orrery -n \"{condition}\" -a \"{names}\"\n");
         }
         _ => {}

@@ -2,6 +2,7 @@
 
 use std::io;
 
+use super::serve::ServeError;
 use crate::check::{NothingPromised, SymmetryError};
 use crate::document::DocumentError;
 use crate::history::HistoryError;
@@ -13,12 +14,12 @@ use thiserror::Error;
 #[derive(Debug, Error)]
 pub enum CommandError {
     #[error(
-        "say what to do: list, run, check, render, draw, sweep, history, link, mark or completion; “orrery help” explains them"
+        "say what to do: serve, open, export, list, run, check, render, draw, sweep, history, link, mark or completion; “orrery help” explains them"
     )]
     NoCommand,
     #[error(
-        "there is no command “{name}”{suggestion}; there are list, run, check, render, draw, sweep, history, link, mark, completion \
-         and help"
+        "there is no command “{name}”{suggestion}; there are serve, open, export, list, run, check, render, draw, \
+         sweep, history, link, mark, completion and help"
     )]
     UnknownCommand { name: String, suggestion: String },
     #[error("{command}: there is no option {option}{suggestion}; “orrery help {command}” lists them")]
@@ -124,6 +125,10 @@ pub enum CommandError {
     EmptyEventRange { from: u32, at: u32 },
     #[error("{path}: it cannot be written: {error}")]
     WriteFile { path: String, error: io::Error },
+    #[error("serve takes no subject; use “orrery open” to show an algorithm, a file, or a link")]
+    SubjectInServe,
+    #[error(transparent)]
+    Serve(#[from] ServeError),
     #[error("the output cannot be written: {0}")]
     Write(#[from] io::Error),
 }

@@ -7,31 +7,15 @@ use crate::document::{DEFAULT_EVENT_LIMIT, Document, Exercise};
 use crate::sim::{Action, PropertyStatus};
 use crate::trace::Recording;
 
-use super::arguments::LinkArguments;
+use super::arguments::{LinkArguments, PlanArguments};
 use super::error::CommandError;
 use super::outcome::print_stderr;
 use super::source;
 
 pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let subject = &options.plan.subject;
-    let network = options.network.as_deref();
-    let (mut document, exercise, from_link) = if catalog::find(subject).is_some() {
-        (source::load_document(&options.plan, options.seed, network)?.0, Exercise::default(), false)
-    } else {
-        if options.plan.scenario.is_some() {
-            return Err(CommandError::ScenarioWithFile);
-        }
-        let ((opened, exercise), from_link) = source::open_file_or_link(&options.plan)?;
-        opened.warnings.iter().for_each(|warning| print_stderr(&format!("orrery: {warning}")));
-        let mut document = opened.document;
-        source::apply_options(&options.plan, options.seed, network, &mut document)?;
-        (document, exercise, from_link)
-    };
-    match options.at {
-        Some(at) => document.view.event = at,
-        None if from_link || document.view.event > 0 => {}
-        None => document.view.event = opening_event(&document, subject)?,
-    }
+    let (document, exercise, from_link) =
+        linked_document(&options.plan, options.seed, options.network.as_deref(), options.at)?;
     let text = if from_link { document.to_json_with(&exercise) } else { document.to_link_with(&exercise) };
     let text = text.map_err(|error| source::document_error(subject, error))?;
     // Drop the fragment of the page's address: it would name another run.
@@ -39,6 +23,35 @@ pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), Command
     let page = page.split('#').next().unwrap_or_default();
     writeln!(out, "{page}{}", text.trim_end())?;
     Ok(())
+}
+
+/// The document that a link to this run holds, its exercise, and whether the subject was a link already. The run opens
+/// at the event `at`, or else where it gets interesting.
+pub fn linked_document(
+    plan: &PlanArguments,
+    seed: Option<u64>,
+    network: Option<&str>,
+    at: Option<u32>,
+) -> Result<(Document, Exercise, bool), CommandError> {
+    let subject = &plan.subject;
+    let (mut document, exercise, from_link) = if catalog::find(subject).is_some() {
+        (source::load_document(plan, seed, network)?.0, Exercise::default(), false)
+    } else {
+        if plan.scenario.is_some() {
+            return Err(CommandError::ScenarioWithFile);
+        }
+        let ((opened, exercise), from_link) = source::open_file_or_link(plan)?;
+        opened.warnings.iter().for_each(|warning| print_stderr(&format!("orrery: {warning}")));
+        let mut document = opened.document;
+        source::apply_options(plan, seed, network, &mut document)?;
+        (document, exercise, from_link)
+    };
+    match at {
+        Some(at) => document.view.event = at,
+        None if from_link || document.view.event > 0 => {}
+        None => document.view.event = opening_event(&document, subject)?,
+    }
+    Ok((document, exercise, from_link))
 }
 
 /// Event at which something happens that is worth opening the run for: the first violation, or else the last entry of

@@ -1,5 +1,5 @@
-//! The headless command: lists the algorithms, runs them, once or with many seeds, searches all that could happen,
-//! draws runs, checks histories, and turns files into links and back.
+//! The command: serves the page, lists the algorithms, runs them, once or with many seeds, searches all that could
+//! happen, draws runs, checks histories, and turns files into links and back.
 //!
 //! Exit status: 0 all is well, 1 a property was violated or a history refused, 2 the input or the options are wrong, 3
 //! a history is undecided.
@@ -31,6 +31,7 @@ mod progress;
 mod render;
 mod run;
 mod script;
+mod serve;
 mod source;
 mod sweep;
 mod usage;

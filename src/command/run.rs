@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::Write;
 
-use crate::document::MAX_EVENTS;
+use crate::document::{Document, MAX_EVENTS};
 use crate::model::{Map, ProcessId, Time, Variable};
 use crate::scene::words::{script, sentence};
 use crate::sim::{DeliveryStatus, MAX_PENDING, PropertyKind, PropertyStatus, World};
@@ -95,13 +95,14 @@ struct Violation {
     not_promised: Vec<String>,
 }
 
+/// Returns the outcome, and a document that opens the run at its first violation or else at its end.
 pub fn run(
     run: &RunArguments,
     json: bool,
     prints_states: bool,
     out: &mut impl Write,
-) -> Result<ExitOutcome, CommandError> {
-    let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
+) -> Result<(ExitOutcome, Document), CommandError> {
+    let (mut document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
     let replayed = source::replay_and_warn(&document, &run.plan.subject)?;
     let recording = replayed.branches.get(document.view.branch as usize).recording.clone();
     let RunEnd { until, events } = run.end;
@@ -161,7 +162,9 @@ pub fn run(
         }
         write_summary(&summary, &walker, out)?;
     }
-    Ok(if summary.violations.is_empty() { ExitOutcome::Success } else { ExitOutcome::Violation })
+    let first_violation = summary.violations.iter().map(|violation| violation.event).min();
+    document.view.event = first_violation.unwrap_or(summary.events - 1);
+    Ok((if first_violation.is_none() { ExitOutcome::Success } else { ExitOutcome::Violation }, document))
 }
 
 fn variables(world: &World) -> Map<String, Map<&'static str, String>> {

@@ -204,7 +204,7 @@ pub fn open_file_or_link(options: &PlanArguments) -> Result<((OpenedDocument, Ex
 }
 
 /// Extension of program files.
-const PROGRAM_EXTENSION: &str = ".orr";
+pub const PROGRAM_EXTENSION: &str = ".orr";
 
 /// Opens a program file as a document with the program's initial run.
 fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {

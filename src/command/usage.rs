@@ -8,7 +8,7 @@ use super::error::CommandError;
 use crate::catalog;
 
 /// A value for each option that takes one and does not have a list of them. It is shown where the value is missing.
-const EXAMPLES: [(&str, &str); 27] = [
+const EXAMPLES: [(&str, &str); 29] = [
     ("--scenario", "one-rumour"),
     ("--field", "process=event.node"),
     ("--processes", "5"),
@@ -36,6 +36,8 @@ const EXAMPLES: [(&str, &str); 27] = [
     ("--save", "found.orrery.json"),
     ("--initial", "0"),
     ("--svg", "history.svg"),
+    ("--port", "8000"),
+    ("--host", "192.168.1.20"),
 ];
 
 /// Converts Clap's error for `args` into a one-sentence error. `args[1]`, if present, is the command.
@@ -67,6 +69,9 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
         }
         ErrorKind::UnknownArgument if command.starts_with('-') => {
             CommandError::UnknownCommand { name: command, suggestion: String::new() }
+        }
+        ErrorKind::UnknownArgument if !invalid_arg.starts_with('-') && command == "serve" => {
+            CommandError::SubjectInServe
         }
         ErrorKind::UnknownArgument if !invalid_arg.starts_with('-') && command != "version" => {
             CommandError::TwoSubjects { command, second: invalid_arg.to_owned() }
@@ -110,8 +115,11 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
     }
 }
 
-/// Example of a value for the algorithm that the arguments name.
+/// Example of a value for the command or the algorithm that the arguments name.
 fn algorithm_example(option: &str, args: &[String]) -> Option<&'static str> {
+    if option == "-o" && args.get(1).is_some_and(|command| command == "export") {
+        return Some("run.html");
+    }
     let entry = args.iter().find_map(|word| catalog::find(word))?;
     match option {
         "--scenario" => (entry.scenarios)().first().map(|scenario| scenario.id),

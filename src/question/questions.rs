@@ -72,8 +72,8 @@ pub(super) fn parse_questions(text: &str) -> Result<Vec<Question>, QuestionError
 
 #[cfg(target_arch = "wasm32")]
 fn shipped_files() -> [(&'static str, &'static str); 1] {
-    use crate::embedded::embedded_text;
-    let text = embedded_text!("crates/atlas/src/algorithms/atomic_commitment/two_phase_commit/questions.json");
+    use crate::embedded::gathered_text;
+    let text = gathered_text!("first-questions.json");
     [("two-phase-commit", text)]
 }
 

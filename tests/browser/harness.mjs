@@ -92,15 +92,22 @@ export async function freePort() {
   }
 }
 
-/** The headless command, as a function of its words that returns what it prints. After Cargo's own tests it is built already. */
-export function command() {
+/** The path of the command's executable: the one that ORRERY_COMMAND names, or else one that is built now. */
+export function executable() {
+  if (process.env.ORRERY_COMMAND) return process.env.ORRERY_COMMAND;
   const cargo = (...words) =>
     execFileSync(process.env.CARGO ?? "cargo", words, { cwd: TOP, maxBuffer: 1e9, stdio: ["ignore", "pipe", "inherit"] });
   cargo("build", "--quiet", "--locked", "--bin", "orrery");
   const { target_directory: target } = JSON.parse(cargo("metadata", "--no-deps", "--format-version=1"));
+  return join(target, "debug/orrery");
+}
+
+/** The headless command, as a function of its words that returns what it prints. */
+export function command() {
+  const program = executable();
   return (...words) => {
     try {
-      return execFileSync(join(target, "debug/orrery"), words, { maxBuffer: 1e9, encoding: "utf8" });
+      return execFileSync(program, words, { maxBuffer: 1e9, encoding: "utf8" });
     } catch (error) {
       // 1: it ran, and a property was violated.
       if (error.status === 1) return error.stdout;

@@ -226,11 +226,11 @@ fn what_cannot_be_done_again_is_said_and_the_run_goes_on() {
 fn whatever_is_wrong_is_one_sentence_and_exit_status_two() {
     refused(
         &[],
-        "say what to do: list, run, check, render, draw, sweep, history, link, mark or completion; “orrery help” explains them",
+        "say what to do: serve, open, export, list, run, check, render, draw, sweep, history, link, mark or completion; “orrery help” explains them",
     );
     refused(
-        &["prove"],
-        "there is no command “prove”; there are list, run, check, render, draw, sweep, history, link, mark, completion and help",
+        &["quux"],
+        "there is no command “quux”; there are serve, open, export, list, run, check, render, draw, sweep, history, link, mark, completion and help",
     );
     refused(&["list", "--all"], "list: there is no option --all; “orrery help list” lists them");
     refused(&["run"], "run: name an algorithm, a file or a share link");
@@ -300,7 +300,7 @@ fn whatever_is_wrong_is_one_sentence_and_exit_status_two() {
 fn a_slip_of_the_finger_is_answered_with_what_was_meant() {
     refused(
         &["swep"],
-        "there is no command “swep” (did you mean sweep?); there are list, run, check, render, draw, sweep, history, link, mark, \
+        "there is no command “swep” (did you mean sweep?); there are serve, open, export, list, run, check, render, draw, sweep, history, link, mark, \
          completion and help",
     );
     let sentence = "run: there is no option --scenaro (did you mean --scenario?); “orrery help run” lists them";

@@ -5,5 +5,6 @@ mod documents;
 mod fuzz_documents;
 mod options;
 mod released;
+mod serve;
 mod taken;
 mod verdicts;

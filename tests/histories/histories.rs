@@ -401,7 +401,7 @@ fn control_characters_are_shown_and_do_nothing() {
     assert!(said.contains("process \\u001b[2J\\u001b[31mred: write “a\\nb\\u0007\\u009b1m”\n"), "{said}");
     refused(
         &["\u{1b}[2J"],
-        "there is no command “\\u001b[2J”; there are list, run, check, render, draw, sweep, history, link, mark, completion and help",
+        "there is no command “\\u001b[2J”; there are serve, open, export, list, run, check, render, draw, sweep, history, link, mark, completion and help",
     );
 }
 

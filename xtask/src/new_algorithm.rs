@@ -201,7 +201,7 @@ mod tests {
         let chapter = &atlas.chapters[1];
         let listed: Vec<_> = chapter.algorithms.iter().map(|algorithm| algorithm.type_name.as_str()).collect();
         assert_eq!((chapter.title.as_str(), listed), ("Token ring", vec!["TokenRing", "Gossip"]));
-        let [(_, ideas), (_, stories)] = atlas.tables().expect("the tables can be read");
+        let [(_, ideas), (_, stories), _] = atlas.tables().expect("the tables can be read");
         assert!(ideas.contains("\ngossip\t") && stories.starts_with("token-ring\tlost-hello\t"));
         fs::remove_dir_all(project).expect("the folder can be removed");
     }

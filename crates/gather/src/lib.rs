@@ -11,11 +11,11 @@ use std::{fmt, fs, io};
 
 pub use listing::{Algorithm, Atlas, Chapter};
 
-/// The folder with the families of algorithms, from the top of the project.
-pub const ALGORITHMS: &str = "crates/atlas/src/algorithms";
-
 /// The list of chapters, from the top of the project.
 pub const CHAPTERS: &str = "crates/atlas/src/catalog/chapters.json";
+
+/// The folder with the families of algorithms, from the top of the package `orrery-atlas`.
+pub const ALGORITHMS_IN_PACKAGE: &str = "src/algorithms";
 
 /// A file that can't be gathered.
 pub struct Error {

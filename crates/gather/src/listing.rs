@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::{ALGORITHMS, CHAPTERS, Error, read};
+use crate::{ALGORITHMS_IN_PACKAGE, CHAPTERS, Error, read};
 
 const LISTING: &str = "listing.json";
 const FIELDS: [&str; 5] = ["id", "type", "chapter", "rank", "other-names"];
@@ -44,9 +44,14 @@ pub struct Algorithm {
 impl Atlas {
     /// Reads the listings of the project in the folder `top`.
     pub fn read(top: &Path) -> Result<Atlas, Error> {
-        let families = top.join(ALGORITHMS);
-        let mut chapters = read_chapters(&top.join(CHAPTERS))?;
-        let mut sources = vec![top.join(CHAPTERS), families.join("mod.rs")];
+        Atlas::read_package(&top.join("crates/atlas"))
+    }
+
+    /// Reads the listings of the package `orrery-atlas`, wherever it is.
+    pub fn read_package(package: &Path) -> Result<Atlas, Error> {
+        let (families, chapter_list) = (package.join(ALGORITHMS_IN_PACKAGE), package.join("src/catalog/chapters.json"));
+        let mut chapters = read_chapters(&chapter_list)?;
+        let mut sources = vec![chapter_list, families.join("mod.rs")];
         for family in subfolders(&families)?.iter().filter(|family| family.join("mod.rs").exists()) {
             sources.push(family.join("mod.rs"));
             for folder in subfolders(family)? {

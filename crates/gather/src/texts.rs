@@ -7,9 +7,19 @@ use serde_json::{Deserializer, Value};
 use crate::{Algorithm, Atlas, Error, read};
 
 impl Atlas {
-    /// The tables that the app compiles in, each with the name by which it asks for it.
-    pub fn tables(&self) -> Result<[(&'static str, String); 2], Error> {
-        Ok([("ideas.tsv", self.table("idea.tsv")?), ("stories.tsv", self.table("stories.tsv")?)])
+    /// The texts that the app compiles in, each with the name by which it asks for it.
+    pub fn tables(&self) -> Result<[(&'static str, String); 3], Error> {
+        Ok([
+            ("ideas.tsv", self.table("idea.tsv")?),
+            ("stories.tsv", self.table("stories.tsv")?),
+            ("first-questions.json", self.first_questions()?),
+        ])
+    }
+
+    /// The questions of the algorithm that the page opens with.
+    fn first_questions(&self) -> Result<String, Error> {
+        let first = self.algorithms().find(|algorithm| algorithm.id == "two-phase-commit");
+        Ok(first.map(|algorithm| read(&algorithm.questions_file())).transpose()?.flatten().unwrap_or_default())
     }
 
     /// The rows of every algorithm's table with this name, without the header and with the algorithm's id in front.

@@ -213,6 +213,17 @@ pub fn address() -> String {
     href.split('#').next().unwrap_or_default().to_owned()
 }
 
+/// The address for links that other people open, without a fragment. With `--host`, `orrery serve` names one that works
+/// on other devices. Otherwise it is the page's own address.
+pub fn share_address() -> String {
+    let own = address();
+    let meta = document().and_then(|page| page.query_selector("meta[name='orrery:share-base']").ok()?);
+    match meta.and_then(|meta| meta.get_attribute("content")) {
+        Some(base) => base + own.find('?').map_or("", |start| &own[start..]),
+        None => own,
+    }
+}
+
 /// Relative address with this fragment, whose query has `view=watch` exactly if `is_watched`.
 pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
     let search = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();

@@ -6,6 +6,7 @@ pub mod clipboard;
 pub mod crash_page;
 pub mod files;
 pub mod focus;
+pub mod local;
 pub mod preferences;
 pub mod sheets;
 pub mod texts;

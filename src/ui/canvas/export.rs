@@ -179,9 +179,12 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
         )?;
     }
     print_sheet.append_child(&picture).ok()?;
-    let address =
-        if is_calm { share::share_url(full_session) } else { format!("{}{}", browser::address(), session.fragment()) };
-    let printed_address = if address.len() <= MAX_PRINTED_ADDRESS { address } else { browser::address() };
+    let address = if is_calm {
+        share::share_url(full_session)
+    } else {
+        format!("{}{}", browser::share_address(), session.fragment())
+    };
+    let printed_address = if address.len() <= MAX_PRINTED_ADDRESS { address } else { browser::share_address() };
     line("p", &printed_address)?;
     document.body()?.append_child(&print_sheet).ok().map(drop)
 }

@@ -87,7 +87,7 @@ fn share_button(session: &Session, dispatch: &Callback<Input>) -> Html {
         .workspace
         .challenges
         .challenge_link(session)
-        .map(|fragment| format!("{}{fragment}", browser::address()))
+        .map(|fragment| format!("{}{fragment}", browser::share_address()))
     else {
         return html! {};
     };

@@ -59,7 +59,7 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
 
 fn copy_link_callback(link: String, texts: &LabTexts, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
     let (dispatch, notice) = (dispatch.clone(), texts.nth("copied", 0));
-    Callback::from(move |_| clipboard::copy(browser::address() + &link, notice, &dispatch))
+    Callback::from(move |_| clipboard::copy(browser::share_address() + &link, notice, &dispatch))
 }
 
 fn action_message(action: ButtonAction) -> Option<SessionMessage> {

@@ -193,7 +193,7 @@ fn question_fragment(shown: &Shown) -> Option<String> {
 
 /// The address of this page, without query and fragment.
 pub fn base_url() -> String {
-    browser::address().split('?').next().unwrap_or_default().to_owned()
+    browser::share_address().split('?').next().unwrap_or_default().to_owned()
 }
 
 /// HTML that embeds the run in another page. There only the calm view has space for questions.

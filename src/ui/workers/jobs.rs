@@ -16,6 +16,7 @@ use crate::ui::audience::bookmark::StoredBookmark;
 use crate::ui::audience::notes::NotesWindow;
 use crate::ui::browser::browser;
 use crate::ui::browser::files::PendingFiles;
+use crate::ui::browser::local::LocalFiles;
 use crate::ui::browser::texts;
 use crate::ui::tools;
 use crate::ui::work::Saving;
@@ -42,6 +43,7 @@ pub struct ToolJobs {
     was_presenting: bool,
     bookmark: StoredBookmark,
     notes: NotesWindow,
+    local_files: LocalFiles,
 }
 
 /// Time for which a notice stays, ms. A refusal stays until the next action.
@@ -103,6 +105,7 @@ fn prefetch_for_lecture(dispatch: Callback<Input>) {
 pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<Input>) {
     check_api::notify_subscribers(session);
     jobs.saving.sync(session, dispatch);
+    jobs.local_files.sync(session, dispatch);
     let state = session.borrow();
     jobs.bookmark.sync(&state, dispatch);
     jobs.notes.sync(session, dispatch);

@@ -1,0 +1,7 @@
+//! Carries `orrery.html` to those who install Orrery from crates.
+//!
+//! The file has a crate of its own because crates.io accepts at most 10 MB per crate, and `orrery-site` holds the rest
+//! of the page.
+
+/// A zip file with `orrery.html`. It is empty in the repository, and `cargo xtask package` fills it in.
+pub static PACKED: &[u8] = include_bytes!("../single-file.zip");

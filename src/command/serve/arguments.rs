@@ -1,0 +1,70 @@
+//! The options of the commands that show the page.
+
+use clap::ValueHint;
+
+use super::listen::AUTOMATIC_HOST;
+use crate::command::arguments::PlanArguments;
+use crate::command::values::{self, EXPECTED_EVENT, WithCompletions, number_parser};
+
+/// Where the page is served.
+#[derive(Debug, Default, clap::Args)]
+#[command(next_help_heading = "Server")]
+pub struct ServerArguments {
+    /// Listen on this port, or on any free one if it is 0 (default: 6779, or the next one that is free).
+    #[arg(long, value_name = "N", value_parser = number_parser::<u16>("a port from 0 to 65535"))]
+    pub port: Option<u16>,
+    /// Let other devices on your network connect, and put this computer's address into links and QR codes. Name the
+    /// address if this computer has several (default: only this computer can connect).
+    #[arg(long, value_name = "ADDRESS", num_args = 0..=1, default_missing_value = AUTOMATIC_HOST)]
+    pub host: Option<String>,
+    /// Print the address without opening a browser.
+    #[arg(long, overrides_with = "no_open")]
+    pub no_open: bool,
+}
+
+/// What the page should open.
+#[derive(Debug, clap::Args)]
+pub struct SubjectArguments {
+    /// Open the run at this event (default: where the scenario or the file opens, or else at the first violation or
+    /// the last entry of the script).
+    #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
+    pub at: Option<u32>,
+    /// Use this random seed (default: that of the scenario or the file).
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a whole number in 64 bits"))]
+    pub seed: Option<u64>,
+    /// Use this preset for message delays and losses (default: that of the scenario or the file).
+    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
+    pub network: Option<String>,
+    #[command(flatten)]
+    pub plan: PlanArguments,
+}
+
+impl SubjectArguments {
+    /// Whether any option is given that only applies to a run.
+    pub fn changes_run(&self) -> bool {
+        let plan = &self.plan;
+        let given = [self.at.is_some(), self.seed.is_some(), self.network.is_some(), plan.current_rules];
+        let chosen = [plan.scenario.is_some(), plan.processes.is_some(), plan.links.is_some(), plan.timing.is_some()];
+        let lengths = [plan.fields.len(), plan.variants.len(), plan.settings.len(), plan.script.len()];
+        given.contains(&true) || chosen.contains(&true) || lengths.iter().any(|length| *length > 0)
+    }
+}
+
+/// Open a run, a program, logs, a lesson, or a lecture in your browser.
+#[derive(Debug, clap::Args)]
+pub struct OpenArguments {
+    #[command(flatten)]
+    pub subject: SubjectArguments,
+    #[command(flatten)]
+    pub server: ServerArguments,
+}
+
+/// Save the whole app as one HTML file that opens a run, a lesson, or a lecture.
+#[derive(Debug, clap::Args)]
+pub struct ExportArguments {
+    /// Write to this file, whose name ends in .html (required).
+    #[arg(short = 'o', value_name = "FILE", value_hint = ValueHint::FilePath)]
+    pub out: Option<String>,
+    #[command(flatten)]
+    pub subject: SubjectArguments,
+}

@@ -1,0 +1,80 @@
+//! Starts the server, says where it is, and opens the browser.
+
+use std::io::{self, Write};
+use std::{env, thread};
+
+use super::arguments::{OpenArguments, ServerArguments};
+use super::error::ServeError;
+use super::local::Local;
+use super::opening::{Opening, program_file};
+use super::routes::Routes;
+use super::{listen, page, server};
+use crate::command::arguments::PlanArguments;
+use crate::command::error::CommandError;
+use crate::command::outcome::print_stderr;
+use crate::document::{Document, Exercise};
+
+/// `orrery serve`
+pub fn serve(options: &ServerArguments, out: &mut impl Write) -> Result<(), CommandError> {
+    start(options, None, out)
+}
+
+/// `orrery open`
+pub fn open(options: &OpenArguments, out: &mut impl Write) -> Result<(), CommandError> {
+    let local = Local::new(Opening::of_subject(&options.subject)?, program_file(&options.subject.plan));
+    start(&options.server, Some(local), out)
+}
+
+/// `--open`: shows the result of another command. The address goes to standard error, because standard output may be
+/// JSON.
+pub fn open_result(document: &Document, plan: &PlanArguments, out: &mut impl Write) -> Result<(), CommandError> {
+    out.flush()?;
+    let local = Local::new(Opening::of_document(document, &Exercise::default(), plan)?, program_file(plan));
+    start(&ServerArguments::default(), Some(local), &mut io::stderr())
+}
+
+/// `check --open`: shows the run that the search has found, or says that there is none.
+pub fn open_counterexample(
+    found: Option<&Document>,
+    plan: &PlanArguments,
+    out: &mut impl Write,
+) -> Result<(), CommandError> {
+    match found {
+        Some(document) => open_result(document, plan, out),
+        None => {
+            print_stderr("orrery: there is nothing to open, because the search found no steps to show");
+            Ok(())
+        }
+    }
+}
+
+fn start(options: &ServerArguments, local: Option<Local>, out: &mut impl Write) -> Result<(), CommandError> {
+    // The port comes first, so that a mistake in the options shows before the page is built.
+    let listening = listen::listen(options)?;
+    let site = page::find()?;
+    let url = listening.own_url() + &local.as_ref().map(Local::entrance).unwrap_or_default();
+    writeln!(out, "Orrery is running at {url}")?;
+    if let Some(shared) = listening.shared_url() {
+        writeln!(out, "Others on your network can open {shared}")?;
+    }
+    writeln!(out, "Press Ctrl+C to stop.")?;
+    out.flush()?;
+    if !options.no_open {
+        // Some launchers only return when the browser is closed.
+        thread::spawn(move || open_browser(&url));
+    }
+    let routes = Routes::new(site, local, &listening);
+    Ok(server::run(listening.listeners, routes).map_err(ServeError::Start)?)
+}
+
+/// Opens the browser that the environment variable `BROWSER` names, or else the system's default browser.
+fn open_browser(url: &str) {
+    let result = match env::var("BROWSER").ok().filter(|browser| !browser.is_empty()) {
+        Some(browser) if browser == "none" => return,
+        Some(browser) => open::with(url, browser),
+        None => open::that(url),
+    };
+    if result.is_err() {
+        print_stderr("orrery: no browser could be started; open the address above yourself");
+    }
+}

@@ -1,0 +1,18 @@
+//! The commands that show the page: `orrery serve`, `orrery open`, `orrery export`, and the option `--open`.
+
+mod arguments;
+mod cache;
+mod commands;
+mod error;
+mod export;
+mod listen;
+mod local;
+mod opening;
+mod page;
+mod routes;
+mod server;
+
+pub use arguments::{ExportArguments, OpenArguments, ServerArguments};
+pub use commands::{open, open_counterexample, open_result, serve};
+pub use error::ServeError;
+pub use export::export;

@@ -1,0 +1,128 @@
+//! Turns the subject of a command into something that the page can open: an address, or files.
+
+use std::path::{Path, PathBuf};
+
+use serde::Serialize;
+
+use super::arguments::SubjectArguments;
+use super::error::ServeError;
+use crate::catalog;
+use crate::command::arguments::PlanArguments;
+use crate::command::error::CommandError;
+use crate::command::files::{self, STANDARD_INPUT};
+use crate::command::subject::{is_address, is_link};
+use crate::command::{link, source};
+use crate::document::{Document, Exercise, MAX_FILE_BYTES};
+use crate::lesson::{Homework, Lecture, LessonWork};
+use crate::model::strip_bom;
+use crate::program::is_program;
+
+/// The query that opens a run in the simple view.
+const SIMPLE_VIEW: &str = "?view=watch";
+
+/// What the page opens: first the address, and then the files. An exported file holds this as JSON.
+#[derive(Serialize)]
+pub struct Opening {
+    /// The query and the fragment, either of which may be missing.
+    pub address: String,
+    pub files: Vec<OpenedFile>,
+}
+
+#[derive(Serialize)]
+pub struct OpenedFile {
+    name: String,
+    text: String,
+}
+
+impl Opening {
+    pub fn of_subject(options: &SubjectArguments) -> Result<Opening, CommandError> {
+        let plan = &options.plan;
+        if let Some(opening) = Opening::of_teaching(plan)? {
+            return if options.changes_run() { Err(ServeError::OptionsWithoutRun.into()) } else { Ok(opening) };
+        }
+        let (document, exercise, _) =
+            link::linked_document(plan, options.seed, options.network.as_deref(), options.at)?;
+        Opening::of_document(&document, &exercise, plan)
+    }
+
+    /// Opens a run as a link, or as a file if it is too large for a link.
+    pub fn of_document(
+        document: &Document,
+        exercise: &Exercise,
+        plan: &PlanArguments,
+    ) -> Result<Opening, CommandError> {
+        let is_recorded = document.plan.recorded.is_some();
+        let query = match query_and_fragment(&plan.subject) {
+            Some((query, _)) if is_link(&plan.subject) => query,
+            _ if is_recorded => "",
+            _ => SIMPLE_VIEW,
+        };
+        if let Ok(fragment) = document.to_link_with(exercise) {
+            return Ok(Opening { address: format!("{query}{fragment}"), files: Vec::new() });
+        }
+        let files = match document.to_json_with(exercise) {
+            Ok(text) => vec![OpenedFile { name: "run.orrery.json".to_owned(), text }],
+            // Logs can be within their limit even though Orrery's own file of them isn't.
+            Err(_) if is_recorded && plan.fields.is_empty() && plan.subject != STANDARD_INPUT => {
+                let logs = files::read([&plan.subject].into_iter().chain(&plan.files).map(String::as_str))?;
+                logs.into_iter().map(|log| OpenedFile { name: file_name(&log.name), text: log.text }).collect()
+            }
+            Err(error) => return Err(source::document_error(&plan.subject, error)),
+        };
+        Ok(Opening { address: query.to_owned(), files })
+    }
+
+    /// Opens a subject that isn't a run, such as a lecture, a lesson, or the links that a class has submitted.
+    fn of_teaching(plan: &PlanArguments) -> Result<Option<Opening>, CommandError> {
+        if let Some(text) = only_file(plan) {
+            let text = strip_bom(&text);
+            let is_link_list = !text.trim_start().starts_with('{') && LessonWork::is_link(text);
+            let is_teaching = !is_program(text) && (check_teaching(&plan.subject, text)? || is_link_list);
+            let file = || OpenedFile { name: file_name(&plan.subject), text: text.to_owned() };
+            return Ok(is_teaching.then(|| Opening { address: String::new(), files: vec![file()] }));
+        }
+        let is_other_link = is_address(&plan.subject) && !is_link(&plan.subject);
+        let Some((query, fragment)) = query_and_fragment(&plan.subject).filter(|_| is_other_link) else {
+            return Ok(None);
+        };
+        check_teaching("the link", fragment)?;
+        Ok(Some(Opening { address: format!("{query}{fragment}"), files: Vec::new() }))
+    }
+}
+
+/// Whether a text is a lecture or a lesson. It is an error if it is one but can't be read.
+fn check_teaching(name: &str, text: &str) -> Result<bool, ServeError> {
+    let problem = if Lecture::is_file(text) {
+        Lecture::read(text).err().map(|error| error.to_string())
+    } else if Lecture::is_link(text) && !text.trim().contains(char::is_whitespace) {
+        Lecture::from_link(text.trim()).err().map(|error| error.to_string())
+    } else if let Some(homework) = Homework::read(text) {
+        homework.err().map(|error| error.to_string())
+    } else {
+        return Ok(false);
+    };
+    problem.map_or(Ok(true), |problem| Err(ServeError::Teaching { name: name.to_owned(), problem }))
+}
+
+/// The query and the fragment of a link, each with the character that introduces it.
+fn query_and_fragment(link: &str) -> Option<(&str, &str)> {
+    let (page, fragment) = link.split_at(link.find('#')?);
+    Some((page.find('?').map_or("", |start| &page[start..]), fragment.trim_end()))
+}
+
+/// The text of the subject, if it is a single ordinary file of moderate size. A pipe can only be read once.
+fn only_file(plan: &PlanArguments) -> Option<String> {
+    let is_file = plan.files.is_empty() && catalog::find(&plan.subject).is_none() && Path::new(&plan.subject).is_file();
+    is_file.then(|| files::read_text(&plan.subject, MAX_FILE_BYTES).ok()).flatten()
+}
+
+/// The subject's path, if it is a program that the page can follow.
+pub fn program_file(plan: &PlanArguments) -> Option<PathBuf> {
+    let is_a_program = |text: &String| plan.subject.ends_with(source::PROGRAM_EXTENSION) || is_program(strip_bom(text));
+    only_file(plan).filter(is_a_program).map(|_| PathBuf::from(&plan.subject))
+}
+
+/// A file's name without its folders, which are private to the user.
+pub fn file_name(path: &str) -> String {
+    Path::new(path).file_name().map_or(path.to_owned(), |name| name.to_string_lossy().into_owned())
+}
