@@ -6,6 +6,9 @@
 //!
 //! The Rust code of docs/library.md is that of examples/library.rs, and the `text` after it is what it returns.
 
+// The examples are written for a Unix shell, so Windows leaves out the tests that run them.
+#![cfg_attr(not(unix), allow(dead_code, unused_imports))]
+
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -73,7 +76,6 @@ fn run(block: &str, folder: &Path) -> String {
     text
 }
 
-// The commands are written for the shell of Unix.
 #[cfg(unix)]
 #[test]
 fn every_example_prints_what_its_page_says() {

@@ -42,7 +42,7 @@ fn conformance() -> TaskResult<PathBuf> {
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", "conformance", "--out-dir"]).arg(&folder);
     process::run(&mut bindgen, "wasm-bindgen")?;
     let program = folder.join("conformance_bg.wasm");
-    let mut optimizer = Command::new(root().join("node_modules/.bin/wasm-opt"));
+    let mut optimizer = process::npm_program("wasm-opt");
     optimizer.arg(&program).arg("-o").arg(&program).arg("-O3");
     process::run(&mut optimizer, "wasm-opt")?;
     write(&folder.join("index.html"), "<!doctype html><title>Conformance</title>\n")?;

@@ -5,16 +5,19 @@
 mod bench_edit;
 mod bench_web;
 mod build;
+mod crates;
 mod engines;
 mod new_algorithm;
 mod nginx;
 mod options;
+mod package;
 mod process;
 mod public_api;
 mod screenshots;
 mod serve;
 mod size;
 mod test;
+mod test_install;
 mod times;
 mod tools;
 
@@ -28,6 +31,9 @@ Usage: cargo xtask <command> [options]
   build [--quick]                            build the page for publication into dist/ and check its size;
                                              --quick leaves it unoptimized and whole, for a browser test
   test [--native]                            run every test there is; --native leaves out the page and the browser
+  package [--only PART,…] [--page DIR]       write the archive, the site, and the crates to target/packages;
+          [--debug]                          --page uses a page that is built, --debug an unoptimized command
+  test-install [--only WAY,…] [--debug]      install from the archive, the crates, and git, and try each in a browser
   new-algorithm NAME [--in FOLDER]           write an algorithm that runs, in crates/atlas/src/algorithms
   api [--accept]                             compare the public items with their list, or update the list
   bench-edit [--runs N] [--only EDIT,…]      measure the time from saving a file to the reloaded page
@@ -67,6 +73,8 @@ fn run(command: &str, arguments: Vec<String>) -> TaskResult {
         "serve" => serve::run(arguments),
         "build" => build::run(arguments),
         "test" => test::run(arguments),
+        "package" => package::run(arguments),
+        "test-install" => test_install::run(arguments),
         "new-algorithm" => new_algorithm::run(arguments),
         "api" => public_api::run(arguments),
         "bench-edit" => bench_edit::run(arguments),

@@ -43,6 +43,16 @@ impl Options {
         }
     }
 
+    /// The values of `name a,b`, in the order of `known`. Without the option, all known values are chosen.
+    pub fn choices(&mut self, name: &str, known: &[&'static str]) -> TaskResult<Vec<&'static str>> {
+        let Some(list) = self.value(name)? else { return Ok(known.to_vec()) };
+        let given: Vec<&str> = list.split(',').collect();
+        match given.iter().find(|value| !known.contains(value)) {
+            Some(unknown) => Err(format!("`{name}`: unknown value `{unknown}`; expected {}.", known.join(", ")).into()),
+            None => Ok(known.iter().copied().filter(|value| given.contains(value)).collect()),
+        }
+    }
+
     /// The first word that is no option.
     pub fn word(&mut self) -> Option<String> {
         let at = self.rest.iter().position(|word| !word.starts_with('-'))?;
@@ -80,6 +90,7 @@ mod tests {
     fn refuses_what_it_does_not_understand() {
         assert!(options("--port").value("--port").is_err());
         assert!(options("--port 70000").number::<u16>("--port").is_err());
+        assert!(options("--only a,x").choices("--only", &["a", "b"]).is_err());
         assert!(options("--prot 1").end().is_err());
     }
 }

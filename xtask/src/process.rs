@@ -35,10 +35,22 @@ pub fn cannot_start(command: &Command, error: &std::io::Error) -> Failure {
     }
 }
 
+/// What the name of a program may end in. On Windows, npm and the programs that it installs are `.cmd` scripts.
+const ENDINGS: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
+
 /// Finds a program on the path.
 pub fn find(program: &str) -> Option<PathBuf> {
-    let name = format!("{program}{}", std::env::consts::EXE_SUFFIX);
-    std::env::split_paths(&std::env::var_os("PATH")?).map(|folder| folder.join(&name)).find(|file| is_program(file))
+    std::env::split_paths(&std::env::var_os("PATH")?).find_map(|folder| find_in(&folder, program, ENDINGS))
+}
+
+/// A program that npm has installed.
+pub fn npm_program(program: &str) -> Command {
+    let folder = crate::root().join("node_modules").join(".bin");
+    Command::new(find_in(&folder, program, ENDINGS).unwrap_or_else(|| folder.join(program)))
+}
+
+fn find_in(folder: &Path, program: &str, endings: &[&str]) -> Option<PathBuf> {
+    endings.iter().map(|ending| folder.join(format!("{program}{ending}"))).find(|file| is_program(file))
 }
 
 #[cfg(unix)]
@@ -70,6 +82,18 @@ mod tests {
     fn times_are_spoken() {
         assert_eq!(spoken(Duration::from_millis(1240)), "1.2 s");
         assert_eq!(spoken(Duration::from_secs(185)), "3 min 05 s");
+    }
+
+    #[test]
+    fn a_script_is_found_by_its_ending_as_on_windows() {
+        let folder = std::env::temp_dir().join(format!("orrery-find-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        for name in ["npm", "npm.cmd"] {
+            std::fs::copy(std::env::current_exe().unwrap(), folder.join(name)).unwrap();
+        }
+        assert_eq!(find_in(&folder, "npm", &[".exe", ".cmd"]), Some(folder.join("npm.cmd")));
+        assert_eq!(find_in(&folder, "npm", &[""]), Some(folder.join("npm")));
+        std::fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use crate::options::Options;
 use crate::process::{cargo_command, run as run_command, spoken};
 use crate::times::Kind;
-use crate::{Failure, TaskResult, engines, nginx, public_api, root, target_folder, tools};
+use crate::{Failure, TaskResult, engines, nginx, package, public_api, root, target_folder, test_install, tools};
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::Command;
@@ -90,7 +90,7 @@ fn everything(times: &mut Times) -> TaskResult {
     }
     // The browser tests ask for them again, and say what is missing.
     let _ = servers_and_engines.join();
-    stages(&[("browser tests", browser)], times)
+    stages(&[("release archive", test_install::debug_archive), ("browser tests", browser)], times)
 }
 
 fn stages(stages: &[Stage], times: &mut Times) -> TaskResult {
@@ -185,6 +185,8 @@ fn browser() -> TaskResult {
     if let Some(nginx) = nginx::nginx() {
         node.env("NGINX_PROGRAM", nginx);
     }
+    // Building the command on its own would compile the simulator again, with other features of its dependencies.
+    node.env("ORRERY_COMMAND", package::built_command("debug"));
     node.envs(engines::programs());
     run_command(&mut node, "a browser test")
 }

@@ -3,7 +3,7 @@
 //! Compiled tools are kept in the user's cache, one folder a version, so that every checkout shares them. What comes
 //! from npm lies in the project's node_modules, as the lock file has it.
 
-use crate::process::{answer, cannot_start, find, run as run_command, spoken};
+use crate::process::{answer, cannot_start, find, npm_program, run as run_command, spoken};
 use crate::{Failure, TaskResult, engines, nginx::nginx, options::Options, root};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -319,7 +319,7 @@ fn node() -> TaskResult {
     if major.is_none_or(|major| major < NODE) {
         return Err(format!("Node.js here is {said}; version {NODE} or newer is needed.").into());
     }
-    if find(if cfg!(windows) { "npm.cmd" } else { "npm" }).is_none() {
+    if find("npm").is_none() {
         return Err(format!("npm is missing; {INSTALL}.").into());
     }
     Ok(())
@@ -328,15 +328,14 @@ fn node() -> TaskResult {
 /// The optimizer must be the one that npm brought: older ones break the program, some of them without a word.
 pub fn wasm_opt() -> TaskResult {
     npm()?;
-    let file = root().join("node_modules/.bin").join(if cfg!(windows) { "wasm-opt.cmd" } else { "wasm-opt" });
-    let said = answer(Command::new(&file).arg("--version")).unwrap_or_default();
+    let said = answer(npm_program("wasm-opt").arg("--version")).unwrap_or_default();
     if said.split_whitespace().nth(2) == Some(BINARYEN) {
         return Ok(());
     }
     Err(format!("wasm-opt in node_modules is not version {BINARYEN}; delete node_modules and try again.").into())
 }
 
-/// A Chromium for the tests: the one that CHROMIUM names, else one on the path, else Debian's headless shell, which
+/// A Chromium for the tests: the one that CHROMIUM names, else an installed one, else Debian's headless shell, which
 /// opens a page with half the work of the whole browser.
 pub fn chromium() -> TaskResult<PathBuf> {
     if let Some(file) = std::env::var_os("CHROMIUM").map(PathBuf::from) {
@@ -346,15 +345,35 @@ pub fn chromium() -> TaskResult<PathBuf> {
             Err(format!("CHROMIUM names {}, which is not a file.", file.display()).into())
         };
     }
-    let installed =
-        || ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"].into_iter().find_map(find);
+    let names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
+    let installed = || {
+        let usual_places = browser_places(std::env::consts::OS, |name| std::env::var_os(name).map(PathBuf::from));
+        names.into_iter().find_map(find).or_else(|| usual_places.into_iter().find(|file| file.is_file()))
+    };
     if let Some(file) = installed() {
         return Ok(file);
     }
     let missing =
-        "Chromium is missing; install it (on Debian: apt-get install chromium), or set CHROMIUM to where it is.";
+        "Chromium is missing; install Chromium or Google Chrome, or set CHROMIUM to the path of its executable.";
     install("chromium-headless-shell").or_else(|_| install("chromium")).map_err(|_| Failure(missing.to_owned()))?;
     installed().ok_or_else(|| Failure(missing.to_owned()))
+}
+
+/// Where macOS and Windows keep browsers that are based on Chromium, because they don't put them on the path.
+fn browser_places(system: &str, variable: impl Fn(&str) -> Option<PathBuf>) -> Vec<PathBuf> {
+    let (folders, programs) = match system {
+        "macos" => (
+            vec![Some("/Applications".into()), variable("HOME").map(|home| home.join("Applications"))],
+            ["Google Chrome", "Chromium", "Microsoft Edge"].map(|name| format!("{name}.app/Contents/MacOS/{name}")),
+        ),
+        "windows" => (
+            ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].map(&variable).to_vec(),
+            [("Google/Chrome", "chrome"), ("Chromium", "chrome"), ("Microsoft/Edge", "msedge")]
+                .map(|(folder, name)| format!("{folder}/Application/{name}.exe")),
+        ),
+        _ => return Vec::new(),
+    };
+    programs.iter().flat_map(|program| folders.iter().flatten().map(move |folder| folder.join(program))).collect()
 }
 
 /// Installs a package of Debian's, where that needs no password.
@@ -432,6 +451,13 @@ mod tests {
             assert_eq!(trunk.fits(version), fits, "{version}");
         }
         assert!(bindgen.fits(&bindgen.version) && !bindgen.fits("0.99.0"));
+    }
+
+    #[test]
+    fn chrome_is_sought_where_macos_and_windows_install_it() {
+        let places = |system| browser_places(system, |name| Some(name.into()));
+        assert!(places("macos").contains(&"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome".into()));
+        assert!(places("windows").contains(&"ProgramFiles/Google/Chrome/Application/chrome.exe".into()));
     }
 
     #[test]

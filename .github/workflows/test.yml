@@ -1,0 +1,30 @@
+# Runs every test for each pull request and each push to main.
+name: Test
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_call:
+
+permissions:
+  contents: read
+
+env:
+  CARGO_INCREMENTAL: "0"
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/orrery/tools
+          key: test-tools-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
+          restore-keys: test-tools-
+      - run: cargo xtask test

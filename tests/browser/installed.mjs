@@ -1,0 +1,46 @@
+// Tests an installed copy of the command from an empty folder, with an empty home folder. `cargo xtask test-install` runs this.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { homedir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { launch, open, orrery, ready } from "./harness.mjs";
+import { served } from "./served.mjs";
+
+const { ORRERY_INSTALLED: program, ORRERY_HOME: home } = process.env;
+
+/** Rust stays where it is, because a command that was installed from Git needs it to build the page. */
+const env = {
+  CARGO_HOME: join(homedir(), ".cargo"),
+  RUSTUP_HOME: join(homedir(), ".rustup"),
+  ...process.env,
+  HOME: home,
+  USERPROFILE: home,
+  XDG_CACHE_HOME: "",
+  ORRERY_SITE: "",
+};
+
+let browser;
+before(async () => (browser = await launch()));
+after(() => browser?.close());
+
+test("the installed command serves the page, and the first question can be answered", async (t) => {
+  const { origin, stop } = await served(program, ["serve"], { cwd: home, env });
+  t.after(stop);
+  const { page, faults } = await open({ browser, origin }, { view: null });
+  await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
+  await page.getByRole("button", { name: "Only wait" }).click();
+  await page.locator("h1", { hasText: "B must wait" }).waitFor();
+  assert.deepEqual(await faults(), []);
+});
+
+// The unoptimized page has no single file.
+test("the installed command exports a run", { skip: "ORRERY_QUICK_PAGE" in env }, async () => {
+  execFileSync(program, ["export", "raft", "--scenario", "two-crowns", "--at", "9", "-o", "raft.html"], { cwd: home, env });
+  const page = await (await browser.newContext({ offline: true })).newPage();
+  await page.goto(pathToFileURL(join(home, "raft.html")).href);
+  await ready(page);
+  assert.deepEqual([(await orrery(page, "scenario")).algorithm, await orrery(page, "event")], ["raft", 9]);
+});

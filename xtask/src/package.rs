@@ -1,0 +1,149 @@
+//! `cargo xtask package`: the files of a release, in `target/packages/`.
+
+use std::env::consts::{ARCH, EXE_SUFFIX, OS};
+use std::fs::{self, OpenOptions};
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use orrery_site::{NamedFile, SINGLE_FILE};
+
+use crate::options::Options;
+use crate::process::{self, cargo_command};
+use crate::{Failure, TaskResult, build, crates, root, target_folder};
+
+/// The files that accompany the executable and each crate.
+pub const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
+
+pub fn run(arguments: Vec<String>) -> TaskResult {
+    let mut options = Options::new(arguments);
+    let is_debug = options.flag("--debug");
+    let built_page = options.value("--page")?;
+    let parts = options.choices("--only", &["archive", "site", "crates"])?;
+    options.end()?;
+
+    if built_page.is_none() {
+        build::page()?;
+    }
+    let page = read_page(&built_page.map_or_else(|| root().join("dist"), PathBuf::from))?;
+    let mut written = Vec::new();
+    for part in parts {
+        match part {
+            "archive" => written.push(archive(&page, &build_command(is_debug)?)?),
+            "site" => written.extend(site(&page)?),
+            _ => written.extend(crates::package(&page)?),
+        }
+    }
+    for file in written {
+        let bytes = file.metadata().map_err(at(&file))?.len();
+        println!("{:>6.1} MB  {}", bytes as f64 / 1e6, file.display());
+    }
+    Ok(())
+}
+
+/// The files of a built page.
+pub fn read_page(folder: &Path) -> TaskResult<Vec<NamedFile>> {
+    if !folder.join("index.html").is_file() {
+        return Err(format!("{} has no index.html; run `cargo xtask build` first.", folder.display()).into());
+    }
+    orrery_site::files_in(folder).map_err(at(folder))
+}
+
+/// Builds the command, and returns its executable.
+fn build_command(is_debug: bool) -> TaskResult<PathBuf> {
+    process::run(cargo_command("build --locked --bin orrery").args((!is_debug).then_some("--release")), "cargo")?;
+    Ok(built_command(if is_debug { "debug" } else { "release" }))
+}
+
+/// Where Cargo puts the command when it builds it with this profile.
+pub fn built_command(profile: &str) -> PathBuf {
+    target_folder().join(profile).join(format!("orrery{EXE_SUFFIX}"))
+}
+
+/// Writes the archive for this system. Its executable is `command` with the page attached.
+pub fn archive(page: &[NamedFile], command: &Path) -> TaskResult<PathBuf> {
+    let (name, program) = (archive_name()?, format!("orrery{EXE_SUFFIX}"));
+    let staging = target_folder().join("package-archive");
+    let contents = empty_folder(&staging)?.join(&name);
+    empty_folder(&contents)?;
+    for file in LICENSES.into_iter().chain(["README.md"]) {
+        copy(&root().join(file), &contents.join(file))?;
+    }
+    let executable = contents.join(&program);
+    copy(command, &executable)?;
+    let attach =
+        || orrery_site::attach(&orrery_site::zip(page)?, &mut OpenOptions::new().append(true).open(&executable)?);
+    attach().map_err(at(&executable))?;
+
+    let archive = archive_file()?;
+    if cfg!(windows) {
+        write_zip(&archive, &orrery_site::files_in(&staging).map_err(at(&staging))?)?;
+    } else {
+        // Without this variable, the tar of macOS adds a hidden file for each file's attributes.
+        let mut tar = Command::new("tar");
+        process::run(
+            tar.env("COPYFILE_DISABLE", "1").arg("-czf").arg(&archive).arg("-C").arg(&staging).arg(&name),
+            "tar",
+        )?;
+    }
+    Ok(archive)
+}
+
+/// Writes the page for a web server as a zip file, and the page that is a single file.
+fn site(page: &[NamedFile]) -> TaskResult<Vec<PathBuf>> {
+    let (zip, single_file) = (folder()?.join(format!("orrery-{}-site.zip", version()?)), folder()?.join(SINGLE_FILE));
+    write_zip(&zip, page)?;
+    fs::write(&single_file, &page[single_file_index(page)?].1).map_err(at(&single_file))?;
+    Ok(vec![zip, single_file])
+}
+
+pub fn single_file_index(page: &[NamedFile]) -> TaskResult<usize> {
+    let index = page.iter().position(|(name, _)| name == SINGLE_FILE);
+    index.ok_or_else(|| format!("the page has no {SINGLE_FILE}; build it with `cargo xtask build`.").into())
+}
+
+/// The name of the folder inside the archive.
+pub fn archive_name() -> TaskResult<String> {
+    Ok(format!("orrery-{}-{OS}-{ARCH}", version()?))
+}
+
+pub fn archive_file() -> TaskResult<PathBuf> {
+    Ok(folder()?.join(format!("{}.{}", archive_name()?, if cfg!(windows) { "zip" } else { "tar.gz" })))
+}
+
+/// The folder for the files of a release.
+pub fn folder() -> TaskResult<PathBuf> {
+    let folder = target_folder().join("packages");
+    fs::create_dir_all(&folder).map_err(at(&folder))?;
+    Ok(folder)
+}
+
+fn version() -> TaskResult<String> {
+    let file = root().join("Cargo.toml");
+    let manifest = fs::read_to_string(&file).map_err(at(&file))?;
+    let version = manifest.lines().find_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'));
+    version.map(str::to_owned).ok_or_else(|| "Cargo.toml has no version.".into())
+}
+
+fn write_zip(file: &Path, files: &[NamedFile]) -> TaskResult {
+    orrery_site::zip(files).and_then(|zip| fs::write(file, zip)).map_err(at(file))
+}
+
+pub fn copy(from: &Path, to: &Path) -> TaskResult {
+    let failure = |error| Failure(format!("{} can't be copied to {}: {error}.", from.display(), to.display()));
+    fs::copy(from, to).map(drop).map_err(failure)
+}
+
+/// Creates a folder, or empties it if it exists.
+pub fn empty_folder(folder: &Path) -> TaskResult<&Path> {
+    if folder.exists() {
+        fs::remove_dir_all(folder).map_err(at(folder))?;
+    }
+    fs::create_dir_all(folder).map_err(at(folder))?;
+    Ok(folder)
+}
+
+/// Turns an error into a failure that names the file or folder.
+pub fn at(path: &Path) -> impl Fn(io::Error) -> Failure {
+    move |error| Failure(format!("{}: {error}.", path.display()))
+}
