@@ -6,6 +6,7 @@
 pub use crate::former::contract::HasBehaviour;
 pub use crate::history::notes::{describe_lines, nil_read_note};
 pub use crate::history::read::read_with_skipped_lines;
+pub use crate::model::id::with_process_names;
 pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};

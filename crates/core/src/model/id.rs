@@ -48,6 +48,15 @@ pub fn name_processes(names: Rc<[String]>) {
     PROCESS_NAMES.set(names);
 }
 
+/// Calls `write` with these names, and then goes back to the earlier ones. A view uses it to take the names from the
+/// run that it draws, whichever run was shown last.
+pub fn with_process_names<T>(names: Rc<[String]>, write: impl FnOnce() -> T) -> T {
+    let earlier = PROCESS_NAMES.replace(names);
+    let written = write();
+    PROCESS_NAMES.set(earlier);
+    written
+}
+
 impl ProcessId {
     /// Letter of the process, whatever its name is: for links, files and scripts.
     pub fn letter(self) -> String {

@@ -6,7 +6,7 @@
 mod added;
 mod card;
 mod digest;
-mod id;
+pub(crate) mod id;
 mod log;
 mod per_process;
 mod range_set;

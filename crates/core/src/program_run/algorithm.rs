@@ -14,8 +14,8 @@ use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdic
 use crate::program::{Datum, EvalResult, Interpreter, LineTrace, Program, ProgramEffect, TaggedValues};
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
-    FirstViolation, HandlerEffects, HandlerEnv, Holdings, IgnoredEvent, LivenessProgress, LocalEnv, Plan, ProcessStep,
-    ProcessStepCause, with_link_layer,
+    FirstViolation, HandlerEffects, HandlerEnv, Holdings, IgnoredEvent, LivenessProgress, LocalEnv, Narration, Plan,
+    ProcessStep, ProcessStepCause, StateRow, with_link_layer,
 };
 
 /// Algorithm of this program, for the processes of this plan: with the plan's parameters, on the links that it asks
@@ -402,6 +402,14 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
-        self.names.describe_step(self.program(), step)
+        self.narrate(step).map(|narration| narration.headline)
+    }
+
+    fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {
+        self.names.narrate(self.program(), step)
+    }
+
+    fn state_row(&self, state: &dyn DynValue, _: &LocalEnv) -> StateRow {
+        ProcessState::downcast(state).map(|state| self.row_of(state)).unwrap_or_default()
     }
 }

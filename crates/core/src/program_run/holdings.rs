@@ -1,12 +1,12 @@
-//! What the calm view shows beside the lanes of a program's run: what each process holds, and which processes conflict
-//! in a violation.
+//! What the run view shows beside the lanes of a program's run: each process's row in the state table, and which
+//! processes conflict in a violation.
 
 use super::algorithm::ProgramAlgorithm;
 use super::interning::intern_bounded;
 use super::process::{ProcessState, initial_values};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, Value};
 use crate::program::Datum;
-use crate::sim::{DynGlobalState, Evidence, HeldCell, Holdings};
+use crate::sim::{ColumnStyle, DynGlobalState, Evidence, HeldCell, Holdings, StateCell, StateRow};
 
 /// Greatest number of variables shown beside a process.
 const MAX_CELLS: usize = 3;
@@ -14,6 +14,21 @@ const MAX_CELLS: usize = 3;
 const MAX_CELL_CHARS: usize = 14;
 
 impl ProgramAlgorithm {
+    /// The role of a process and all its other variables, starting with those that a property reads.
+    pub fn row_of(&self, state: &ProcessState) -> StateRow {
+        let (program, role_index) = (self.program(), self.names.role_variable());
+        let is_read = |index: u16| program.properties.iter().any(|property| property.variables_read.contains(&index));
+        let mut variables: Vec<(u16, &Datum)> = (0..).zip(&state.variables).collect();
+        variables.retain(|(index, _)| Some(usize::from(*index)) != role_index);
+        variables.sort_by_key(|(index, _)| !is_read(*index));
+        let role = if role_index.is_some() { self.names.role(Some(state)).name } else { "" };
+        variables.into_iter().fold(StateRow::new(role), |row, (index, datum)| {
+            let value = datum.to_value(&program.symbol_names);
+            let cell = StateCell::of_variable(&value, style_of(&value, state.process_count));
+            row.cell(self.names.variable_name(index), cell)
+        })
+    }
+
     /// Role of a process, and its variables that no longer have their initial value.
     pub fn holdings_of(&self, state: &ProcessState) -> Holdings {
         let (program, role_index) = (self.program(), self.names.role_variable());
@@ -63,5 +78,18 @@ impl ProgramAlgorithm {
         let mut differing = ProcessId::all(global.hosts().len() as u16).filter(differs);
         let pair = differing.next().zip(differing.next()).filter(|_| differing.next().is_none());
         Some(Evidence { label: label_only.label, ..Evidence::between(pair) })
+    }
+}
+
+/// A list of records is shown as a log, and a list with one number for each process as slots.
+fn style_of(value: &Value, process_count: u16) -> ColumnStyle {
+    let Value::List(items) = value else { return ColumnStyle::Text };
+    let is_record = |item: &Value| matches!(item, Value::List(_) | Value::Stamp { .. });
+    if items.len() == usize::from(process_count) && items.iter().all(|item| item.number().is_some()) {
+        ColumnStyle::Slots
+    } else if !items.is_empty() && items.iter().all(is_record) {
+        ColumnStyle::Log
+    } else {
+        ColumnStyle::Text
     }
 }

@@ -4,7 +4,7 @@ use super::interning::intern_bounded;
 use super::process::ProcessState;
 use crate::model::{IndicationKind, ProcessSummary, Role, RoleStyle, Value, Variable};
 use crate::program::{Datum, Program, TaggedValues};
-use crate::sim::{ProcessStep, ProcessStepCause};
+use crate::sim::{Narration, ProcessStep, ProcessStepCause};
 
 /// Indication of a process that runs a program.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -28,6 +28,8 @@ pub struct InternedNames {
 
 /// Greatest number of variables in the summary of a process.
 const MAX_NOTES: usize = 3;
+/// The longest value that the narration spells out, in characters.
+const MAX_NARRATED_CHARS: usize = 32;
 
 impl InternedNames {
     pub fn new(program: &Program) -> InternedNames {
@@ -148,20 +150,20 @@ impl InternedNames {
         (name, kind, format!("{verb} {fields}").trim_end().to_owned())
     }
 
-    /// Step in a sentence: what happened, and what changed because of it.
-    pub fn describe_step(&self, program: &Program, step: &ProcessStep<'_>) -> Option<String> {
+    /// What happened in a step, followed by what changed and the lines that ran. It never makes up a reason.
+    pub fn narrate(&self, program: &Program, step: &ProcessStep<'_>) -> Option<Narration> {
         let me = step.process;
         let cause = match step.cause {
             ProcessStepCause::Message { from, message } => {
                 let payload: &TaggedValues = message.as_any().downcast_ref()?;
-                format!("{me} gets {} from {from}", program.messages.get(usize::from(payload.kind))?.name.name)
+                format!("{me} receives {} from {from}.", program.messages.get(usize::from(payload.kind))?.name.name)
             }
             ProcessStepCause::Timer { timer, .. } => {
                 let timer = program.timers.get(usize::try_from(timer).ok()?)?;
-                format!("{me} is woken by its timer “{}”", timer.name.name)
+                format!("The timer “{}” expires at {me}.", timer.name.name)
             }
             ProcessStepCause::Request { offer, .. } => {
-                format!("{me} is asked to {}", program.requests.get(usize::from(offer))?.name.name)
+                format!("{me} gets the request “{}”.", program.requests.get(usize::from(offer))?.name.name)
             }
             ProcessStepCause::Start | ProcessStepCause::Recovery => return None,
         };
@@ -181,13 +183,19 @@ impl InternedNames {
                 )
             })
             .collect();
-        // A change of role matters most, so it comes first. At most two changes are mentioned.
+        // A change of role matters most, so it comes first.
         changes.sort_by_key(|(is_detail, _)| *is_detail);
-        match changes.as_slice() {
-            [] => None,
-            [(_, only)] => Some(format!("{cause}, and {only}.")),
-            [(_, first), (_, second), ..] => Some(format!("{cause}, {first}, and {second}.")),
-        }
+        let changed = match changes.as_slice() {
+            [] => "None of its variables change.".to_owned(),
+            [(_, only)] => format!("It {only}."),
+            [(_, first), (_, second)] => format!("It {first} and {second}."),
+            [(_, first), (_, second), (_, third), ..] => format!("It {first}, {second}, and {third}."),
+        };
+        let first_line = step.step.effects.steps.first().map(|line| format!(" The handler is on line {}.", line.label));
+        let phase =
+            self.variables.iter().position(|name| *name == "phase").and_then(|index| after.variables.get(index));
+        let scope = phase.map(|phase| format!("Phase: {}", phase.to_source(&program.symbol_names)));
+        Some(Narration::new(cause, changed + &first_line.unwrap_or_default()).scope(scope.unwrap_or_default()))
     }
 }
 
@@ -199,7 +207,10 @@ fn describe_change(program: &Program, name: &str, before: &Datum, after: &Datum)
             return format!("adds {} to “{name}”", only.to_source(&program.symbol_names));
         }
     }
-    format!("sets “{name}” to {}", after.to_source(&program.symbol_names))
+    match after.to_source(&program.symbol_names) {
+        value if value.chars().count() > MAX_NARRATED_CHARS => format!("changes “{name}”"),
+        value => format!("sets “{name}” to {value}"),
+    }
 }
 
 /// Kind of the indication with this name.

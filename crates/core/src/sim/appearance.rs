@@ -1,12 +1,15 @@
 //! Appearance of processes in the pictures.
 
-use super::contract::Algorithm;
+use super::contract::{Algorithm, Message as _, PlanSettings};
 use super::held::{Evidence, Holdings, LocalEnv};
+use super::narration::Narration;
 use super::property::GlobalState;
+use super::state_row::StateRow;
 use super::telling::StepView;
+use super::view_spec::ViewSpec;
 use super::world::World;
 use crate::clocks::{ClockKind, Timestamp};
-use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, Role, RoleStyle};
+use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, Role, RoleStyle, Value};
 
 /// Appearance of an algorithm's processes in pictures and charts. An algorithm runs without any of it: `impl Appearance
 /// for Mine {}` is enough.
@@ -35,6 +38,31 @@ pub trait Appearance: Algorithm {
     /// The id of the algorithm to look at next.
     const NEXT: &'static str = "";
 
+    /// The columns, message labels, and phases of the run view.
+    const VIEW: ViewSpec = ViewSpec::new();
+
+    /// The process's role in the textbook's terms, and its cells in the state table that aren't simply a variable.
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        let _ = (env, options);
+        StateRow::new(self.role().name)
+    }
+
+    /// What happened in a step of this process, and why. With `None`, the view only says what was received and sent.
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        Self::tell(step).map(|headline| Narration::new(headline, ""))
+    }
+
+    /// A message's fields as labels and popovers show them, if a reader needs another form than the code has.
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        message.fields()
+    }
+
+    /// What follows from the parameters on screen, such as "R + W > N, so the quorums overlap."
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        let _ = settings;
+        None
+    }
+
     /// Role that the process plays at the moment.
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }
@@ -52,8 +80,8 @@ pub trait Appearance: Algorithm {
         ProcessSummary { notes: first_variables.collect(), ..ProcessSummary::default() }
     }
 
-    /// What the process holds or waits for, drawn to the right of the playhead in the calm view. By default the view
-    /// shows its next timer, and its last quorum or the values of its summary.
+    /// An earlier form of [`Appearance::state_row`]. The run view shows it if the algorithm declares no columns.
+    #[doc(hidden)]
     fn holdings(&self, env: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
         let _ = (env, options);
         None
@@ -81,8 +109,8 @@ pub trait Appearance: Algorithm {
         None
     }
 
-    /// Sentence that says what happened in a step of this process, and why: cause first, at most 90 characters. With
-    /// `None` a generic sentence is used.
+    /// An earlier form of [`Appearance::narrate`], which gives only the headline.
+    #[doc(hidden)]
     fn tell(step: &StepView<'_, Self>) -> Option<String> {
         let _ = step;
         None

@@ -14,6 +14,7 @@ pub mod prelude;
 
 mod act_words;
 mod action;
+mod adapter;
 mod appearance;
 mod assumptions;
 mod byzantine;
@@ -30,6 +31,7 @@ mod fingerprint;
 mod held;
 mod losses;
 mod moment;
+mod narration;
 mod parts;
 mod plan;
 mod property;
@@ -40,17 +42,20 @@ mod settings_assumption;
 mod running;
 mod stack;
 mod stack_cards;
+mod state_row;
 mod step;
 pub(crate) mod stored;
 mod telling;
 mod transit;
 mod variables;
+mod view_spec;
 mod world;
 
 #[doc(hidden)]
 pub use crate::former::sim::*;
 pub use act_words::{ParseActionError, read_action, read_script_entry, read_time};
 pub use action::{Action, Refusal};
+pub use adapter::AlgorithmAdapter;
 pub use appearance::{RingKey, RingNode, RingShape, Shape, TreeLink, TreeLinkKind, TreeShape};
 pub use assumptions::{AffectedLinks, PlanContradiction, UnmetAssumption};
 pub use byzantine::ByzantineRules;
@@ -62,9 +67,10 @@ pub use contract::{
 pub use dyn_value::DynValue;
 pub use effects::{Effect, ExecutedStep, HandlerEffects, IgnoredEvent, LayeredEffect};
 pub use enabled::NextAction;
-pub use erased::{AlgorithmAdapter, DynAlgorithm, ForgedMessage};
+pub use erased::{DynAlgorithm, ForgedMessage};
 pub use facts::AlgorithmFacts;
 pub use held::{Evidence, FindEvidence, HeldCell, HeldCount, Holdings, LocalEnv};
+pub use narration::Narration;
 pub use parts::{
     ArmedCrash, ArmedTimer, FaultState, HandlerEnv, Host, InFlight, Pending, PendingEvent, ProcessStatus, UnsyncedWrite,
 };
@@ -76,7 +82,9 @@ pub use property::{
 pub use script::ScriptEntryStatus;
 pub use settings_assumption::SettingsAssumption;
 pub use stack::with_link_layer;
+pub use state_row::{CellItem, StateCell, StateRow};
 pub use step::{Cause, DeliveryStatus, EventKind, EventRow, NO_MESSAGE, NO_PROCESS, SentMessage, Step, flags};
 pub use telling::{ProcessStep, ProcessStepCause, StepCause, StepView};
 pub use transit::MAX_PENDING;
+pub use view_spec::{ColumnStyle, MessageLabel, ScenarioView, StateColumn, ViewSpec};
 pub use world::World;

@@ -22,8 +22,10 @@ use super::effects::{Effect, ExecutedStep, HandlerEffects, IgnoredEvent, Layered
 use super::erased::{DynAlgorithm, ForgedMessage, downcast, downcast_mut};
 use super::facts::AlgorithmFacts;
 use super::held::{Holdings, LocalEnv};
+use super::narration::Narration;
 use super::parts::HandlerEnv;
 use super::stack_cards::{PERFECT, PERFECT_FIFO, STUBBORN};
+use super::state_row::StateRow;
 use super::step::Step;
 use super::telling::{ProcessStep, ProcessStepCause};
 use crate::clocks::Timestamp;
@@ -510,9 +512,24 @@ impl DynAlgorithm for LinkLayer {
         self.inner().holdings(inner_state(state), env)
     }
 
+    fn state_row(&self, state: &dyn DynValue, env: &LocalEnv) -> StateRow {
+        self.inner().state_row(inner_state(state), env)
+    }
+
+    fn shown_fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
+        match downcast::<Segment>(message) {
+            Segment::Data { payload, .. } => self.inner().shown_fields(&*payload.0),
+            Segment::Ack { .. } => self.fields(message),
+        }
+    }
+
+    fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
+        self.narrate(step).map(|narration| narration.headline)
+    }
+
     /// Lets the wrapped algorithm describe its own steps. Returns `None` for steps of the link layer alone, and for an
     /// arrival that delivers several messages at once.
-    fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
+    fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {
         let cause = match step.cause {
             ProcessStepCause::Message { from, message } => {
                 let Segment::Data { session, payload, .. } = downcast::<Segment>(message) else { return None };
@@ -539,7 +556,7 @@ impl DynAlgorithm for LinkLayer {
         };
         let (before, after, unwrapped) =
             (step.before.map(inner_state), inner_state(step.after), self.unwrap_step(step.step));
-        self.inner().tell(&ProcessStep { before, after, cause, step: &unwrapped, ..*step })
+        self.inner().narrate(&ProcessStep { before, after, cause, step: &unwrapped, ..*step })
     }
 
     fn timestamp(&self, state: &dyn DynValue) -> Option<Timestamp> {

@@ -1,0 +1,258 @@
+//! What an algorithm declares for the run view: the columns of its state table, the labels of its messages, and its
+//! phases.
+
+/// How the run view presents an algorithm. Every part is optional, and the view falls back on the names in the code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ViewSpec {
+    /// The most important column comes first, because a narrow screen drops columns from the end.
+    pub columns: &'static [StateColumn],
+    pub messages: &'static [MessageLabel],
+    /// Each sequence of phases that the algorithm can go through. A phase may be in several sequences.
+    pub phases: &'static [&'static [&'static str]],
+    /// The parameters to show beside a run, each with its symbol in the literature, as in `("read-quorum", "R")`.
+    pub parameters: &'static [(&'static str, &'static str)],
+    /// What a variable or a message's field means, in a few words. The popovers show it beside the value.
+    pub meanings: &'static [(&'static str, &'static str)],
+    pub scenarios: &'static [ScenarioView],
+}
+
+impl ViewSpec {
+    /// A view that declares nothing yet.
+    pub const fn new() -> ViewSpec {
+        ViewSpec { columns: &[], messages: &[], phases: &[], parameters: &[], meanings: &[], scenarios: &[] }
+    }
+
+    pub const fn columns(self, columns: &'static [StateColumn]) -> ViewSpec {
+        ViewSpec { columns, ..self }
+    }
+
+    pub const fn messages(self, messages: &'static [MessageLabel]) -> ViewSpec {
+        ViewSpec { messages, ..self }
+    }
+
+    pub const fn phases(self, phases: &'static [&'static [&'static str]]) -> ViewSpec {
+        ViewSpec { phases, ..self }
+    }
+
+    pub const fn parameters(self, parameters: &'static [(&'static str, &'static str)]) -> ViewSpec {
+        ViewSpec { parameters, ..self }
+    }
+
+    pub const fn meanings(self, meanings: &'static [(&'static str, &'static str)]) -> ViewSpec {
+        ViewSpec { meanings, ..self }
+    }
+
+    pub const fn scenarios(self, scenarios: &'static [ScenarioView]) -> ViewSpec {
+        ViewSpec { scenarios, ..self }
+    }
+
+    /// The label that was declared for the kind of message with this name.
+    pub fn message(&self, kind: &str) -> Option<&'static MessageLabel> {
+        self.messages.iter().find(|label| label.kind == kind)
+    }
+
+    /// The meaning of the variable or field with this name, or an empty string.
+    pub fn meaning(&self, name: &str) -> &'static str {
+        self.meanings.iter().find(|(known, _)| *known == name).map_or("", |(_, meaning)| meaning)
+    }
+
+    /// Everything that was declared for this scenario, merged.
+    pub fn scenario(&self, id: &str) -> ScenarioView {
+        let declared = self.scenarios.iter().filter(|view| view.ids.contains(&id));
+        declared.fold(ScenarioView::of(&[]), |merged, view| ScenarioView {
+            columns: if view.columns.is_empty() { merged.columns } else { view.columns },
+            parameters: view.parameters.or(merged.parameters),
+            starts_at: view.starts_at.max(merged.starts_at),
+            ..merged
+        })
+    }
+}
+
+impl Default for ViewSpec {
+    fn default() -> ViewSpec {
+        ViewSpec::new()
+    }
+}
+
+/// A column of the state table.
+///
+/// Its cells come from [`Appearance::state_row`](super::prelude::Appearance::state_row). If that gives no cell with
+/// the column's name, the variable with that name is shown. A column that stays blank for a whole run is left out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StateColumn {
+    /// The name of a variable, or a capitalized name for something that is derived from variables.
+    pub name: &'static str,
+    pub heading: &'static str,
+    /// The heading for a narrow screen.
+    pub short_heading: &'static str,
+    /// A few words under the heading.
+    pub note: &'static str,
+    pub style: ColumnStyle,
+    /// Whether the cell survives a crash. A column that is named after a stored variable doesn't need to say so.
+    pub is_on_disk: bool,
+    /// Whether only scenarios that ask for the column show it.
+    pub is_optional: bool,
+    /// For a quorum, the kinds of message that count toward it.
+    pub counted_kinds: &'static [&'static str],
+}
+
+/// How a variable is turned into a cell.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ColumnStyle {
+    Text,
+    /// A list, with one numbered box for each entry.
+    Log,
+    /// A list with one box for each process.
+    Slots,
+    /// A list with its head on the left.
+    Queue,
+    /// A list that is stacked, with its last entry on top.
+    Versions,
+    /// The time left on the next timer with one of these names, or on any timer if there are no names.
+    Timer(&'static [&'static str]),
+}
+
+impl StateColumn {
+    pub const fn new(name: &'static str) -> StateColumn {
+        StateColumn {
+            name,
+            heading: name,
+            short_heading: name,
+            note: "",
+            style: ColumnStyle::Text,
+            is_on_disk: false,
+            is_optional: false,
+            counted_kinds: &[],
+        }
+    }
+
+    /// Heads the column with the paper's name for the variable.
+    pub const fn shown_as(self, heading: &'static str) -> StateColumn {
+        StateColumn { heading, short_heading: heading, ..self }
+    }
+
+    pub const fn short(self, short_heading: &'static str) -> StateColumn {
+        StateColumn { short_heading, ..self }
+    }
+
+    pub const fn note(self, note: &'static str) -> StateColumn {
+        StateColumn { note, ..self }
+    }
+
+    pub const fn log(self) -> StateColumn {
+        StateColumn { style: ColumnStyle::Log, ..self }
+    }
+
+    pub const fn slots(self) -> StateColumn {
+        StateColumn { style: ColumnStyle::Slots, ..self }
+    }
+
+    pub const fn queue(self) -> StateColumn {
+        StateColumn { style: ColumnStyle::Queue, ..self }
+    }
+
+    pub const fn versions(self) -> StateColumn {
+        StateColumn { style: ColumnStyle::Versions, ..self }
+    }
+
+    pub const fn timer(self, names: &'static [&'static str]) -> StateColumn {
+        StateColumn { style: ColumnStyle::Timer(names), ..self }
+    }
+
+    pub const fn on_disk(self) -> StateColumn {
+        StateColumn { is_on_disk: true, ..self }
+    }
+
+    pub const fn optional(self) -> StateColumn {
+        StateColumn { is_optional: true, ..self }
+    }
+
+    /// Makes this a column of quorums that count these kinds of message.
+    ///
+    /// The view then shows such messages in flight as dashed discs. It also keeps the last quorum on screen when the
+    /// cell turns blank, and adds the reply that completed it, because most algorithms forget a finished quorum.
+    pub const fn counts(self, counted_kinds: &'static [&'static str]) -> StateColumn {
+        StateColumn { counted_kinds, ..self }
+    }
+}
+
+/// How one kind of message is drawn and labeled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MessageLabel {
+    /// The name of the kind in the code.
+    pub kind: &'static str,
+    pub name: &'static str,
+    /// The key fields, most important first, as in `"{b} · accepted {accepted}"`. A part is left out if the message
+    /// lacks its field, and the last parts are left out if space is short.
+    pub fields: &'static str,
+    /// The phase that begins or goes on when such a message is sent or handled.
+    pub phase: &'static str,
+    /// A reply has a hollow head and the color of the request that it answers.
+    pub is_reply: bool,
+    /// Another kind whose color this one shares.
+    pub colored_like: &'static str,
+    /// Heartbeats and their replies are the first to be left out when space is short.
+    pub is_heartbeat: bool,
+}
+
+impl MessageLabel {
+    pub const fn new(kind: &'static str, fields: &'static str) -> MessageLabel {
+        MessageLabel { kind, name: kind, fields, phase: "", is_reply: false, colored_like: "", is_heartbeat: false }
+    }
+
+    /// Labels the message with the paper's name for it.
+    pub const fn shown_as(self, name: &'static str) -> MessageLabel {
+        MessageLabel { name, ..self }
+    }
+
+    pub const fn phase(self, phase: &'static str) -> MessageLabel {
+        MessageLabel { phase, ..self }
+    }
+
+    pub const fn reply(self) -> MessageLabel {
+        MessageLabel { is_reply: true, ..self }
+    }
+
+    pub const fn like(self, colored_like: &'static str) -> MessageLabel {
+        MessageLabel { colored_like, ..self }
+    }
+
+    pub const fn heartbeat(self) -> MessageLabel {
+        MessageLabel { is_heartbeat: true, ..self }
+    }
+}
+
+/// What some scenarios show differently from the others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ScenarioView {
+    pub ids: &'static [&'static str],
+    /// The names of the columns to show, or none for the usual ones.
+    pub columns: &'static [&'static str],
+    /// Replaces [`ViewSpec::parameters`].
+    pub parameters: Option<&'static [(&'static str, &'static str)]>,
+    /// The step at which the run opens, if everything before it is only a long setup.
+    pub starts_at: u32,
+}
+
+impl ScenarioView {
+    pub const fn of(ids: &'static [&'static str]) -> ScenarioView {
+        ScenarioView { ids, columns: &[], parameters: None, starts_at: 0 }
+    }
+
+    pub const fn columns(self, columns: &'static [&'static str]) -> ScenarioView {
+        ScenarioView { columns, ..self }
+    }
+
+    pub const fn parameters(self, parameters: &'static [(&'static str, &'static str)]) -> ScenarioView {
+        ScenarioView { parameters: Some(parameters), ..self }
+    }
+
+    pub const fn starts_at(self, starts_at: u32) -> ScenarioView {
+        ScenarioView { starts_at, ..self }
+    }
+}
