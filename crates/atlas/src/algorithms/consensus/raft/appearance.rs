@@ -5,7 +5,8 @@ use super::*;
 
 impl Appearance for Raft {
     const TAKEAWAY: &'static str =
-        "A majority stores each write, and a majority elects: so no committed write is ever lost.";
+        "Committing and electing both take a majority, so every leader has all committed entries.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "pbft";
     const HAS_LEADER: bool = true;
     const CHARTED: &'static [&'static str] = &["log", "committed"];
@@ -15,8 +16,16 @@ impl Appearance for Raft {
         self.role.role()
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn badge(&self) -> Option<Badge> {

@@ -27,6 +27,7 @@ mod reason;
 mod replication;
 mod scenarios;
 mod snapshots;
+mod view;
 mod words;
 
 pub use card::Options;
