@@ -3,7 +3,9 @@
 use super::*;
 
 impl Appearance for Paxos {
-    const TAKEAWAY: &'static str = "Once enough have accepted a value, whoever asks later has to ask for the same one.";
+    const TAKEAWAY: &'static str =
+        "Once a value is chosen, every later proposer finds it in phase 1 and must propose it too.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "multi-paxos";
     const CHARTED: &'static [&'static str] = &["promised", "accepted"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Learn, IndicationKind::Decide];
@@ -20,30 +22,20 @@ impl Appearance for Paxos {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        fast_words::tell(step).or_else(|| words::tell(step))
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn badge(&self) -> Option<Badge> {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let ballot_label = |ballot: Ballot| match ballot {
-            FAST_BALLOT => "fast".to_owned(),
-            _ => format!("{}{}", ballot.round, ballot.proposer),
-        };
-        let Stable { promised, accepted, .. } = self.stable;
-        let accepted_in = accepted.map(|vote| vote.ballot);
-        let cells = accepted.map(|vote| HeldCell::new(ballot_label(vote.ballot), vote.value));
-        let (label, result) = match (self.chosen, promised) {
-            (Some(value), _) => ("chosen:", value.to_string()),
-            (None, Some(ballot)) if accepted_in < Some(ballot) => ("promised", ballot_label(ballot)),
-            _ => ("", String::new()),
-        };
-        let settled = self.chosen.is_some();
-        let count = HeldCount::from_summary(&self.summary(env.process_count));
-        Some(Holdings { cells: cells.into_iter().collect(), label: label.to_owned(), result, settled, count })
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {
@@ -97,7 +89,7 @@ impl Appearance for Paxos {
 impl Paxos {
     /// Value with the most known votes, and its voters, while the fast ballot lasts. In a tie, the value that reached
     /// this process first.
-    fn most_voted_fast_value(&self) -> Option<(&u32, &Set<ProcessId>)> {
+    pub(super) fn most_voted_fast_value(&self) -> Option<(&u32, &Set<ProcessId>)> {
         let tally = self.fast.tally.iter();
         tally
             .max_by_key(|(value, voters)| (voters.len(), self.fast.first == Some(**value)))

@@ -1,78 +1,117 @@
-//! Steps of Fast Paxos in words, for somebody who watches a run.
+//! The narration of the steps of Fast Paxos.
 
+use super::view::{ACCEPTING, FAST_ACCEPTING, LEARNING};
 use super::*;
 
-/// Sentence for a step that concerns the fast ballot; none for a step of classic Paxos.
-pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
-    let (me, after, process_count) = (step.me, step.after, step.process_count);
+/// Narrates a step that concerns the fast ballot, and returns `None` for a step of classic Paxos.
+pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
+    let (me, after, total) = (step.me, step.after, step.process_count);
     let (from, fast_quorum) = (step.sender().unwrap_or(me), after.quorums.fast_votes?);
     Some(match step.cause {
         _ if step.ran_line(label::FAST_CHOSEN) => {
             let value = after.chosen?;
-            format!(
-                "{fast_quorum} of {process_count} have accepted {value}, a fast quorum, and {me} knows it: {value} is chosen."
+            Narration::new(
+                format!("{me} counts {fast_quorum} ACCEPTED votes for {value} and learns that it is chosen."),
+                format!(
+                    "In this run, {fast_quorum} of {total} acceptors are a fast quorum. The value didn’t have to pass \
+                     through a leader."
+                ),
             )
+            .phase(LEARNING)
+            .key(format!("{value} chosen"))
+            .caption(format!("learns {value}"))
         }
         _ if step.ran_line(label::CHOSEN) => return None,
-        _ if step.ran_line(label::FAST_PICK) => tell_pick(step, fast_quorum)?,
-        StepCause::Start if me == COORDINATOR => format!("{me} opens a fast ballot: each may accept any one value."),
-        StepCause::Request(Propose(own)) if step.ran_line(label::FAST_PROPOSE) => {
-            format!("{me} wants {own}, and the ballot is fast: {me} needs no promises and sends {own} straight to all.")
-        }
+        _ if step.ran_line(label::FAST_PICK) => pick(step, fast_quorum)?,
+        StepCause::Start => Narration::new(
+            format!("The coordinator, {COORDINATOR}, sends ANY to open a fast ballot."),
+            "ANY lets each acceptor accept the first value that reaches it. This ballot needs no phase 1 because \
+             there is no lower one.",
+        ),
+        StepCause::Request(Propose(own)) if step.ran_line(label::FAST_PROPOSE) => Narration::new(
+            format!("{me} sends a PROPOSAL for {own} directly to the acceptors."),
+            "In a fast ballot, a proposer doesn’t collect promises or go through the coordinator.",
+        ),
         _ if step.ran_line(label::FAST_ACCEPT) => {
-            format!("{} is the first value to reach {me}: {me} accepts it and tells all.", after.fast.first?)
+            let value = after.fast.first?;
+            Narration::new(
+                format!("{me} accepts {value}, the first PROPOSAL to reach it, and broadcasts ACCEPTED."),
+                "Each acceptor votes only once in the fast ballot, but different acceptors may vote for different \
+                 values.",
+            )
+            .phase(FAST_ACCEPTING)
+            .caption(format!("accepts {value}"))
         }
-        _ if step.ran_line(label::ANY) => {
-            format!("{from} has opened a fast ballot: {me} may accept the first value that comes.")
-        }
-        _ if step.ran_line(label::PROPOSAL) => {
-            format!("{me} does not know that the fast ballot is open: {me} keeps {} for later.", after.fast.first?)
-        }
-        StepCause::Message { message: Message::Any(_) | Message::Proposal(_), .. } => match after.stable.accepted {
-            Some(Vote { ballot: FAST_BALLOT, value }) => {
-                format!("{me} has accepted {value} already, and has only one vote in a ballot: {from} comes too late.")
-            }
-            _ => format!("{me} has promised a higher ballot: {me} takes no more part in the fast one."),
-        },
+        _ if step.ran_line(label::ANY) => Narration::new(
+            format!("{me} receives {from}’s ANY and waits for a proposal."),
+            format!("The fast ballot is open, so {me} may accept the first value that arrives."),
+        ),
+        _ if step.ran_line(label::PROPOSAL) => Narration::new(
+            format!("{me} receives {from}’s PROPOSAL but can’t vote yet."),
+            format!(
+                "{me} hasn’t received ANY, so it keeps the first value, {}, until the fast ballot opens.",
+                after.fast.first?
+            ),
+        ),
         StepCause::Message { message: Message::Accepted(Vote { value, .. }), .. }
             if step.ran_line(label::FAST_VOTE) =>
         {
-            let vote_count = after.fast.tally.get(value)?.len();
-            format!(
-                "{from} has accepted {value}: {me} knows of {vote_count} of {process_count} who have, and a fast ballot takes {fast_quorum}."
+            Narration::new(
+                format!("{me} learns from {from}’s ACCEPTED that {from} has accepted {value}."),
+                format!(
+                    "{me} knows of {} of the {fast_quorum} votes that {value} needs for a fast quorum.",
+                    after.fast.tally.get(value)?.len()
+                ),
             )
+            .phase(FAST_ACCEPTING)
         }
-        StepCause::Timer { .. } if step.before?.is_in_fast_ballot() => {
-            format!(
-                "{me} has not heard {fast_quorum} votes for one value in time: {me} asks for promises, the classic way."
-            )
-        }
+        StepCause::Timer { .. } if step.before?.is_in_fast_ballot() => Narration::new(
+            format!("{me} times out and sends PREPARE for the classic ballot {}.", after.stable.promised?),
+            format!("{me} hasn’t seen {fast_quorum} fast votes for any one value, so it falls back on classic Paxos."),
+        )
+        .caption("timeout"),
         _ => return None,
     })
 }
 
-/// Sentence for picking the value of a classic ballot from the votes of the fast one.
-fn tell_pick(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<String> {
+/// The step that picks the value of a classic ballot from the votes of the fast one.
+fn pick(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<Narration> {
     let (me, attempt) = (step.me, step.after.attempt.as_ref()?);
-    let (value, promise_count) = (attempt.value?, attempt.promises.len());
-    let silent_count = usize::from(step.process_count) - promise_count;
-    let may_be_chosen = |value| attempt.fast_votes_for(value) + silent_count >= usize::from(fast_quorum);
-    let mut reported_values = attempt.promises.values().flatten().map(|vote| vote.value);
-    let (cause, noun) =
-        if step.ran_line(label::COLLISION) { ("The votes collide. ", "votes") } else { ("", "promises") };
-    let vote_count = attempt.fast_votes_for(value);
-    let has_classic_vote = attempt.promises.values().flatten().any(|vote| vote.ballot != FAST_BALLOT);
-    Some(match (may_be_chosen(value), reported_values.find(|&other| other != value && may_be_chosen(other))) {
-        _ if vote_count == 0 || has_classic_vote => return None, // The variants `own-value` and `lowest-ballot`.
-        (true, None) => {
-            format!(
-                "{cause}{value} is in {vote_count} of {promise_count} {noun} and may be chosen already: {me} must ask for it."
-            )
+    let (value, known) = (attempt.value?, attempt.promises.len());
+    let votes = || attempt.promises.values().flatten();
+    let count = attempt.fast_votes_for(value);
+    if count == 0 || votes().any(|vote| vote.ballot != FAST_BALLOT) {
+        return None; // The variants `own-value` and `lowest-ballot`.
+    }
+    let unknown = usize::from(step.process_count) - known;
+    let may_be_chosen = |value| attempt.fast_votes_for(value) + unknown >= usize::from(fast_quorum);
+    let rival = votes().map(|vote| vote.value).find(|&other| other != value && may_be_chosen(other));
+    let reason = match (may_be_chosen(value), rival) {
+        (true, None) => format!(
+            "{count} of the {known} acceptors that {me} heard from voted for {value}. With the others, it might have \
+             a fast quorum, so {me} must propose it."
+        ),
+        (true, Some(other)) => format!(
+            "Fast quorums are so small here that either {other} or {value} might already be chosen. {me} can only \
+             guess."
+        ),
+        (false, Some(other)) => format!(
+            "{other} has the most votes and might already be chosen, but the rule that makes {me} pick it is disabled."
+        ),
+        (false, None) => format!(
+            "No value can still get {fast_quorum} fast votes, so it is safe for {me} to pick any proposed value."
+        ),
+    };
+    let narration = match step.ran_line(label::COLLISION) {
+        true => Narration::new(
+            format!("{me} detects a collision and sends ACCEPT with value {value} in a classic ballot."),
+            reason,
+        )
+        .key("Collision")
+        .caption("collision"),
+        false => {
+            Narration::new(format!("{me} has a quorum of promises, so it sends ACCEPT with value {value}."), reason)
         }
-        (true, Some(other)) => format!("{cause}Either {other} or {value} may be chosen already: {me} guesses {value}."),
-        (false, Some(other)) => format!("{cause}{other} may be chosen already, but {me} asks all to accept {value}."),
-        (false, None) => {
-            format!("{cause}No value can get {fast_quorum} fast votes: {me} is free, and asks for {value}.")
-        }
-    })
+    };
+    Some(narration.phase(ACCEPTING))
 }

@@ -21,6 +21,7 @@ mod messages;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 #[doc(hidden)]

@@ -1,165 +1,244 @@
-//! Steps of Paxos in words, for somebody who watches a run.
+//! The narration of the steps of classic and Flexible Paxos.
 
+use super::view::{ACCEPTING, LEARNING, PREPARING};
 use super::*;
-use crate::algorithms::words::{join_with_and, possessives};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
-    let (me, after, process_count) = (step.me, step.after, step.process_count);
-    let before = step.before.unwrap_or(after);
-    let from = step.sender().unwrap_or(me);
-    let is_flexible = after.quorums.intersect(process_count) && !after.quorums.are_majorities(process_count);
+pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
+    let narration = fast_words::narrate(step).or_else(|| classic(step))?;
+    let ballot = match step.cause {
+        StepCause::Recovery => None,
+        _ if step.ran_line(label::PICK) => step.after.stable.promised,
+        StepCause::Message { message, .. } => Some(match *message {
+            Message::Prepare(ballot) | Message::Any(ballot) => ballot,
+            Message::Promise { ballot, .. } | Message::Nack { ballot, .. } => ballot,
+            Message::Accept(vote) | Message::Accepted(vote) => vote.ballot,
+            Message::Proposal(_) => FAST_BALLOT,
+        }),
+        _ if step.after.is_in_fast_ballot() => Some(FAST_BALLOT),
+        _ => step.after.stable.promised,
+    };
+    Some(match ballot {
+        Some(ballot) => narration.scope(format!("Ballot {ballot}")),
+        None => narration,
+    })
+}
+
+fn classic(step: &StepView<'_, Paxos>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
     if let Some(reason) = step.ignore_reason() {
-        return tell_ignored(me, step.sender(), reason);
+        return ignored(step, reason);
     }
     Some(match step.cause {
+        StepCause::Start => Narration::new(
+            "No value has been proposed yet.",
+            "Every process is an acceptor and a learner, and any process can become a proposer. The goal is to choose \
+             exactly one value.",
+        ),
         StepCause::Recovery => match (after.stable.promised, after.stable.accepted) {
-            (Some(_), Some(_)) => format!("{me} is back and still knows its promise and what it has accepted."),
-            (Some(_), None) => format!("{me} is back and still knows its promise."),
-            (None, _) => format!("{me} is back and knows of no promise and of nothing accepted."),
+            (None, _) => Narration::new(
+                format!("{me} restarts with no promise and no accepted value on its disk."),
+                "It will answer the next PREPARE as if it had never taken part.",
+            ),
+            (Some(ballot), accepted) => Narration::new(
+                match accepted {
+                    Some(vote) => {
+                        format!("{me} restarts and reloads its promise and its accepted value, {}.", vote.value)
+                    }
+                    None => format!("{me} restarts and reloads its promise for ballot {ballot}."),
+                },
+                "An acceptor writes to disk before it replies, so a crash can’t make it break its word.",
+            ),
         },
-        _ if step.ran_line(label::CHOSEN) => {
-            let value = after.chosen?;
-            let Quorums { promises, votes: reply_count, .. } = *after.quorums;
-            match 2 * reply_count > process_count {
-                _ if is_flexible && reply_count == 1 => {
-                    format!("One vote is enough here, and {me} knows of one for {value}: {value} is chosen.")
-                }
-                _ if is_flexible && reply_count == process_count => format!(
-                    "It takes all {process_count} votes, and {me} knows that all have accepted {value}: {value} is chosen."
-                ),
-                _ if is_flexible => format!(
-                    "{me} knows that {reply_count} of {process_count} accepted {value}, and no {promises} promises can miss that: {value} is chosen."
-                ),
-                true => format!(
-                    "{reply_count} of {process_count} have accepted {value}, a majority, and {me} knows it: {value} is chosen."
-                ),
-                false => {
-                    let verb = if reply_count == 1 { "has" } else { "have" };
-                    format!(
-                        "{reply_count} of {process_count} {verb} accepted {value}. Here that is enough: to {me}, {value} is chosen."
-                    )
-                }
-            }
-        }
-        StepCause::Request(Propose(own)) if step.ran_line(label::PICK) => {
-            let value = after.attempt.as_ref()?.value?;
-            format!("{me} wants {own}, and needs no promise but its own: {me} at once asks all to accept {value}.")
-        }
-        StepCause::Request(Propose(own)) => {
-            format!("{me} wants {own} to be chosen: {me} first asks all to promise to refuse lower ballots.")
-        }
-        _ if step.ran_line(label::RETRY) => {
-            format!("{me} knows of no chosen value yet: {me} tries again with a higher ballot.")
-        }
-        _ if step.ran_line(label::PICK) => tell_pick(step, after.attempt.as_ref()?)?,
-        _ if step.ran_line(label::COUNT) => {
-            let promises = &after.attempt.as_ref()?.promises;
-            let (reply_count, Quorums { promises: promise_quorum, votes, .. }) = (promises.len(), *after.quorums);
-            // This reason holds only if the quorum of promises is the smallest that meets every quorum of votes.
-            if is_flexible && promise_quorum + votes == process_count + 1 {
-                return Some(format!(
-                    "{me} has {reply_count} of {process_count} promises and needs {promise_quorum}, because any {votes} may have chosen a value."
-                ));
-            }
-            format!("{me} has {reply_count} of {process_count} promises: {}.", possessives(me, promises.keys()))
-        }
-        StepCause::Message { message, .. } if step.ran_line(label::REFUSE) => {
-            let promised_to = after.stable.promised?.proposer;
-            match message {
-                _ if promised_to == me => format!("{me} has a higher ballot of its own: {me} refuses {from}."),
-                Message::Accept(_) => {
-                    format!(
-                        "{me} has promised {promised_to} to refuse lower ballots: {me} does not accept {from}’s value."
-                    )
-                }
-                _ => format!("{me} has promised {promised_to} to refuse lower ballots: {me} gives {from} no promise."),
-            }
-        }
-        _ if step.ran_line(label::PROMISE) => match (step.ran_line(label::OVERTAKEN), after.stable.accepted) {
-            (true, Some(Vote { value, .. })) => {
-                format!("{from}’s ballot is higher: {me} gives up its own and tells {from} that {me} accepted {value}.")
-            }
-            (true, None) => {
-                format!("{from}’s ballot is higher: {me} gives up its own and promises to refuse lower ones.")
-            }
-            (false, Some(Vote { value, .. })) => {
-                format!("{me} promises {from} to refuse lower ballots, and says that {me} accepted {value}.")
-            }
-            (false, None) => format!("{me} has accepted nothing yet: {me} promises {from} to refuse lower ballots."),
-        },
-        StepCause::Message { message: Message::Accept(Vote { ballot, value }), .. } => {
-            match before.stable.promised.filter(|promised| promised > ballot) {
-                Some(Ballot { proposer, .. }) => {
-                    format!("{me} has promised {proposer} to refuse this, but accepts {value} anyway.")
-                }
-                None => format!("{me} has promised nothing higher: {me} accepts {value} and tells all."),
-            }
-        }
-        StepCause::Message { message: Message::Accepted(Vote { ballot, value }), .. } => {
-            let reply_count = after.votes.get(ballot)?.len();
-            format!("{from} has accepted {value}: {me} knows of {reply_count} of {process_count} who have.")
-        }
-        _ if step.ran_line(label::OVERTAKEN) && after.own.is_none() => {
-            format!("{from} has promised a higher ballot: {me} gives up its own.")
-        }
-        _ if step.ran_line(label::OVERTAKEN) => {
-            format!("{from} has promised a higher ballot: {me} gives up its own and will try again.")
-        }
-        _ => return None,
+        _ if step.ran_line(label::CHOSEN) => chosen(step)?,
+        _ if step.ran_line(label::PICK) => pick(step, after.attempt.as_ref()?)?,
+        StepCause::Request(Propose(own)) => Narration::new(
+            format!("{me} wants to propose {own}, so it sends PREPARE with ballot {}.", after.stable.promised?),
+            format!(
+                "In phase 1, a proposer picks a ballot higher than any it has seen and collects promises. {me} needs \
+                 {} of {}, including its own.",
+                after.quorums.promises, step.process_count
+            ),
+        ),
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} tries again and sends PREPARE with the higher ballot {}.", after.stable.promised?),
+            format!(
+                "{me} hasn’t learned of a chosen value, so it restarts phase 1 with a ballot higher than any it has \
+                 seen."
+            ),
+        )
+        .caption("retries"),
+        StepCause::Message { from, message } => received(step, from, message)?,
     })
 }
 
-/// Sentence for a proposer that has enough promises and picks its value.
-fn tell_pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
-    let (me, process_count) = (step.me, step.process_count);
-    let (value, promise_count) = (attempt.value?, attempt.promises.len());
-    let votes: Set<Vote> = attempt.promises.values().flatten().copied().collect();
-    let reported_values: Set<u32> = votes.iter().map(|vote| vote.value).collect();
-    let values_text = join_with_and(&reported_values.iter().map(u32::to_string).collect::<Vec<_>>());
-    Some(match reported_values.len() {
-        _ if 2 * promise_count <= usize::from(process_count) && !step.after.quorums.intersect(process_count) => {
-            format!(
-                "{me} has {promise_count} of {process_count} promises. Here that is enough: {me} asks all to accept {value}."
+fn received(step: &StepView<'_, Paxos>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let gives_up =
+        if step.ran_line(label::OVERTAKEN) { format!(" {me} abandons its own ballot.") } else { String::new() };
+    Some(match *message {
+        Message::Prepare(ballot) | Message::Accept(Vote { ballot, .. }) if step.ran_line(label::REFUSE) => {
+            Narration::new(
+                format!("{me} rejects {from}’s {} and replies with NACK.", name(message)),
+                format!(
+                    "{me} has promised ballot {}, so it won’t take part in the lower ballot {ballot}.",
+                    after.stable.promised?
+                ),
+            )
+            .phase(if matches!(message, Message::Prepare(_)) { PREPARING } else { ACCEPTING })
+            .compares(me, "promised", None)
+        }
+        Message::Prepare(ballot) => Narration::new(
+            format!("{me} answers {from}’s PREPARE with a PROMISE for ballot {ballot}."),
+            match after.stable.accepted {
+                Some(vote) => format!(
+                    "{me} promises not to accept any lower ballot, and reports that it accepted {} in ballot \
+                     {}.{gives_up}",
+                    vote.value, vote.ballot
+                ),
+                None => format!(
+                    "{me} promises not to accept any lower ballot, and has no accepted value to report.{gives_up}"
+                ),
+            },
+        ),
+        Message::Promise { .. } => {
+            let (count, quorums) = (after.attempt.as_ref()?.promises.len(), *after.quorums);
+            Narration::new(
+                format!(
+                    "{me} receives {from}’s PROMISE and has {count} of the {} promises it needs.",
+                    quorums.promises
+                ),
+                match quorums.intersect(step.process_count) {
+                    true => format!(
+                        "Any {} of the {} acceptors could have chosen a value, so {me} waits for enough promises to \
+                         overlap every such quorum.",
+                        quorums.votes, step.process_count
+                    ),
+                    false => "The proposer can’t start phase 2 until a quorum has promised.".to_owned(),
+                },
             )
         }
-        0 => format!(
-            "{me} has {promise_count} of {process_count} promises, and none names a value: {me} asks for its own {value}."
-        ),
-        _ if !reported_values.contains(&value) => {
-            format!("The promises name {values_text}, but {me} asks all to accept its own {value}.")
-        }
-        1 => match step.after.own.filter(|own| *own != value) {
-            Some(own) => format!(
-                "{me} has {promise_count} of {process_count} promises, and they name {value}: {me} must ask for {value}, not for {own}."
+        Message::Accept(Vote { ballot, value }) => Narration::new(
+            format!("{me} accepts {value} from {from}’s ACCEPT and broadcasts ACCEPTED."),
+            accept_reason(step, ballot) + &gives_up,
+        )
+        .caption(format!("accepts {value}")),
+        Message::Accepted(Vote { ballot, value }) => Narration::new(
+            format!("{me} learns from {from}’s ACCEPTED that {from} has accepted {value}."),
+            format!(
+                "{me} knows of {} of the {} acceptances that it needs in ballot {ballot} to be sure that {value} is \
+                 chosen.",
+                after.votes.get(&ballot)?.len(),
+                after.quorums.votes
             ),
-            None => {
-                format!(
-                    "{me} has {promise_count} of {process_count} promises, and they name {value}: {me} asks all to accept {value}."
-                )
-            }
-        },
-        _ if votes.last()?.value == value => {
-            format!("The promises name {values_text}: {me} must take {value}, which has the higher ballot.")
-        }
-        _ => format!("The promises name {values_text}, but {me} takes {value}, which has the lower ballot."),
+        )
+        .phase(ACCEPTING),
+        Message::Nack { promised, .. } => Narration::new(
+            format!("{me} receives {from}’s NACK and abandons its ballot."),
+            format!(
+                "{from} has promised the higher ballot {promised}, so {me} has been preempted. Any retry must use a \
+                 ballot above that one."
+            ),
+        )
+        .caption("preempted"),
+        Message::Any(_) | Message::Proposal(_) => return None,
     })
 }
 
-fn tell_ignored(me: ProcessId, from: Option<ProcessId>, reason: &str) -> Option<String> {
-    let Some(from) = from else {
-        return Some(format!("{me} wants a value already, or knows the chosen one: {me} refuses the request."));
+fn accept_reason(step: &StepView<'_, Paxos>, ballot: Ballot) -> String {
+    let me = step.me;
+    match step.after.stable.promised.filter(|promised| *promised > ballot) {
+        Some(promised) => {
+            format!("{me} has promised {promised} and should reject ballot {ballot}, but that check is disabled.")
+        }
+        None => format!("{me} hasn’t promised any ballot higher than {ballot}, so it accepts the proposal."),
+    }
+}
+
+fn chosen(step: &StepView<'_, Paxos>) -> Option<Narration> {
+    let (me, after, total) = (step.me, step.after, step.process_count);
+    let (value, quorums) = (after.chosen?, *after.quorums);
+    let headline = match step.cause {
+        StepCause::Message { from, message: Message::Accepted(_) } => {
+            format!("{from}’s ACCEPTED tells {me} that {value} is chosen.")
+        }
+        StepCause::Message { from, message } => {
+            format!("After {from}’s {}, {me} accepts {value} and learns that it is chosen.", name(message))
+        }
+        _ => format!("{me} accepts {value} and learns that it is chosen."),
     };
-    Some(match reason {
-        reason::PROMISE_NOT_AWAITED => {
-            format!("{from}’s promise comes too late: {me} no longer needs it.")
+    let count = format!("{me} knows that {} of {total} acceptors accepted {value} in the same ballot", quorums.votes);
+    let reason = match (quorums.intersect(total), quorums.are_majorities(total)) {
+        (_, true) => format!("{count}. That is a majority, so it overlaps the quorum of every later proposer."),
+        (true, _) => {
+            format!("{count}. That is enough because it overlaps every phase 1 quorum of {}.", quorums.promises)
         }
-        reason::KNOWS_CHOSEN => {
-            format!("{from} has accepted a value too, but {me} knows already what is chosen.")
+        (false, _) => {
+            format!("{count}. That counts as a quorum here, but a phase 1 quorum of {} can miss it.", quorums.promises)
         }
-        reason::BALLOT_ABANDONED => {
-            format!("{from} refuses, but {me} has given up that ballot already.")
-        }
-        _ => return None,
+    };
+    Some(
+        Narration::new(headline, reason)
+            .phase(LEARNING)
+            .key(format!("{value} chosen"))
+            .caption(format!("learns {value}")),
+    )
+}
+
+/// The step of a proposer that has a quorum of promises and picks its value.
+fn pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<Narration> {
+    let (me, value, own) = (step.me, attempt.value?, step.after.own);
+    let votes = || attempt.promises.iter().filter_map(|(acceptor, vote)| Some(((*vote)?, *acceptor)));
+    let headline = match step.sender() {
+        Some(from) => format!("{from}’s PROMISE completes a quorum, so {me} sends ACCEPT with value {value}."),
+        None => format!("{me} needs only its own promise, so it immediately sends ACCEPT with value {value}."),
+    };
+    let narration = |reason: String| Narration::new(headline, reason).phase(ACCEPTING);
+    let Some((highest, reporter)) = votes().max() else {
+        let reason = format!(
+            "No promise reports an accepted value, so {me} is free to propose its own. It also accepts {value} itself."
+        );
+        return Some(narration(reason).caption(format!("accepts {value}")));
+    };
+    let report = format!("{reporter} reported accepting {} in ballot {}", highest.value, highest.ballot);
+    Some(match votes().any(|(vote, _)| vote.value == value) {
+        _ if highest.value == value => narration(format!(
+            "{report}. The proposer must adopt the accepted value with the highest ballot, because that value might \
+             already be chosen."
+        ))
+        .key(format!("{me} adopts {value}"))
+        .caption(format!("adopts {value}")),
+        true => narration(format!(
+            "{report}, the highest one, but {me} takes {value} from a lower ballot because the highest-ballot rule is \
+             disabled."
+        ))
+        .key(format!("{me} picks {value}")),
+        false => narration(format!(
+            "{report}, but {me} proposes its own value, {}, because the rule that makes it adopt a reported value is \
+             disabled.",
+            own?
+        ))
+        .key(format!("{me} keeps {value}")),
     })
+}
+
+fn ignored(step: &StepView<'_, Paxos>, reason: &str) -> Option<Narration> {
+    let me = step.me;
+    let StepCause::Message { from, message } = step.cause else {
+        return Some(Narration::new(
+            format!("{me} rejects the request."),
+            "It is already proposing a value, or it already knows which value is chosen.",
+        ));
+    };
+    let why = match reason {
+        reason::PROMISE_NOT_AWAITED => "it is no longer in phase 1 of that ballot",
+        reason::KNOWS_CHOSEN => "it already knows the chosen value",
+        reason::BALLOT_ABANDONED => "it has already left that ballot",
+        reason::VOTED_OR_PROMISED => "it has already voted or made a promise",
+        _ => return None,
+    };
+    Some(Narration::routine(format!("{me} ignores {from}’s {} because {why}.", name(message))))
+}
+
+fn name(message: &Message) -> &'static str {
+    <Message as crate::sim::Message>::KINDS[usize::from(crate::sim::Message::kind(message))].name
 }

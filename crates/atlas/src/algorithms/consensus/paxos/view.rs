@@ -1,0 +1,110 @@
+//! The roles, columns, message labels, and phases of Paxos in the run view.
+
+use super::*;
+
+pub(super) const PREPARING: &str = "Phase 1: Prepare";
+pub(super) const ACCEPTING: &str = "Phase 2: Accept";
+pub(super) const LEARNING: &str = "Learn";
+pub(super) const OPENING: &str = "Open";
+pub(super) const FAST_ACCEPTING: &str = "Fast accept";
+
+const FLEXIBLE: &[&str] = &[
+    "flexible-paxos",
+    "four-promises",
+    "too-few-promises",
+    "one-promise",
+    "majority-of-promises",
+    "majority-of-votes",
+];
+const FAST: &[&str] = &["fast-paxos", "collision", "forced-pick", "no-fast-quorum", "fast-majority", "pick-any"];
+
+pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("own").shown_as("Own value").short("Own"),
+        StateColumn::new("promised").note("highest ballot"),
+        StateColumn::new("accepted").note("latest value"),
+        StateColumn::new("promises").shown_as("Promises").counts(&["PROMISE"]),
+        StateColumn::new("votes").shown_as("Acceptances").short("Accepts").counts(&["ACCEPTED"]).optional(),
+        StateColumn::new("chosen").note("as learned").optional(),
+        StateColumn::new("Retry").timer(&["retry"]).optional(),
+    ])
+    .messages(&[
+        MessageLabel::new("PREPARE", "{b}").phase(PREPARING),
+        MessageLabel::new("PROMISE", "{b} · accepted {accepted}").phase(PREPARING).reply(),
+        MessageLabel::new("ACCEPT", "{b} · value {v}").phase(ACCEPTING),
+        MessageLabel::new("ACCEPTED", "{b} · value {v}").like("ACCEPT").reply(),
+        MessageLabel::new("NACK", "{b} · promised {promised}").reply(),
+        MessageLabel::new("ANY", "{b}").phase(OPENING),
+        MessageLabel::new("PROPOSAL", "value {v}").phase(FAST_ACCEPTING).like("ACCEPT"),
+    ])
+    .phases(&[&[PREPARING, ACCEPTING, LEARNING], &[OPENING, FAST_ACCEPTING, LEARNING]])
+    .meanings(&[
+        ("b", "the ballot: round and proposer"),
+        ("v", "the proposed value"),
+        ("round", "highest round it has seen"),
+        ("promised", "it rejects ballots below this"),
+        ("accepted", "latest value it accepted"),
+        ("own", "the value it wants"),
+        ("promises", "who has promised its ballot"),
+        ("value", "the value it proposes in phase 2"),
+        ("votes", "who has accepted in each ballot"),
+        ("chosen", "the value it knows is chosen"),
+        ("open", "whether the fast ballot is open"),
+        ("first", "first proposal to arrive"),
+        ("tally", "fast votes for each value"),
+    ])
+    .scenarios(&[
+        ScenarioView::of(&["one-proposer", "half-quorum"])
+            .columns(&["promised", "accepted", "promises", "votes", "chosen"]),
+        ScenarioView::of(&["chosen-unknown", "acceptor-returns", "volatile-acceptor", "bad-wifi"])
+            .columns(&["own", "promised", "accepted", "chosen", "promises"]),
+        ScenarioView::of(&["own-value", "lowest-ballot", "no-check"])
+            .columns(&["own", "promised", "accepted", "chosen", "promises"]),
+        ScenarioView::of(&["no-backoff"]).columns(&["own", "promised", "accepted", "promises", "Retry"]),
+        ScenarioView::of(FLEXIBLE).columns(&["promised", "accepted", "promises", "votes", "chosen"]),
+        ScenarioView::of(FAST).columns(&["own", "accepted", "votes", "chosen", "promises"]),
+    ]);
+
+pub(super) fn state_row(process: &Paxos, env: &LocalEnv, options: &Options) -> StateRow {
+    let row = match (process.chosen, process.own) {
+        (Some(_), _) => StateRow::new("learner").note("and acceptor"),
+        _ if options.is_fast() && env.me == COORDINATOR => StateRow::new("coordinator").note("and acceptor"),
+        (None, Some(_)) => StateRow::new("proposer").note("and acceptor"),
+        (None, None) => StateRow::new("acceptor"),
+    };
+    let (quorums, total) = (*process.quorums, env.process_count);
+    let accepted =
+        process.stable.accepted.map(|vote| StateCell::noted(vote.value, format!("in ballot {}", vote.ballot)));
+    let promises = process.attempt.as_ref().map(|attempt| {
+        StateCell::quorum(attempt.promises.keys(), (quorums.promises, total), format!("ballot {}", attempt.ballot))
+    });
+    let classic_votes =
+        process.votes.iter().last().map(|(ballot, voters)| {
+            StateCell::quorum(voters.iter(), (quorums.votes, total), format!("ballot {ballot}"))
+        });
+    let fast_votes = process
+        .most_voted_fast_value()
+        .zip(quorums.fast_votes)
+        .map(|((value, voters), needed)| StateCell::quorum(voters.iter(), (needed, total), format!("value {value}")));
+    row.cell("own", process.own.map(StateCell::value))
+        .cell("accepted", accepted.unwrap_or_else(|| StateCell::value("none")))
+        .cell("promises", promises)
+        .cell("votes", classic_votes.or(fast_votes))
+        .cell("chosen", process.chosen.map(StateCell::value))
+}
+
+/// Shows the vote in a PROMISE as "1 in (1, A)".
+pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    match message {
+        Message::Promise { ballot, accepted: Some(vote) } => {
+            vec![("b", ballot.to_value()), ("accepted", Value::text(format!("{} in {}", vote.value, vote.ballot)))]
+        }
+        _ => crate::sim::Message::fields(message),
+    }
+}
+
+impl std::fmt::Display for Ballot {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "({}, {})", self.round, self.proposer)
+    }
+}
