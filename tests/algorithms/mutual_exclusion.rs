@@ -91,13 +91,22 @@ fn from_leaving_to_the_next_entry_is_one_delay() {
 fn whoever_is_inside_may_leave_early() {
     let leave = Action::Request { process: ProcessId(0), offer: 1, argument: 0 };
     let mut run = Run::new(entry(), &plan());
-    assert_eq!(run.apply(&leave).map_err(|refusal| refusal.to_string()), Err("it is not inside".to_owned()));
+    assert_eq!(
+        run.apply(&leave).map_err(|refusal| refusal.to_string()),
+        Err("it is not in the critical section".to_owned())
+    );
     run.apply(&enter(0)).expect("it may ask");
-    assert_eq!(run.apply(&enter(0)).map_err(|refusal| refusal.to_string()), Err("it has asked already".to_owned()));
+    assert_eq!(
+        run.apply(&enter(0)).map_err(|refusal| refusal.to_string()),
+        Err("it has already requested the critical section".to_owned())
+    );
     while run.step.row.mark != Some(IndicationKind::Enter) {
         assert!(run.advance());
     }
-    assert_eq!(run.apply(&enter(0)).map_err(|refusal| refusal.to_string()), Err("it is inside already".to_owned()));
+    assert_eq!(
+        run.apply(&enter(0)).map_err(|refusal| refusal.to_string()),
+        Err("it is already in the critical section".to_owned())
+    );
     run.apply(&leave).expect("it may leave");
     assert!(run.world.is_over(), "the timer is gone with the section");
 }

@@ -113,5 +113,5 @@ fn the_token_comes_to_rest_unless_every_request_is_passed_on() {
 fn a_copy_of_the_token_is_told_as_a_second_one() {
     let copy = Action::Fault(Fault::Duplicate { message: MessageId { from: A, to: B, nth: 0, copy: 0 } });
     let said = sentences(entry(), 30, tree(2, 1).at(0).act(enter(1)).at(ms(11)).act(enter(0)).at(ms(15)).act(copy));
-    assert!(said.contains("A second token comes from A"), "{said}");
+    assert!(said.contains("B receives a second TOKEN from A"), "{said}");
 }

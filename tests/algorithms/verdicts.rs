@@ -145,7 +145,7 @@ fn dynamo_tells_two_writes_with_the_same_dot_apart() {
 fn an_unconfirmed_write_does_not_hide_a_lost_update() {
     let script = "0ms update at E; 85ms crash E; 170ms update at C; 220ms pause C; 335ms update at D; 450ms resume C";
     let world = play("lease-lock", plan("lease-lock").variant("no-fencing").processes(5), script, 5_000);
-    assert_eq!(violation(&world, "no update is lost"), "two confirmed updates both wrote 2, so one of them is lost");
+    assert_eq!(violation(&world, "no update is lost"), "an update was lost: two confirmed increments both wrote 2");
 }
 
 #[test]

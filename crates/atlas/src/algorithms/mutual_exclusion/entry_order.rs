@@ -23,7 +23,7 @@ impl EntryOrder {
     pub(super) fn violation(&self) -> Option<Violation> {
         let (before, after) = self.first_inversion?;
         let [before, after] = [before, after].map(|stamp| stamp.to_value());
-        let sentence = format!("the request {after} entered after the request {before}");
+        let sentence = format!("request {after} was granted after request {before}, out of timestamp order");
         Some(Violation { process: None, variable: "stamp", sentence })
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn exclusion_violation<A: Algorithm>(
 ) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| is_inside(process))?;
     let (other, _) = view.live().find(|(other, process)| *other != id && is_inside(process))?;
-    let sentence = format!("{id} is in the critical section while {other} is");
+    let sentence = format!("{other} and {id} are in the critical section at the same time");
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 
@@ -65,8 +65,8 @@ pub(super) fn token_wait_progress<A: Algorithm>(
         return LivenessProgress::Reached;
     };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id} waits for the token, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still waits for the token")),
+        Some(down) => LivenessProgress::Blocked(format!("{id} is waiting for the token, and {down} has crashed")),
+        None => LivenessProgress::NotYet(format!("{id} is still waiting for the token")),
     }
 }
 

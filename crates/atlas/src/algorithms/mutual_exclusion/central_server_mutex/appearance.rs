@@ -1,12 +1,31 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING};
 
 impl Appearance for CentralServerMutex {
-    const TAKEAWAY: &'static str = "With one server, entering takes few messages; but if it crashes, nobody can enter.";
+    const TAKEAWAY: &'static str =
+        "One lock server needs only three messages per entry, but it is a single point of failure.";
     const NEXT: &'static str = "ricart-agrawala";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("state"),
+            StateColumn::new("holder").note("has the lock"),
+            StateColumn::new("queue").note("waiting clients").queue(),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "").phase(REQUESTING),
+            MessageLabel::new("GRANT", "").phase(words::WAITING).reply(),
+            MessageLabel::new("RELEASE", "").phase(RELEASING),
+        ])
+        .phases(&[&[REQUESTING, words::WAITING, CRITICAL_SECTION, RELEASING]])
+        .meanings(&[
+            ("state", "whether the client wants or holds the lock"),
+            ("holder", "the client that was granted the lock"),
+            ("queue", "the waiting clients, in order of arrival"),
+        ]);
 
     fn role(&self) -> Role {
         let (name, style) = match self {
@@ -18,18 +37,16 @@ impl Appearance for CentralServerMutex {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        match self {
+            Self::Server(_) => StateRow::new("lock server"),
+            Self::Client(State::Held) => StateRow::new("client").note("holds the lock"),
+            Self::Client(_) => StateRow::new("client"),
+        }
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let Self::Server(server) = self else { return Some(Holdings::default()) };
-        let queue: Vec<String> = server.queue.iter().map(ToString::to_string).collect();
-        Some(match server.holder {
-            None => Holdings::state("nobody is inside"),
-            Some(holder) if queue.is_empty() => Holdings::state(format!("{holder} is inside")),
-            Some(holder) => Holdings::state(format!("{holder} is inside, next: {}", queue.join(", "))),
-        })
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -32,7 +32,7 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .with_label("only one may be inside")
+                .with_label("mutual exclusion")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| is_client_in(a, State::Held) && is_client_in(b, State::Held))
                 }),
@@ -44,10 +44,10 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
             .with_label("first come, first served"),
             Property::eventually(
                 "every request enters",
-                "Whoever asks enters some day, if nobody crashes.",
+                "If no process crashes, every request is eventually granted.",
                 every_request_enters,
             )
-            .with_label("whoever asks enters")
+            .with_label("every request is granted")
             .within(entry_bound),
         ]
     }
@@ -71,7 +71,7 @@ fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
 
 fn first_come_first_served(view: &Global<'_>) -> Option<Violation> {
     let (granted, first) = view.ghost().passed_over?;
-    let sentence = format!("{granted} was granted the critical section before {first}, whose request arrived first");
+    let sentence = format!("{granted} was granted the lock before {first}, whose REQUEST arrived first");
     Some(Violation { process: Some(SERVER), variable: "queue", sentence })
 }
 
@@ -80,7 +80,9 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id} waits for the server's GRANT, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still waits for the server's GRANT")),
+        Some(down) => {
+            LivenessProgress::Blocked(format!("{id} is waiting for the server's GRANT, and {down} has crashed"))
+        }
+        None => LivenessProgress::NotYet(format!("{id} is still waiting for the server's GRANT")),
     }
 }

@@ -12,18 +12,20 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "ask-the-server",
-            title: "Ask the server",
-            headline: "B is inside, and C and D ask the server: what does it answer them?",
-            look: "Nothing until B leaves: it puts them into its queue. B's RELEASE brings C the GRANT, and C's RELEASE \
-                   brings it to D. Each entry takes three messages, and B, C and D never talk to each other.",
+            title: "Three clients share a lock",
+            headline: "The lock server A has just granted the lock to B when C and D request it too. In what order do \
+                       the clients enter?",
+            look: "The server queues C and D without replying. B’s RELEASE triggers a GRANT to C, and C’s RELEASE \
+                   triggers a GRANT to D. Each entry costs three messages, and the clients never contact each other.",
             ..with_enter_requests(Plan::new(&CARD), &[(0, B), (15, C), (18, D)]).shows(4..16, ENTERS)
         },
         BuiltinScenario {
             id: "slow-request",
-            title: "A request on a slow link",
-            headline: "B asks 5 ms before C, and its REQUEST takes 12 ms longer: who enters first?",
-            look: "C does: the server knows only when requests arrive. It is fair in that order and in no other. Algorithms \
-                   that order requests by logical clocks do better.",
+            title: "A slow REQUEST loses its turn",
+            headline: "B sends its REQUEST 5 ms before C does, but B’s message is delayed by 12 ms. Which client \
+                       enters first?",
+            look: "C enters first because the server only knows when requests arrive, not when they were sent. \
+                   Lamport’s algorithm and Ricart–Agrawala order requests by their timestamps instead.",
             ..with_enter_requests(
                 with_enter_requests(Plan::new(&CARD), &[(0, B)]).at(ms(1)).delay(to_server(B, 0), ms(12)),
                 &[(5, C)],
@@ -32,10 +34,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "one-server-for-all",
-            title: "Five ask one server",
-            headline: "Five clients ask at once, and each stays inside for 10 ms: when will the last one enter?",
-            look: "After 140 ms. Between two of them the critical section stands empty for two message delays, one for the \
-                   RELEASE and one for the GRANT. Every message passes A, so A decides how many clients are too many.",
+            title: "The server as a bottleneck",
+            headline: "Five clients request the lock at the same moment, and each one needs it for 10 ms. When does \
+                       the last client enter?",
+            look: "The last client enters after 140 ms. Between two clients, the critical section is empty for two \
+                   message delays, one for the RELEASE and one for the GRANT. Every message goes through A, so A \
+                   limits the throughput.",
             ..with_enter_requests(
                 Plan::new(&CARD).processes(6).set("section", 10),
                 &[(0, B), (0, C), (0, D), (0, E), (0, F)],
@@ -44,28 +48,31 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "request-before-release",
-            title: "A request overtakes a release",
-            headline: "B leaves and asks again, and the REQUEST arrives before the RELEASE: what does the server make of it?",
-            look: "To the server B is still inside, so B waits in the queue for itself. The RELEASE arrives and brings B the \
-                   GRANT. No message has to keep its place for that.",
+            title: "A REQUEST overtakes a RELEASE",
+            headline: "B leaves the critical section and requests it again. Its new REQUEST reaches the server before \
+                       its RELEASE does. Does B get the lock a second time?",
+            look: "The server still lists B as the holder, so it queues B behind itself. When the RELEASE arrives, it \
+                   sends B another GRANT. The algorithm doesn’t need FIFO channels.",
             ..request_before_release().shows(6..12, ENTERS)
         },
         BuiltinScenario {
             id: "server-crash",
-            title: "The server crashes",
-            headline: "The server has crashed while B is inside, and C asks to enter: who can let it in?",
-            look: "Nobody. B leaves, but its RELEASE reaches nobody, and C waits. Nothing wrong happens and nothing good \
-                   either. To go on, the processes would have to elect a new server, and that one would have to ask who is \
-                   inside.",
+            title: "The lock server crashes",
+            headline: "The lock server A crashes while B is in the critical section. Then C requests the lock. Will C \
+                       ever enter?",
+            look: "The server is a single point of failure. B’s RELEASE and C’s REQUEST are both lost, so C waits \
+                   forever. To continue, the clients would have to elect a new coordinator, which would have to find \
+                   out who holds the lock.",
             ..with_enter_requests(with_enter_requests(Plan::new(&CARD), &[(0, B)]).at(ms(30)).crash(SERVER), &[(35, C)])
                 .shows(5..9, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
             id: "server-restart",
-            title: "The server restarts",
-            headline: "The server crashes while B is inside, and is back after 2 ms: what will it answer C?",
-            look: "GRANT. Who is inside and who waits was only in its memory, and it begins anew. The algorithm assumes that \
-                   nobody crashes. Every rule is kept here, and two are inside.",
+            title: "The server restarts and forgets the holder",
+            headline: "The lock server A crashes while B is in the critical section, and restarts 2 ms later. Then C \
+                       requests the lock. How does A respond to C?",
+            look: "The server grants the lock again because it kept the holder and the queue only in memory. Every \
+                   process follows the rules, but the algorithm assumes that there are no crashes.",
             ..with_enter_requests(
                 with_enter_requests(Plan::new(&CARD).set("section", 60), &[(0, B)])
                     .at(ms(30))
@@ -78,29 +85,31 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "grant-at-once",
-            title: "A server that grants at once",
-            headline: "B is about to enter when C's REQUEST arrives, and the server grants that too: who is inside?",
-            look: "B and C. With the rule on, the server knows from its holder that B has the section, and C waits in the \
-                   queue.",
+            title: "Granting without checking the holder",
+            headline: "In this scenario, the server grants every REQUEST immediately. It has just granted B the lock \
+                       when C requests it. Who ends up in the critical section?",
+            look: "B and C are both in the critical section. Normally the server would see that B is the holder and \
+                   add C to its queue.",
             ..with_enter_requests(Plan::new(&CARD).variant("grant-at-once"), &[(0, B), (15, C)])
                 .shows(4..11, ExpectedOutcome::Violates("mutual exclusion"))
         },
         BuiltinScenario {
             id: "no-queue",
             title: "A server without a queue",
-            headline: "C's REQUEST arrives while B is inside, and the server keeps no queue: when will C enter?",
-            look: "Never. The server forgot the request, and C has no reason to ask again. With the rule on, C is in the queue \
-                   when B's RELEASE arrives.",
+            headline: "In this scenario, the server doesn’t keep a queue. C requests the lock while B holds it. When \
+                       does C enter?",
+            look: "C never enters because the server has discarded its REQUEST and clients don’t retry. With a queue, \
+                   the server would grant C the lock when B’s RELEASE arrives.",
             ..with_enter_requests(Plan::new(&CARD).variant("no-queue"), &[(0, B), (15, C)])
                 .shows(5..8, ExpectedOutcome::Violates("every request enters"))
         },
         BuiltinScenario {
             id: "last-first",
-            title: "The order of the queue",
-            headline: "C's request arrived before D's, and the server begins at the other end of its queue: what can become \
-                       of C?",
-            look: "D enters first. If others keep asking, there is always one that arrived after C, and C waits for ever. With \
-                   the rule on, C's turn comes after those that arrived before it.",
+            title: "Serving the newest request first",
+            headline: "In this scenario, the server grants the newest request first. While B holds the lock, C \
+                       requests it, and then D does. Which client enters next?",
+            look: "D enters before C. If new requests keep arriving, C can starve. With a FIFO queue, C only waits for \
+                   the requests that arrived before its own.",
             ..with_enter_requests(Plan::new(&CARD).variant("last-first"), &[(0, B), (15, C), (18, D)])
                 .shows(7..16, ExpectedOutcome::Violates("first come, first served"))
         },

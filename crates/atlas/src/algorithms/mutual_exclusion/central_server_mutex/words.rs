@@ -1,67 +1,97 @@
-//! Steps of mutual exclusion by a server in words, for somebody who watches a run.
+//! Narrates the steps of mutual exclusion with a central lock server.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::tell_refusal;
+use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, CentralServerMutex>) -> Option<String> {
+pub(super) const WAITING: &str = "Wait for GRANT";
+
+type Step<'a> = StepView<'a, CentralServerMutex>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
-    let from = step.sender().unwrap_or(me);
-    match (step.after, step.before) {
-        (CentralServerMutex::Server(after), Some(CentralServerMutex::Server(before))) => {
-            tell_server(step, from, before, after)
-        }
-        (CentralServerMutex::Server(_), _) => matches!(step.cause, StepCause::Recovery)
-            .then(|| format!("{me} is back, and has forgotten who is inside and who waits.")),
-        _ => Some(match step.ignore_reason() {
-            Some(reason::NOT_ASKED) => {
-                format!("{from} lets {me} in, but {me} does not want to enter: nothing changes.")
+    Some(match (&step.cause, step.before) {
+        (StepCause::Start, _) => Narration::new(
+            format!("{SERVER} is the lock server, and the other processes are its clients."),
+            "Mutual exclusion allows only one client in the critical section at a time. To enter, a client needs a \
+             GRANT from the server.",
+        ),
+        (StepCause::Recovery, _) if me == SERVER => restart(me, "any record of the lock holder or the queue"),
+        (StepCause::Recovery, _) => restart(me, "any record of its request"),
+        (_, Some(CentralServerMutex::Server(before))) => return server_step(step, before),
+        _ => match step.ignore_reason() {
+            Some(reason::NOT_ASKED) => Narration::routine(format!("{me} ignores a GRANT that it isn’t waiting for.")),
+            Some(reason) => return refusal(me, reason),
+            None if step.ran_line(label::WANT) => {
+                let headline = format!("{me} wants the lock, so it sends REQUEST to {SERVER}.");
+                let reason = format!("{me} can’t enter the critical section until the server replies with GRANT.");
+                serving(me, REQUESTING, Narration::new(headline, reason))
             }
-            Some(reason) => return tell_refusal(me, reason),
-            None if step.ran_line(label::WANT) => format!("{me} wants to enter, and asks the server, {SERVER}."),
-            None if step.ran_line(label::ENTER) => format!("{from} has let {me} in: {me} enters."),
-            None if step.ran_line(label::LEAVE) => format!("{me} leaves, and tells the server, {SERVER}."),
-            None => return None,
-        }),
-    }
+            None if step.ran_line(label::ENTER) => entry(
+                me,
+                format!("{me} receives GRANT and enters the critical section."),
+                format!(
+                    "The GRANT is the only permission that a client needs. {me} holds the lock until it sends RELEASE."
+                ),
+            ),
+            None => exit(
+                me,
+                RELEASING,
+                format!("{me} leaves the critical section and sends RELEASE to {SERVER}."),
+                "Clients don’t know about each other, so only the server can pass the lock on.",
+            ),
+        },
+    })
 }
 
-fn tell_server(
-    step: &StepView<'_, CentralServerMutex>,
-    from: ProcessId,
-    before: &Server,
-    after: &Server,
-) -> Option<String> {
+fn server_step(step: &Step<'_>, before: &Server) -> Option<Narration> {
     let me = step.me;
-    Some(match (step.ignore_reason(), before.holder, after.holder) {
-        (Some(reason::NEVER_ENTERS), ..) => format!("{me} is the server: {me} lets others in, and never enters."),
-        (Some(reason::SECTION_TAKEN), Some(holder), _) => {
-            format!("{me} has let {holder} in, and has no queue: {me} forgets {from}’s request.")
+    let StepCause::Message { from, message } = step.cause else {
+        return Some(Narration::routine(format!("{me} is the lock server, so it never enters the critical section.")));
+    };
+    let granted = step.sent().next().map(|(to, _)| to);
+    let narration = match (message, before.holder, granted) {
+        (Message::Grant, ..) => return None,
+        (Message::Release, ..) => return Some(release(me, from, before, granted)),
+        (Message::Request, None, _) => Narration::new(
+            format!("{me} replies to {from}’s REQUEST with GRANT."),
+            format!("According to {me}’s records, the lock is free, so it makes {from} the holder."),
+        ),
+        (Message::Request, Some(holder), Some(_)) => Narration::new(
+            format!("{me} sends GRANT to {from}, although it has already granted {holder} the lock."),
+            "The server should queue a request while the lock is taken, but that rule is disabled.",
+        )
+        .key("Granted twice"),
+        (Message::Request, Some(holder), None) if step.ignore_reason().is_some() => Narration::new(
+            format!("{me} discards {from}’s REQUEST because it has granted {holder} the lock."),
+            format!("The queue is disabled, so {me} won’t remember this request when the lock becomes free."),
+        )
+        .key("Request discarded")
+        .caption("discards"),
+        (Message::Request, Some(holder), None) => Narration::new(
+            format!("{me} adds {from}’s REQUEST to its queue and doesn’t reply yet."),
+            format!("{me} has granted the lock to {holder} and hasn’t received its RELEASE, so {from} has to wait."),
+        )
+        .key(format!("{from} queued"))
+        .caption(format!("queues {from}")),
+    };
+    Some(serving(from, WAITING, narration))
+}
+
+fn release(me: ProcessId, from: ProcessId, before: &Server, granted: Option<ProcessId>) -> Narration {
+    let Some(next) = granted else {
+        if before.holder != Some(from) {
+            return Narration::routine(format!(
+                "{me} ignores {from}’s RELEASE because it doesn’t list {from} as the holder."
+            ));
         }
-        (Some(reason::NOT_HOLDER), ..) => {
-            format!("{from} has left, but {me} has no note that {from} was inside: nothing changes.")
-        }
-        (Some(_), ..) => return None,
-        (None, _, Some(next)) if step.ran_line(label::NEXT) => match before.queue.first() {
-            _ if next == from => {
-                format!("{from} has left, and has asked again: {me} lets {from} in once more.")
-            }
-            Some(first) if *first == next => {
-                format!("{from} has left, so {me} lets {next} in, the first in the queue.")
-            }
-            _ => format!("{from} has left, so {me} lets {next} in, the last in the queue."),
-        },
-        (None, Some(holder), _) if step.ran_line(label::GRANT) => {
-            format!("{me} has let {holder} in already, and lets {from} in too.")
-        }
-        _ if step.ran_line(label::GRANT) => format!("{me} knows of nobody inside: {me} lets {from} in."),
-        (None, Some(holder), _) if step.ran_line(label::ENQUEUE) => {
-            let rank = after.queue.len();
-            format!("{holder} is inside, as far as {me} knows: {from} waits at place {rank} in the queue.")
-        }
-        _ if step.ran_line(label::RELEASE) => {
-            format!("{from} has left, and the queue is empty: the next who asks can enter.")
-        }
-        _ => return None,
-    })
+        let headline = format!("{me} receives {from}’s RELEASE and marks the lock as free.");
+        let reason = "The queue is empty, so the server can grant the next REQUEST immediately.";
+        return serving(from, RELEASING, Narration::new(headline, reason));
+    };
+    let reason = if before.queue.first() == Some(&next) {
+        format!("{next} was at the head of the queue. Handing over the lock takes two messages, a RELEASE and a GRANT.")
+    } else {
+        format!("FIFO order is disabled, so {me} serves the newest request in its queue. Older requests can starve.")
+    };
+    serving(next, WAITING, Narration::new(format!("{me} receives {from}’s RELEASE and sends GRANT to {next}."), reason))
 }

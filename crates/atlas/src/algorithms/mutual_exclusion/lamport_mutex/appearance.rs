@@ -1,13 +1,34 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, heard_from, permission_row};
 
 impl Appearance for LamportMutex {
     const TAKEAWAY: &'static str =
-        "Timestamps put all requests into one order that everybody sees, without any server.";
+        "Lamport timestamps put all requests in one total order, so no lock server is needed.";
     const NEXT: &'static str = "ricart-agrawala";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("queue").shown_as("request queue").short("queue").note("in timestamp order").queue(),
+            StateColumn::new("Heard from").note("later timestamp").counts(&["ACK"]),
+            StateColumn::new("state"),
+            StateColumn::new("clock"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "{stamp}").phase(REQUESTING),
+            MessageLabel::new("ACK", "{stamp}").phase(words::COLLECTING).reply(),
+            MessageLabel::new("RELEASE", "{stamp}").phase(RELEASING),
+        ])
+        .phases(&[&[REQUESTING, words::COLLECTING, CRITICAL_SECTION, RELEASING]])
+        .meanings(&[
+            ("state", "whether the process wants or holds the lock"),
+            ("clock", "the Lamport clock"),
+            ("stamp", "a timestamp: clock value and process ID"),
+            ("queue", "the pending requests, in timestamp order"),
+            ("awaiting", "processes that haven’t sent a later timestamp"),
+        ]);
 
     fn role(&self) -> Role {
         let style = match self.state {
@@ -18,12 +39,13 @@ impl Appearance for LamportMutex {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let heard = (self.state != State::Released).then(|| heard_from(env, &self.awaiting));
+        permission_row(self.state, "process").cell("Heard from", heard)
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::cells(self.queue.iter().map(|request| HeldCell::new(request.clock, request.process))))
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

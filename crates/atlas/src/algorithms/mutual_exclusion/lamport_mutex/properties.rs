@@ -8,22 +8,22 @@ pub fn all() -> &'static [Property<LamportMutex>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .with_label("only one may be inside")
+                .with_label("mutual exclusion")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
                 }),
             Property::always(
                 "entries in stamp order",
-                "The requests enter in the order of their stamps, ties broken by process.",
+                "Requests are granted in timestamp order, and process IDs break ties.",
                 entries_in_stamp_order,
             )
-            .with_label("the smaller timestamp goes first"),
+            .with_label("requests go in timestamp order"),
             Property::eventually(
                 "every request enters",
-                "Whoever asks enters some day, if nobody crashes.",
+                "If no process crashes, every request is eventually granted.",
                 every_request_enters,
             )
-            .with_label("whoever asks enters")
+            .with_label("every request is granted")
             .within(entry_bound),
         ]
     }
@@ -50,10 +50,10 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     if let Some(down) = ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        return LivenessProgress::Blocked(format!("{id} waits to hear from everybody, and {down} is crashed"));
+        return LivenessProgress::Blocked(format!("{id} needs to hear from every process, but {down} has crashed"));
     }
     LivenessProgress::NotYet(match process.awaiting.is_empty() {
-        true => format!("{id} is not the first in its queue yet"),
-        false => format!("{id} still waits for a later message from {}", process.awaiting.to_value()),
+        true => format!("{id} isn’t first in its queue yet"),
+        false => format!("{id} is still waiting for a later message from {}", process.awaiting.to_value()),
     })
 }

@@ -11,70 +11,82 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "two-at-once",
-            title: "Two requests, three queues",
-            headline: "A and B ask at the same moment, each with clock value 1: how do they agree on who is first?",
-            look: "Both requests stand in all three queues, and everywhere (1, A) is before (1, B). A enters when it has heard \
-                   later from both others. Its RELEASE takes its request out of the queues, and then B is first.",
+            title: "Two simultaneous requests",
+            headline: "A and B request the critical section at the same moment, both with clock value 1. How do they \
+                       agree on who goes first?",
+            look: "The process ID breaks the tie, so (1, A) comes before (1, B) in all three queues. A enters once it \
+                   has received a later timestamp from both B and C. Its RELEASE removes its request from the queues, \
+                   which makes B first.",
             ..with_enter_requests(Plan::new(&CARD), &[(0, A), (0, B)]).shows(6..17, ENTERS)
         },
         BuiltinScenario {
             id: "earlier-request",
-            title: "An earlier request is under way",
-            headline: "B finds only its own request in its queue: may it enter?",
-            look: "Not before it has heard from A. A asked earlier, and its REQUEST is slow. Links keep order, so whatever A sends \
-                   later arrives after it. When B has a later message from everybody, no earlier request can be under way.",
+            title: "An earlier REQUEST is still in flight",
+            headline: "A requests the critical section first, but its REQUEST to B is slow. B’s queue contains only \
+                       its own request. Is it safe for B to enter?",
+            look: "B can’t enter until it has received a later timestamp from A. Channels are FIFO, so A’s slow \
+                   REQUEST arrives before A’s ACK does, and B learns in time that A goes first.",
             ..earlier_request(Plan::new(&CARD)).shows(7..18, ENTERS)
         },
         BuiltinScenario {
             id: "one-queue",
-            title: "Four copies of one queue",
-            headline: "Four processes ask within 9 ms: will their queues agree?",
-            look: "Once the messages have arrived, they do, in the order A, B, C, D. Each process follows the same rules on the same \
-                   messages, and nobody leads. The paper says that any state machine can be replicated in this way.",
+            title: "Four replicas of one queue",
+            headline: "Four processes request the critical section within 9 ms, and each one keeps its own request \
+                       queue. Do the four queues end up in the same order?",
+            look: "Once the messages have arrived, every queue has the order A, B, C, D. There is no leader, and every \
+                   process applies the same rules to the same requests. Lamport’s paper points out that any state \
+                   machine can be replicated this way.",
             ..with_enter_requests(Plan::new(&CARD).processes(4), &[(0, D), (3, B), (6, A), (9, C)])
                 .shows(16..45, ENTERS)
         },
         BuiltinScenario {
             id: "idle-crash",
-            title: "The only request, and a crash",
-            headline: "B wanted nothing and has crashed, and A's request is the first in every queue: will A get in?",
-            look: "A has heard from C and waits to hear from B. B might have asked earlier, so A must not go on without it. Nothing \
-                   wrong happens, but nothing good either: the algorithm assumes that nobody crashes.",
+            title: "One crash blocks every request",
+            headline: "B crashes while it is idle. Then A requests the critical section, and no other process wants \
+                       it. Will A enter?",
+            look: "A has an ACK from C but also needs one from B, because B might have sent an earlier request. Mutual \
+                   exclusion still holds, but no process can enter again. The algorithm can’t tolerate any crashes.",
             ..with_enter_requests(Plan::new(&CARD).at(ms(5)).crash(B), &[(10, A)])
                 .shows(3..6, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
             id: "late-release",
-            title: "A release on unordered links",
-            headline: "B has left and asked again, and its RELEASE reaches A after its new REQUEST: what will A remove?",
-            look: "The new request, because a RELEASE says only whose request is over. A finds itself alone in its queue and enters \
-                   beside B. The algorithm assumes links that keep order. Every rule is kept here, but these links do not.",
+            title: "A late RELEASE on non-FIFO channels",
+            headline: "These channels aren’t FIFO. B leaves the critical section and requests it again, and its new \
+                       REQUEST reaches A before its RELEASE does. Which request does A remove from its queue?",
+            look: "The RELEASE doesn’t name a request, so A removes B’s new request along with the old one. A then \
+                   finds itself first in its queue and enters while B is in the critical section. The algorithm is \
+                   only correct on FIFO channels.",
             ..late_release().shows(10..17, ExpectedOutcome::Unpromised("mutual exclusion"))
         },
         BuiltinScenario {
             id: "own-queue-only",
-            title: "First in its own queue",
-            headline: "A is inside, and B asks while A's REQUEST is still under way: what does B's queue tell it?",
-            look: "That B is first, so B enters as well. With the rule on, both wait until they have heard from everybody, and by then \
-                   both requests stand in both queues.",
+            title: "Entering without waiting for ACKs",
+            headline: "In this scenario, a process enters as soon as it is first in its own queue. A has entered, but \
+                       its REQUEST hasn’t reached B yet. What happens when B wants to enter?",
+            look: "B is first in its own queue, so it enters too. Normally each process would wait to hear from all \
+                   the others, and by then both requests would be in both queues.",
             ..with_enter_requests(Plan::new(&CARD).variant("own-queue-only"), &[(0, A), (5, B)])
                 .shows(1..9, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "no-tiebreak",
-            title: "Two requests with equal clock values",
-            headline: "A and B ask at the same moment, and only clock values are compared: who is first?",
-            look: "Both: neither 1 is before the other. They enter together when the last ACK has arrived. With the rule on, (1, A) \
-                   is before (1, B) in every queue.",
+            title: "Equal clock values without tie-breaking",
+            headline: "In this scenario, process IDs don’t break ties. A and B request the critical section at the \
+                       same moment, both with clock value 1. Which process enters first?",
+            look: "Neither clock value is smaller, so both processes consider themselves first and enter when their \
+                   last ACK arrives. With tie-breaking, (1, A) comes before (1, B) in every queue.",
             ..with_enter_requests(Plan::new(&CARD).variant("no-tiebreak"), &[(0, A), (0, B)])
                 .shows(6..11, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "no-ack",
-            title: "Requests without an answer",
-            headline: "A's request is the first in every queue, and nobody answers it: when may A enter?",
-            look: "Never. A cannot know that no earlier request is under way, and waits for messages that nobody has a reason to send. \
-                   With the rule on, two ACKs tell it.",
+            title: "Requests without acknowledgments",
+            headline: "In this scenario, processes don’t acknowledge requests. A requests the critical section, and no \
+                       other process wants it. When does A enter?",
+            look: "A never enters because it can’t rule out an earlier request in flight, and the idle processes have \
+                   no reason to send it anything. Normally their ACKs would provide the later timestamps that it \
+                   needs.",
             ..with_enter_requests(Plan::new(&CARD).variant("no-ack"), &[(0, A)])
                 .shows(1..4, ExpectedOutcome::Violates("every request enters"))
         },

@@ -1,70 +1,152 @@
-//! Steps of Lamport’s mutual exclusion in words, for somebody who watches a run.
+//! Narrates the steps of Lamport’s mutual exclusion algorithm.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::tell_refusal;
+use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving};
+use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let before = step.before?;
+pub(super) const COLLECTING: &str = "Collect ACKs";
+
+type Step<'a> = StepView<'a, LamportMutex>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
     if let Some(reason) = step.ignore_reason() {
-        return tell_refusal(me, reason);
+        return refusal(me, reason);
     }
-    let from = step.sender().unwrap_or(me);
-    let (other_count, enters) = (usize::from(step.process_count) - 1, step.ran_line(label::ENTER));
-    // Whose request is the first in the queue.
-    let queue_head = after.queue.first().map_or(me, |request| request.process);
     Some(match step.cause {
-        _ if step.ran_line(label::WANT) && enters => {
-            format!("{me} wants to enter, and is first in its own queue: {me} enters at once.")
+        StepCause::Start => Narration::new(
+            "Every process starts with a Lamport clock and an empty request queue.",
+            "Timestamps put all requests in one total order, so the processes can agree on whose turn it is without a server.",
+        ),
+        StepCause::Recovery => restart(me, "its clock or its request queue"),
+        _ if step.ran_line(label::ENTER) => entering(step),
+        StepCause::Request(Request::Enter) => {
+            let headline =
+                format!("{me} queues its own request and broadcasts REQUEST {}.", step.after.stamp?.to_value());
+            let reason = format!(
+                "{me} may enter when its request is first in its queue and it has received a later timestamp from every other process."
+            );
+            serving(me, REQUESTING, Narration::new(headline, reason))
         }
-        _ if enters && !after.awaiting.is_empty() => {
-            format!("{me} is first in its own queue, and does not wait for replies: {me} enters.")
-        }
-        _ if enters && queue_head != me => {
-            format!("{me} has heard from all others, and {queue_head}’s timestamp is not smaller: {me} enters.")
-        }
-        _ if enters && step.ran_line(label::REQUEST) => {
-            format!("With this request {me} has heard from all, and {me} is first in its queue: {me} enters.")
-        }
-        _ if enters && step.ran_line(label::RELEASE) => {
-            format!("{from} has left, and now {me} is first in its queue: {me} enters.")
-        }
-        _ if enters => format!("{me} has heard from all others, and is first in its queue: {me} enters."),
-        StepCause::Message { message: Message::Request(theirs), .. } => {
-            let clock = theirs.clock;
-            let rank = after.queue.iter().take_while(|request| *request <= theirs).count();
-            match step.sent().next() {
-                None => {
-                    format!("{me} puts {from}’s request, with timestamp {clock}, in its queue, and does not reply.")
-                }
-                Some(_) => format!(
-                    "{me} puts {from}’s request, with timestamp {clock}, at place {rank} in its queue, and replies."
-                ),
-            }
-        }
-        _ if step.ran_line(label::RELEASE) => {
-            format!("{from} has left: {me} takes {from}’s request out of its queue.")
-        }
-        _ if step.ran_line(label::WANT) => {
-            format!("{me} wants to enter: its request, with timestamp {}, goes to all queues.", after.clock)
-        }
-        _ if step.ran_line(label::LEAVE) => {
-            format!("{me} leaves, takes its request out of its queue, and tells all others.")
-        }
-        StepCause::Message { .. } => match (before.awaiting.contains(&from), after.awaiting.contains(&from)) {
-            (true, true) => {
-                format!("{from} sent this before it knew of {me}’s request: {me} still waits for {from}.")
-            }
-            (true, false) if after.awaiting.is_empty() => {
-                format!("{me} has heard from all others, but {queue_head}’s request is before {me}’s: {me} waits.")
-            }
-            (true, false) => {
-                let reply_count = other_count - after.awaiting.len();
-                format!("{from} has replied: {me} has heard from {reply_count} of {other_count} others since it asked.")
-            }
-            _ => format!("{me} is not waiting for a reply from {from}: only {me}’s clock goes on."),
-        },
-        _ => return None,
+        StepCause::Message { from, message: Message::Request(theirs) } => request(step, from, *theirs),
+        StepCause::Message { from, message: Message::Ack(_) } => ack(step, from)?,
+        StepCause::Message { from, message: Message::Release(released) } => release(step, from, *released)?,
+        StepCause::Request(Request::Leave) | StepCause::Timer { .. } => exit(
+            me,
+            RELEASING,
+            format!("{me} leaves the critical section and broadcasts RELEASE."),
+            format!(
+                "{me} removes its request from its own queue, and the RELEASE makes the other processes do the same."
+            ),
+        ),
     })
+}
+
+fn entering(step: &Step<'_>) -> Narration {
+    let (me, after) = (step.me, step.after);
+    let trigger = match step.cause {
+        StepCause::Message { from, message: Message::Request(_) } => format!("receives {from}’s REQUEST"),
+        StepCause::Message { from, message: Message::Ack(_) } => format!("receives {from}’s ACK"),
+        StepCause::Message { from, message: Message::Release(_) } => format!("receives {from}’s RELEASE"),
+        _ => "broadcasts REQUEST".to_owned(),
+    };
+    let reason = match after.queue.first().filter(|head| head.process != me) {
+        _ if !after.awaiting.is_empty() => {
+            format!(
+                "{me} is first in its own queue, and the rule that it must first hear from every other process is disabled."
+            )
+        }
+        Some(head) => format!(
+            "{}’s request has the same clock value, {}. Tie-breaking is disabled, so {me} considers itself first.",
+            head.process, head.clock
+        ),
+        None => format!(
+            "{me}’s request is first in its queue, and it has received a later timestamp from every other process. If \
+             channels are FIFO, no earlier request can still arrive."
+        ),
+    };
+    entry(me, format!("{me} {trigger} and enters the critical section."), reason)
+}
+
+fn request(step: &Step<'_>, from: ProcessId, theirs: LamportTimestamp) -> Narration {
+    let (me, queue) = (step.me, &step.after.queue);
+    let opening = format!("{me} queues {from}’s REQUEST {}", theirs.to_value());
+    let narration = if step.sent().next().is_none() {
+        Narration::new(
+            format!("{opening} but doesn’t send an ACK."),
+            format!(
+                "Acknowledgments are disabled, so {from} won’t hear from {me} unless {me} sends some other message."
+            ),
+        )
+    } else {
+        let reason = match (queue.iter().rfind(|other| **other < theirs), queue.iter().find(|other| **other > theirs)) {
+            (Some(earlier), _) => {
+                format!("The queue is sorted by timestamp, so this request goes behind {}.", earlier.to_value())
+            }
+            (_, Some(later)) => {
+                format!("The queue is sorted by timestamp, so this request goes ahead of {}.", later.to_value())
+            }
+            _ => format!(
+                "The ACK has a later timestamp, which shows {from} that any new request from {me} will be later too."
+            ),
+        };
+        Narration::new(format!("{opening} and replies with ACK."), reason)
+    };
+    serving(from, COLLECTING, narration)
+}
+
+fn ack(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    if after.state != State::Wanted || !step.before?.awaiting.contains(&from) {
+        return Some(Narration::routine(format!("{me} no longer needs {from}’s ACK, so it only updates its clock.")));
+    }
+    let narration = if after.awaiting.contains(&from) {
+        Narration::new(
+            format!("{me} receives an old ACK from {from} and keeps waiting."),
+            format!("Its timestamp isn’t later than {me}’s current request, so it doesn’t count."),
+        )
+    } else if after.awaiting.is_empty() {
+        let head = after.queue.first()?.to_value();
+        Narration::new(
+            format!("{me} receives {from}’s ACK, but its request isn’t first in the queue."),
+            format!(
+                "{me} has now heard from every other process, but it has to wait until request {head} is released."
+            ),
+        )
+        .key(format!("{me} must wait"))
+        .compares(me, "queue", 1)
+    } else {
+        Narration::new(
+            format!("{me} receives {from}’s ACK and is still waiting for {}.", names(&after.awaiting)),
+            "Until a process has sent a later timestamp, an earlier request from it could still be in flight.",
+        )
+    };
+    Some(serving(me, COLLECTING, narration))
+}
+
+fn release(step: &Step<'_>, from: ProcessId, released: LamportTimestamp) -> Option<Narration> {
+    let me = step.me;
+    let Some(removed) = step.before?.queue.iter().rfind(|request| request.process == from) else {
+        return Some(Narration::routine(format!(
+            "{me} receives {from}’s RELEASE but has no request from {from} to remove."
+        )));
+    };
+    let narration = if *removed > released {
+        Narration::new(
+            format!("{me} receives {from}’s late RELEASE and removes {from}’s new request too."),
+            format!(
+                "The RELEASE doesn’t say which request it ends, and REQUEST {} overtook it. This is why the algorithm \
+                 needs FIFO channels.",
+                removed.to_value()
+            ),
+        )
+        .key("New request lost")
+    } else {
+        let reason = match step.after.queue.first() {
+            Some(head) => format!("{}’s request is now first in {me}’s queue.", head.process),
+            None => format!("{me}’s request queue is now empty."),
+        };
+        Narration::new(format!("{me} receives {from}’s RELEASE and removes {from}’s request from its queue."), reason)
+    };
+    Some(serving(from, RELEASING, narration))
 }

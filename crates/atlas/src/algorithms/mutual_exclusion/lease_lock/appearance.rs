@@ -1,11 +1,43 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use words::{ACQUIRING, READING, RELEASING, WRITING};
 
 impl Appearance for LeaseLock {
-    const TAKEAWAY: &'static str = "A lease may end without its client noticing, so the storage must check a number.";
+    const TAKEAWAY: &'static str =
+        "A lease can expire without its holder noticing, so the storage must check fencing tokens.";
     const NEXT: &'static str = "work-queue";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("state"),
+            StateColumn::new("token").shown_as("fencing token").short("token"),
+            StateColumn::new("value").note("read or written"),
+            StateColumn::new("lease until").note("by its own clock"),
+        ])
+        .messages(&[
+            MessageLabel::new("ACQUIRE", "").phase(ACQUIRING),
+            MessageLabel::new("GRANT", "token {token}").phase(ACQUIRING).reply(),
+            MessageLabel::new("BUSY", "").phase(ACQUIRING).reply(),
+            MessageLabel::new("READ", "token {token}").phase(READING),
+            MessageLabel::new("VALUE", "{value}").phase(READING).reply(),
+            MessageLabel::new("WRITE", "token {token} · value {value}").phase(WRITING),
+            MessageLabel::new("REPLY", "{stored}").phase(WRITING).reply(),
+            MessageLabel::new("RELEASE", "token {token}").phase(RELEASING).like("ACQUIRE"),
+        ])
+        .phases(&[&[ACQUIRING, READING, WRITING, RELEASING]])
+        .parameters(&[("lease", "lease")])
+        .meanings(&[
+            ("token", "the fencing token, which increases with every lease"),
+            ("value", "the number that is read or written"),
+            ("stored", "whether the storage accepted the request"),
+            ("lock", "the client that holds the lease"),
+            ("file", "the shared counter"),
+            ("greatest token", "the highest token that the storage has seen"),
+            ("written with", "the tokens of the writes so far"),
+            ("last token", "the highest token that the client has received"),
+            ("lease until", "when the lease expires, by the client’s clock"),
+        ]);
 
     fn role(&self) -> Role {
         let (name, style) = match self {
@@ -22,8 +54,31 @@ impl Appearance for LeaseLock {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        match self {
+            Self::Service(service) => {
+                let holder = match service.lease {
+                    Lease::None => StateCell::value("none"),
+                    Lease::HeldBy(client) => StateCell::value(client),
+                    Lease::Unknown => StateCell::value("unknown"),
+                };
+                StateRow::new("lock service").pair("holder", holder).pair("token", StateCell::value(service.token))
+            }
+            Self::Storage(storage) => StateRow::new("storage")
+                .pair("file", StateCell::value(storage.value))
+                .pair("highest token", StateCell::value(storage.greatest_token)),
+            Self::Client(client) if client.state == ClientState::Asking => {
+                StateRow::new("client").cell("state", StateCell::value("acquiring")).cell("lease until", None)
+            }
+            Self::Client(client) if client.state == ClientState::Idle => {
+                StateRow::new("client").cell("lease until", None)
+            }
+            Self::Client(_) => StateRow::new("client"),
+        }
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     /// The fencing token.
@@ -33,26 +88,6 @@ impl Appearance for LeaseLock {
             Self::Service(_) | Self::Storage(_) => None,
         };
         token.map(|number| Badge { letter: 'T', number })
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        Some(match self {
-            Self::Service(service) => match service.lease {
-                Lease::None => Holdings::state("free"),
-                Lease::HeldBy(client) => Holdings::state(format!("{client} has token {}", service.token)),
-                Lease::Unknown => Holdings::state("may be lent"),
-            },
-            Self::Storage(storage) => {
-                Holdings::cells([HeldCell::new("file", storage.value), HeldCell::new("token", storage.greatest_token)])
-            }
-            Self::Client(client) => match client.state {
-                ClientState::Idle => Holdings::default(),
-                ClientState::Asking => Holdings::state("wants the lock"),
-                ClientState::Reading(token) => Holdings::state(format!("token {token}")),
-                ClientState::Working(token, value) => Holdings::result(format!("token {token}, has read"), value),
-                ClientState::Writing(token, value) => Holdings::result(format!("token {token}, writes"), value),
-            },
-        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

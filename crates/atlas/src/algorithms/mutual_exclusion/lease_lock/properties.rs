@@ -43,23 +43,23 @@ pub fn all() -> &'static [Property<LeaseLock>] {
         &[
             Property::always(
                 "no update is lost",
-                "Every update of which a client was told that it is stored counts in the file.",
+                "Every update that the storage has confirmed is reflected in the file.",
                 no_update_is_lost,
             )
-            .with_label("no update is lost"),
+            .with_label("updates must not be lost"),
             Property::always(
                 "one lease at a time",
-                "The lock is lent to nobody while the lease of another one goes on.",
+                "The lock isn’t granted while another client’s lease is still valid.",
                 one_lease,
             )
             .with_label("one lease at a time")
             .with_evidence(|view| Evidence::between(view.ghost().overlapping_holders)),
             Property::eventually(
                 "every update is done",
-                "Whoever wants to change the file does so some day, while the service and the storage are up.",
+                "Every update eventually completes, as long as the lock service and the storage are up.",
                 every_update_is_done,
             )
-            .with_label("every update is done")
+            .with_label("every update completes")
             .within(update_bound),
         ]
     }
@@ -85,19 +85,19 @@ fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
     };
     // Counting isn't enough, because a write that was never confirmed also raises the number in the file.
     let sentence = if confirmed_count > value {
-        format!("{confirmed_count} updates were stored, but the file counts {value}")
+        format!("an update was lost: {confirmed_count} increments were confirmed, but the file contains {value}")
     } else if let Some(repeated) = *view.ghost().repeated_value {
-        format!("two confirmed updates both wrote {repeated}, so one of them is lost")
+        format!("an update was lost: two confirmed increments both wrote {repeated}")
     } else {
         let overwritten = view.ghost().confirmed_values.iter().find(|confirmed| **confirmed > value)?;
-        format!("an update that wrote {overwritten} was confirmed, but the file is back at {value}")
+        format!("an update was lost: a write of {overwritten} was confirmed, but the file is back at {value}")
     };
     Some(Violation { process: Some(STORAGE), variable: "file", sentence })
 }
 
 fn one_lease(view: &Global<'_>) -> Option<Violation> {
     let (first, second) = view.ghost().overlapping_holders?;
-    let sentence = format!("{SERVICE} lends the lock to {second} while the lease of {first} goes on");
+    let sentence = format!("{SERVICE} granted the lock to {second} while {first}’s lease was still valid");
     Some(Violation { process: Some(SERVICE), variable: "lock", sentence })
 }
 
@@ -106,7 +106,7 @@ fn every_update_is_done(view: &Global<'_>) -> LivenessProgress {
         |process: &LeaseLock| matches!(process, LeaseLock::Client(client) if client.state != ClientState::Idle);
     let Some((id, _)) = view.live().find(|(_, process)| is_busy(process)) else { return LivenessProgress::Reached };
     match [SERVICE, STORAGE].into_iter().find(|server| !view.is_up(*server)) {
-        Some(server) => LivenessProgress::Blocked(format!("{id} waits for {server}, which is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} is at its update")),
+        Some(server) => LivenessProgress::Blocked(format!("{id} is waiting for {server}, which has crashed")),
+        None => LivenessProgress::NotYet(format!("{id} hasn’t finished its update")),
     }
 }

@@ -12,98 +12,115 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "in-turn",
             title: "Two clients update one file",
-            headline: "C and D both want to add 1 to the same number: why does neither spoil the other's work?",
-            look: "D finds the lock taken and asks again until C has given it back. So D reads the number that C has written. \
-                   Without a lock both could read 0, and both write 1.",
+            headline: "C and D both want to increment the number in the same file at about the same time. Will the \
+                       file end up at 2?",
+            look: "D gets BUSY and retries until C has released the lock, so it reads the value that C wrote. Without \
+                   the lock, both clients could read 0 and write 1.",
             ..update(update(plan(), 0, C), 5, D).shows(5..25, DONE)
         },
         BuiltinScenario {
             id: "paused-client",
-            title: "A client is paused while it has the lock",
-            headline: "C has the lock and is paused until D has had it too. Now C goes on: what becomes of the file?",
-            look: "C does not notice that time has passed, and writes as if it still had the lock. The storage has seen D's \
-                   token 2 and refuses C's token 1. C begins again, and in the end both updates count.",
+            title: "A fencing token stops a paused client",
+            headline: "C is paused while it holds the lock, and its lease expires. D acquires the lock and writes 1. \
+                       Then C resumes. What happens to C’s write?",
+            look: "After a process pause, such as a long garbage collection, C doesn’t notice that its lease has \
+                   expired. The storage has seen D’s fencing token 2, so it rejects C’s token 1. C starts over, and \
+                   both updates take effect.",
             ..paused(plan(), 280).shows(18..29, DONE)
         },
         BuiltinScenario {
             id: "holder-crashes",
-            title: "A client crashes with the lock",
-            headline: "C crashes while it has the lock, and D wants it: how long does D wait?",
-            look: "Until C's lease has run out. The service cannot tell a crash from a long pause, so it waits the same time for \
-                   both. A short lease frees the lock sooner, and takes it from a slow client sooner too.",
+            title: "The lock holder crashes",
+            headline: "C crashes while it holds the lock, and the lock service A doesn’t know. D wants the lock. How \
+                       long does D have to wait?",
+            look: "D waits until C’s lease expires. The lock service can’t tell a crash from a long pause, so it \
+                   treats both the same way. Shorter leases free the lock sooner, but they also expire more often on \
+                   clients that are just slow.",
             ..update(update(plan(), 0, C).at(ms(45)).crash(C), 50, D).shows(6..23, DONE)
         },
         BuiltinScenario {
             id: "between-read-and-write",
-            title: "An old write between a read and a write",
-            headline: "D has read the file and not yet written it. Now C, whose lease is over, writes: does it do harm?",
-            look: "No: the storage noted token 2 when D read the file, so C's token 1 is too old already. Had it noted only \
-                   tokens of writes, D would have written over what C had just stored.",
+            title: "A stale write between a read and a write",
+            headline: "C’s lease has expired. D holds the lock and has read the file but not yet written it. Now C \
+                       sends its WRITE. Can C’s write cause a lost update?",
+            look: "The storage recorded token 2 when D read the file, so C’s token 1 is already stale. If it recorded \
+                   only the tokens of writes, it would accept C’s update, and D would then overwrite it.",
             ..paused(plan(), 205).shows(13..32, DONE)
         },
         BuiltinScenario {
             id: "late-write",
-            title: "The clock was right, and the message is late",
-            headline: "C looks at its clock before it writes: its lease goes on. Is its write safe?",
-            look: "No: the message takes so long that the lease is over when it arrives, and D has written meanwhile. A \
-                   client can check its own clock, not when its message will arrive. Only the storage can check that.",
+            title: "A write arrives after the lease expires",
+            headline: "C checks its clock, sees that its lease is still valid, and sends its WRITE. The message is \
+                       then delayed by 200 ms. Does checking the clock make the write safe?",
+            look: "The lease expires while the WRITE is in flight, and D updates the file in the meantime. Even \
+                   without clock drift, a client can’t know when its message will arrive, so only the storage can make \
+                   this check.",
             ..late(plan()).shows(7..28, DONE)
         },
         BuiltinScenario {
             id: "clock-checked",
-            title: "A client that looks at its clock",
-            headline: "C was paused until its lease was over. Here it looks at its clock before it writes: what does it do?",
-            look: "It writes nothing, and asks for the lock again. That saves a message that would be refused. It is no \
-                   protection: “The clock was right, and the message is late” shows why.",
+            title: "The client checks its clock",
+            headline: "C is paused until after its lease has expired. In this scenario, it checks its clock before it \
+                       writes. Does C send its WRITE?",
+            look: "C skips the write and acquires the lock again, which saves a rejected message. But this check can’t \
+                   replace fencing, because clock drift or a delayed message defeats it. See “A write arrives after \
+                   the lease expires.”",
             ..paused(plan().set("check-clock", 1), 280).shows(17..27, DONE)
         },
         BuiltinScenario {
             id: "service-restarts",
-            title: "The lock service forgets who has the lock",
-            headline: "A crashes while C has the lock, and comes back without knowing it: what does it tell D?",
-            look: "That the lock is taken. Nobody may have it, but somebody may, and after one lease it is certain that nobody \
-                   has. Here C gives it back before that, and shows the latest token, which A has on its disk.",
+            title: "The lock service restarts",
+            headline: "The lock service A crashes while C holds the lock, and restarts without knowing the holder. \
+                       Then D sends ACQUIRE. How does A reply to D?",
+            look: "A replies with BUSY because some client may still hold a lease. It would wait for one full lease \
+                   period, but C releases the lock sooner, with the token that A has on disk.",
             ..restart(plan()).shows(8..24, DONE)
         },
         BuiltinScenario {
             id: "no-lease",
-            title: "A lock without a lease",
-            headline: "C crashes with a lock that it may keep as long as it likes: when does D get it?",
-            look: "Never. D asks again and again, and the service waits for a client that is gone. With the rule on, the lock \
-                   is free after 150 ms.",
+            title: "A lock that never expires",
+            headline: "In this scenario, the lock never expires. C crashes while it holds the lock, and D wants it. \
+                       When does D get the lock?",
+            look: "D keeps retrying while the lock service waits for a RELEASE that will never come. With a lease, the \
+                   lock would be free after 150 ms.",
             ..update(update(plan().variant("no-lease").set("retry", 200), 0, C).at(ms(45)).crash(C), 50, D)
                 .shows(6..41, ExpectedOutcome::Violates("every update is done"))
         },
         BuiltinScenario {
             id: "no-fencing",
-            title: "A lock without fencing tokens",
-            headline: "C was paused, and D has had the lock and written 1. C goes on and writes, too: what stands in the file?",
-            look: "1, after two updates. C read 0 before its pause, and writes 1 over D's 1. The lock service did nothing wrong: \
-                   a lease alone cannot protect the file.",
+            title: "A lost update without fencing tokens",
+            headline: "In this scenario, the storage B doesn’t check fencing tokens. C is paused until its lease \
+                       expires, D writes 1, and then C resumes. What will the file contain?",
+            look: "The file contains 1 after two increments. C read 0 before its pause, so it overwrites D’s 1 with \
+                   another 1. The lock service did nothing wrong, but a lease alone can’t protect the file.",
             ..paused(plan().variant("no-fencing"), 280).shows(18..22, LOST)
         },
         BuiltinScenario {
             id: "fence-writes-only",
-            title: "Tokens of readers are not noted",
-            headline: "D has read 0 with token 2, and the storage has noted nothing. C writes 1 with token 1: who loses?",
-            look: "C. Its write is taken, because no greater token has written yet. D writes 1 over it, for D has read 0. With \
-                   the rule on, D's reading alone shuts C out.",
+            title: "Fencing only the writes",
+            headline: "In this scenario, the storage B records only the tokens of writes. D has read the file when C, \
+                       whose lease has expired, writes it. Whose update is lost?",
+            look: "The storage accepts C’s write because no higher token has written yet. D has already read 0, so it \
+                   overwrites C’s 1 with another 1. Normally D’s READ would be enough to fence off C.",
             ..paused(plan().variant("fence-writes-only"), 205).shows(13..22, LOST)
         },
         BuiltinScenario {
             id: "forget-tokens",
-            title: "Tokens begin at 1 again",
-            headline: "C has written with token 1. The service restarts, and lends the lock to D with token 1: what happens?",
-            look: "The storage takes D's write for a copy of C's and stores nothing, but says that it has. A fencing token must \
-                   never come twice, so it has to be on disk before it is given away.",
+            title: "A fencing token is issued twice",
+            headline: "In this scenario, the lock service A loses its token counter when it crashes. C has written \
+                       with token 1, and after the restart, D gets token 1 too. What happens to D’s write?",
+            look: "The storage mistakes D’s WRITE for a duplicate of C’s, so it confirms the write without storing it. \
+                   Fencing tokens must never repeat, so the service has to save its counter to disk before it issues \
+                   one.",
             ..update(restart_later(plan().variant("forget-tokens")), 270, D).shows(13..22, LOST)
         },
         BuiltinScenario {
             id: "lend-after-restart",
-            title: "The service lends too soon",
-            headline: "A has forgotten that C has the lock. D asks: what does A say?",
-            look: "That the lock is free. Now C and D both believe that they have it. Thanks to the tokens no update is lost, \
-                   but one of them works in vain.",
+            title: "Granting the lock too soon after a restart",
+            headline: "In this scenario, the lock service A doesn’t wait after a restart. C still holds its lease when \
+                       D sends ACQUIRE. Who holds the lock afterward?",
+            look: "A grants the lock, so C and D both believe that they hold it. Fencing tokens still prevent a lost \
+                   update, but one client’s work is wasted.",
             ..restart(plan().variant("lend-after-restart"))
                 .shows(8..21, ExpectedOutcome::Violates("one lease at a time"))
         },

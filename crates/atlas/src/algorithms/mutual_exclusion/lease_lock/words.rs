@@ -1,138 +1,218 @@
-//! Steps of a lock with a lease in words, for somebody who watches a run.
+//! Narrates the steps of a lock with leases and fencing tokens.
 
 use super::*;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, LeaseLock>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match (step.after, step.before) {
-        _ if step.ignore_reason().is_some() => tell_ignored(step, from),
-        (LeaseLock::Service(after), before) => tell_service(step, from, before, after),
-        (LeaseLock::Storage(after), Some(LeaseLock::Storage(before))) => tell_storage(step, from, before, after),
-        (LeaseLock::Storage(_), _) => matches!(step.cause, StepCause::Recovery)
-            .then(|| format!("{} is back with the file and the greatest token, which were on its disk.", step.me)),
-        (LeaseLock::Client(after), _) => tell_client(step, from, after),
+pub(super) const ACQUIRING: &str = "Acquire";
+pub(super) const READING: &str = "Read";
+pub(super) const WRITING: &str = "Write";
+pub(super) const RELEASING: &str = "Release";
+
+type Step<'a> = StepView<'a, LeaseLock>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    if let Some(reason) = step.ignore_reason() {
+        return ignored(step, reason).map(Narration::routine);
     }
+    let narration = match (step.before, step.after) {
+        _ if matches!(step.cause, StepCause::Start) => {
+            return Some(Narration::new(
+                format!("{SERVICE} is the lock service, and {STORAGE} stores a file that contains 0."),
+                "To increment the number in the file, a client acquires a lease, which is a lock that expires. It then \
+                 reads the file and writes it back.",
+            ));
+        }
+        (None, after) => return Some(recovery(step.me, after)),
+        (Some(LeaseLock::Service(before)), LeaseLock::Service(after)) => match step.sender() {
+            Some(from) => service(step, from, before, after.token),
+            None => return Some(expiry(step, before.lease)),
+        },
+        (Some(LeaseLock::Storage(before)), LeaseLock::Storage(after)) => storage(step, before, after)?,
+        (Some(LeaseLock::Client(before)), LeaseLock::Client(after)) => client(step, before, after)?,
+        _ => return None,
+    };
+    let client = if step.me > STORAGE { step.me } else { step.sender()? };
+    Some(narration.scope(format!("{client}’s update")))
 }
 
-fn tell_service(
-    step: &StepView<'_, LeaseLock>,
-    from: ProcessId,
-    before: Option<&LeaseLock>,
-    after: &Service,
-) -> Option<String> {
-    let (me, token) = (step.me, after.token);
-    if matches!(step.cause, StepCause::Recovery) {
-        return Some(match after.lease {
-            Lease::None => format!("{me} is back, and does not ask itself who may still have the lock."),
-            _ => format!("{me} is back. Somebody may have the lock: {me} lends it to nobody for a while."),
-        });
-    }
-    let Some(LeaseLock::Service(before)) = before else { return None };
-    Some(match before.lease {
-        Lease::HeldBy(holder) if step.ran_line(label::LEND) && holder == from => {
-            format!("{from} has the lock already, and asks again: {me} lends it anew, with token {token}.")
-        }
-        _ if step.ran_line(label::LEND) => {
-            format!("Nobody has the lock: {me} lends it to {from} for a while, with token {token}.")
-        }
-        Lease::HeldBy(holder) if step.ran_line(label::BUSY) => format!("{holder} has the lock: {from} must wait."),
-        _ if step.ran_line(label::BUSY) => {
-            format!("{me} does not know who has the lock since it crashed: {from} must wait.")
-        }
-        _ if step.ran_line(label::RELEASE) => format!("{from} has given the lock back: whoever asks next gets it."),
-        Lease::HeldBy(holder) if step.ran_line(label::EXPIRE) => {
+fn recovery(me: ProcessId, after: &LeaseLock) -> Narration {
+    match after {
+        LeaseLock::Service(Service { lease: Lease::None, .. }) => Narration::new(
+            format!("{me} restarts and assumes that the lock is free."),
+            "An earlier lease may still be valid, but the rule to wait for it to expire is disabled.",
+        ),
+        LeaseLock::Service(Service { token, .. }) => Narration::new(
+            format!("{me} restarts with its token counter at {token} and the holder unknown."),
             format!(
-                "{holder} has had the lock for {}: {me} takes it back, and {holder} does not notice.",
-                timer_duration(step)
-            )
-        }
-        _ if step.ran_line(label::EXPIRE) => {
-            "By now every earlier lease is over: whoever asks next gets the lock.".to_owned()
-        }
-        _ => return None,
-    })
+                "Some client may still hold a lease, so {me} won’t grant one until it is released or a full lease period has passed."
+            ),
+        ),
+        LeaseLock::Storage(_) => Narration::new(
+            format!("{me} restarts with the file and the highest token intact."),
+            "Both are on disk, so the storage can still reject stale tokens.",
+        ),
+        LeaseLock::Client(_) => Narration::new(
+            format!("{me} restarts and abandons any update that it had begun."),
+            "It keeps only its last fencing token on disk, so that it never uses the same token twice.",
+        ),
+    }
 }
 
-fn tell_storage(step: &StepView<'_, LeaseLock>, from: ProcessId, before: &Storage, after: &Storage) -> Option<String> {
-    let (me, greatest_token) = (step.me, before.greatest_token);
-    let StepCause::Message { message: Message::Read { token } | Message::Write { token, .. }, .. } = &step.cause else {
-        return None;
-    };
-    let value = after.value;
-    Some(match *token < greatest_token {
-        _ if step.ran_line(label::REFUSE) => {
-            format!("{from} comes with token {token}, but {me} has seen token {greatest_token}: {me} refuses.")
-        }
-        _ if step.ran_line(label::REPEAT) => {
-            format!("{me} has stored this with token {token} already, and only answers again.")
-        }
-        true if step.ran_line(label::WRITE) => {
-            format!("{from}’s token {token} is old, but {me} does not look: the file now says {value}.")
-        }
-        false if step.ran_line(label::WRITE) && *token == greatest_token => {
-            format!("Nobody has come with a newer token than {from}’s {token}: the file now says {value}.")
-        }
-        _ if step.ran_line(label::WRITE) => format!("{from} writes with token {token}: the file now says {value}."),
-        _ if before.write_tokens.contains(token) => {
-            format!("Token {token} has written already: {me} only sends what the file says.")
-        }
-        true => format!("{from}’s token {token} is old, but {me} does not look: {me} sends what the file says."),
-        false if after.greatest_token == *token => {
-            format!("{from} has the newest token: {me} notes {token}, and sends what the file says: {value}.")
-        }
-        false => format!("{me} notes no token here, and sends {from} what the file says: {value}."),
-    })
+fn expiry(step: &Step<'_>, lease: Lease) -> Narration {
+    let (me, duration) = (step.me, timer_duration(step));
+    match lease {
+        Lease::HeldBy(holder) => Narration::new(
+            format!("{holder}’s lease expires after {duration}, so {me} frees the lock."),
+            format!("{me} can’t tell whether {holder} has crashed or is just slow. {holder} isn’t notified, so it may still act as the holder."),
+        )
+        .scope(format!("{holder}’s update")),
+        Lease::None | Lease::Unknown => Narration::new(
+            format!("{me} has waited {duration} since its restart and frees the lock."),
+            "The service waits for one lease period so that any lease from before the crash can expire.",
+        ),
+    }
+    .key("Lease expires")
+    .caption("lease expires")
 }
 
-fn tell_client(step: &StepView<'_, LeaseLock>, from: ProcessId, after: &Client) -> Option<String> {
+fn service(step: &Step<'_>, from: ProcessId, before: &Service, token: Token) -> Narration {
     let me = step.me;
-    let was_asking = matches!(step.before, Some(LeaseLock::Client(before)) if before.state == ClientState::Asking);
-    let is_extra_grant = step.ran_line(label::OPEN) && !was_asking;
-    let retry_sentence = match after.state {
-        ClientState::Asking => format!("{me} still wants the lock, and asks {SERVICE} again."),
-        _ => format!("No answer from {STORAGE} yet: {me} sends its message again."),
+    if step.ran_line(label::RELEASE) {
+        return Narration::new(
+            format!("{me} receives {from}’s RELEASE and frees the lock."),
+            format!("The RELEASE carries the current token, {token}, so it ends the current lease."),
+        );
+    }
+    if step.ran_line(label::BUSY) {
+        let reason = match before.lease {
+            Lease::HeldBy(holder) => format!("{holder} hasn’t released the lock, and its lease hasn’t expired."),
+            _ => format!(
+                "{me} lost track of the holder when it crashed, so it has to assume that the lock is still taken."
+            ),
+        };
+        return Narration::new(format!("{me} replies to {from}’s ACQUIRE with BUSY."), reason);
+    }
+    let reason = match before.lease {
+        Lease::HeldBy(_) => {
+            format!("{from} already holds the lock but may have missed its GRANT, so {me} starts a new lease.")
+        }
+        _ => format!(
+            "As far as {me} knows, the lock is free. It increments its counter to get the fencing token for this lease."
+        ),
     };
+    Narration::new(format!("{me} sends {from} a GRANT with fencing token {token}."), reason)
+        .key(format!("{from} gets token {token}"))
+}
+
+fn storage(step: &Step<'_>, before: &Storage, after: &Storage) -> Option<Narration> {
+    let (me, highest, value) = (step.me, before.greatest_token, after.value);
+    let (from, name, token) = match step.cause {
+        StepCause::Message { from, message: Message::Read { token } } => (from, "READ", *token),
+        StepCause::Message { from, message: Message::Write { token, .. } } => (from, "WRITE", *token),
+        _ => return None,
+    };
+    let unfenced = format!("Token {token} is lower than {highest}, so it is stale, but fencing is disabled.");
+    Some(if step.ran_line(label::REFUSE) {
+        Narration::new(
+            format!("{me} rejects {from}’s {name} because fencing token {token} is stale."),
+            format!("{me} has already seen token {highest}, so a newer lease exists. The storage rejects any token that is lower than the highest one it has seen."),
+        )
+        .key(format!("{from} fenced off"))
+        .caption("rejects")
+    } else if step.ran_line(label::REPEAT) {
+        Narration::new(
+            format!("{me} acknowledges {from}’s WRITE without changing the file."),
+            format!("{me} has already stored a write with token {token}, so it treats this one as a duplicate."),
+        )
+        .key("Write skipped")
+    } else if step.ran_line(label::WRITE) {
+        let reason = if token < highest {
+            unfenced
+        } else {
+            format!("{me} hasn’t recorded any token higher than {token}, so it accepts the write.")
+        };
+        Narration::new(format!("{me} accepts {from}’s WRITE and sets the file to {value}."), reason)
+            .key(format!("{from} writes {value}"))
+            .caption(format!("stores {value}"))
+    } else {
+        let reason = if before.write_tokens.contains(&token) {
+            format!("Token {token} has already been used for a write, so {me} records nothing new.")
+        } else if token < highest {
+            unfenced
+        } else if after.greatest_token == token {
+            format!("{me} records {token} as the highest fencing token that it has seen.")
+        } else {
+            format!("Recording tokens on reads is disabled, so {me}’s highest token stays at {highest}.")
+        };
+        Narration::new(format!("{me} replies to {from}’s READ with VALUE {value}."), reason)
+    })
+}
+
+fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration> {
+    let (me, last_token) = (step.me, after.last_token);
+    if step.ran_line(label::OPEN) && before.state != ClientState::Asking {
+        return Some(Narration::routine(match after.state {
+            ClientState::Idle => {
+                format!("{me} no longer needs this GRANT, so it sends RELEASE for token {last_token}.")
+            }
+            _ => format!("{me} receives another GRANT and will release token {last_token} when it is done."),
+        }));
+    }
     Some(match after.state {
-        ClientState::Idle if is_extra_grant => {
-            format!("{me} gets a GRANT that it no longer needs, so it releases token {}.", after.last_token)
-        }
-        _ if is_extra_grant => {
-            format!("{me} gets another GRANT, so it will release token {} when it is done.", after.last_token)
-        }
-        _ if step.ran_line(label::AGAIN) => retry_sentence,
-        _ if step.ran_line(label::ASK) => {
-            format!("{me} wants to add 1 to the number in the file: {me} asks for the lock.")
-        }
-        _ if step.ran_line(label::WAIT) => format!("Somebody else has the lock: {me} will ask again."),
-        _ if step.ran_line(label::TOO_LATE) => {
-            format!("{me}’s clock says that its lease is over: {me} does not write, and asks again.")
-        }
-        _ if step.ran_line(label::START_OVER) => {
-            format!("{from} has refused the old token: {me} has to begin again, and asks for the lock.")
-        }
-        _ if step.ran_line(label::DONE) => format!("The new number is stored: {me} gives the lock back."),
-        ClientState::Reading(token) => format!("{me} has the lock, with token {token}: {me} reads the file first."),
-        ClientState::Working(_, value) => format!("The file says {value}: {me} begins to work on the next number."),
-        ClientState::Writing(token, value) => {
-            format!("{me} has finished, and wants to write {value} with token {token}.")
-        }
-        _ => return None,
+        ClientState::Asking if step.ran_line(label::AGAIN) => Narration::routine(format!("{me} retries its ACQUIRE.")),
+        ClientState::Reading(_) if step.ran_line(label::AGAIN) => Narration::routine(format!("{me} times out and resends its READ.")),
+        _ if step.ran_line(label::AGAIN) => Narration::routine(format!("{me} times out and resends its WRITE.")),
+        _ if step.ran_line(label::WAIT) => Narration::routine(format!("{me} receives BUSY and will try again later.")),
+        _ if step.ran_line(label::TOO_LATE) => Narration::new(
+            format!("{me} sees that its lease has expired and sends ACQUIRE again."),
+            format!("{me} checks its clock before it writes. The value that it read may be out of date, so it starts over."),
+        )
+        .key(format!("{me} starts over")),
+        _ if step.ran_line(label::START_OVER) => Narration::new(
+            format!("{me} learns that its token was rejected and sends ACQUIRE again."),
+            format!("Another client may have changed the file, so {me} needs a new lease and a fresh read."),
+        )
+        .caption("starts over"),
+        ClientState::Asking => Narration::new(
+            format!("{me} wants to increment the file, so it sends ACQUIRE to {SERVICE}."),
+            "Without a lock, two clients could read the same value, and one update would overwrite the other.",
+        ),
+        ClientState::Reading(token) => Narration::new(
+            format!("{me} receives the GRANT and sends READ with token {token}."),
+            "The client includes its fencing token in every request to the storage.",
+        ),
+        ClientState::Working(_, value) => Narration::new(
+            format!("{me} receives VALUE {value} and starts computing the new value."),
+            "This work takes time, and the lock service doesn’t wait for it to finish.",
+        ),
+        ClientState::Writing(token, value) => Narration::new(
+            format!("{me} sends WRITE with value {value} and token {token}."),
+            if after.lease_end > Time::ZERO {
+                format!("By {me}’s clock, the lease is still valid. But {me} can’t know whether it will be when the WRITE arrives.")
+            } else {
+                format!("{me} assumes that it still holds the lock. It wouldn’t notice if its lease had expired in the meantime.")
+            },
+        ),
+        ClientState::Idle => Narration::new(
+            format!("{me} receives the REPLY to its WRITE and sends RELEASE to {SERVICE}."),
+            "The storage has confirmed the update. Releasing the lock saves other clients from waiting for the lease to expire.",
+        )
+        .phase(RELEASING),
     })
 }
 
-fn tell_ignored(step: &StepView<'_, LeaseLock>, from: ProcessId) -> Option<String> {
+fn ignored(step: &Step<'_>, reason: &str) -> Option<String> {
     let me = step.me;
-    Some(match step.ignore_reason()? {
-        reason::ONLY_CLIENTS => format!("{me} never changes the file: only clients do."),
-        reason::CLIENT_BUSY => format!("{me} is at an update already: asking twice changes nothing."),
+    let from = step.sender().unwrap_or(me);
+    Some(match reason {
+        reason::ONLY_CLIENTS => format!("{me} ignores the request because only clients update the file."),
+        reason::CLIENT_BUSY => format!("{me} ignores the request because it is already updating the file."),
         reason::LEASE_EXPIRED => {
             format!("{me} ignores {from}’s RELEASE because the lease with that token has already ended.")
         }
-        reason::OLD_GRANT => format!("This token is not new, and each is good for one update only: {me} waits on."),
-        reason::NOT_ASKING => format!("{me} does not wait for the lock any more: {from}’s answer changes nothing."),
-        reason::DUPLICATE_ANSWER => format!("{from}’s answer comes a second time: {me} has gone on already."),
+        reason::OLD_GRANT => format!("{me} ignores a GRANT because it has already had that token or a newer one."),
+        reason::NOT_ASKING => format!("{me} ignores {from}’s reply because it is no longer waiting for the lock."),
+        reason::DUPLICATE_ANSWER => format!("{me} ignores a late or duplicate reply from {from}."),
         _ => return None,
     })
 }

@@ -1,12 +1,43 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, permission_row};
 
 impl Appearance for Maekawa {
-    const TAKEAWAY: &'static str = "Groups that overlap are enough: each process votes for only one request at a time.";
+    const TAKEAWAY: &'static str = "Any two voting sets intersect, so about √N votes are enough for mutual exclusion.";
     const NEXT: &'static str = "abd-register";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("lock").shown_as("voted for"),
+            StateColumn::new("locked").shown_as("votes"),
+            StateColumn::new("queue").note("waiting requests").queue(),
+            StateColumn::new("quorum").shown_as("voting set"),
+            StateColumn::new("failed").shown_as("FAILED by").optional(),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "{r}").phase(REQUESTING),
+            MessageLabel::new("LOCKED", "{r}").phase(words::VOTING).reply(),
+            MessageLabel::new("FAILED", "{r}").phase(words::VOTING).reply(),
+            MessageLabel::new("INQUIRE", "{r}").phase(words::VOTING),
+            MessageLabel::new("YIELD", "{r}").phase(words::VOTING).reply().like("INQUIRE"),
+            MessageLabel::new("RELEASE", "{r}").phase(RELEASING),
+        ])
+        .phases(&[&[REQUESTING, words::VOTING, CRITICAL_SECTION, RELEASING]])
+        .meanings(&[
+            ("r", "the request’s timestamp"),
+            ("stamp", "the timestamp of its own request"),
+            ("quorum", "its voting set, including itself"),
+            ("locked", "voters that have voted for it"),
+            ("failed", "voters that are serving another request first"),
+            ("inquired", "voters that want their vote back"),
+            ("lock", "the request that it has voted for"),
+            ("queue", "requests that are waiting for its vote"),
+            ("inquiring", "whether it has sent INQUIRE for its vote"),
+        ])
+        .scenarios(&[ScenarioView::of(&["displaced", "no-second-failed", "three-in-a-circle", "no-inquire"])
+            .columns(&["lock", "locked", "queue", "failed", "quorum"])]);
 
     fn role(&self) -> Role {
         let style = match self.state {
@@ -17,17 +48,15 @@ impl Appearance for Maekawa {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let (size, has_request) = (self.quorum.len() as u16, self.state != State::Released);
+        permission_row(self.state, "voter")
+            .cell("locked", has_request.then(|| StateCell::quorum(&self.locked, (size, size), "")))
+            .cell("failed", has_request.then(|| StateCell::list(&self.failed)))
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let total = self.quorum.len() as u16;
-        Some(match (self.state, self.lock) {
-            (State::Released, None) => Holdings::default(),
-            (State::Released, Some(request)) => Holdings::result("has voted for", request.process),
-            _ => Holdings::default().with_count(HeldCount::new("votes", &self.locked, (total, total))),
-        })
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

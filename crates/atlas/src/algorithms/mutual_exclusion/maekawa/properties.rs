@@ -8,18 +8,18 @@ pub fn all() -> &'static [Property<Maekawa>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .with_label("only one may be inside")
+                .with_label("mutual exclusion")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
                 }),
-            Property::always("one lock", "No member is locked for two requests at once.", one_lock)
-                .with_label("each votes for one at a time"),
+            Property::always("one lock", "No process votes for two requests at the same time.", one_lock)
+                .with_label("one vote per process"),
             Property::eventually(
                 "every request enters",
-                "Whoever asks enters some day, if nobody crashes: there is no deadlock.",
+                "If no process crashes, there is no deadlock, and every request is eventually granted.",
                 every_request_enters,
             )
-            .with_label("whoever asks enters"),
+            .with_label("every request is granted"),
         ]
     }
 }
@@ -37,7 +37,7 @@ fn one_lock(view: &Global<'_>) -> Option<Violation> {
     let other_holder =
         |member: &ProcessId| Some((*member, others().find(|(_, other)| other.locked.contains(member))?.0));
     let (member, other) = process.locked.iter().find_map(other_holder)?;
-    let sentence = format!("{member} is locked for {id} and for {other}");
+    let sentence = format!("{member} has voted for both {other} and {id}");
     Some(Violation { process: Some(id), variable: "locked", sentence })
 }
 
@@ -47,16 +47,16 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
         process.quorum.iter().copied().find(|member| !process.locked.contains(member) && !view.is_up(*member))
     };
     if let Some((id, down)) = waiting().find_map(|(id, process)| Some((id, missing(process)?))) {
-        return LivenessProgress::Blocked(format!("{id} has {down} in its quorum, which is crashed"));
+        return LivenessProgress::Blocked(format!("{id} needs the vote of {down}, which has crashed"));
     }
     match (waiting().next(), ProcessId::all(view.count()).find(|&process| !view.is_up(process))) {
         (None, _) => LivenessProgress::Reached,
         (Some((id, _)), Some(down)) => {
-            LivenessProgress::Blocked(format!("{id} waits for its quorum, and {down} is crashed"))
+            LivenessProgress::Blocked(format!("{id} is waiting for its quorum, and {down} has crashed"))
         }
         (Some((id, process)), None) => {
             let missing = process.quorum.iter().filter(|member| !process.locked.contains(*member));
-            LivenessProgress::NotYet(format!("{id} still waits for {}", Value::processes(missing)))
+            LivenessProgress::NotYet(format!("{id} is still waiting for {}", Value::processes(missing)))
         }
     }
 }

@@ -11,68 +11,78 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "two-quorums",
-            title: "Two quorums meet",
-            headline: "A asks B and C, and E asks B and G: who notices that two want to enter?",
-            look: "Only B, which both have asked. It is locked for A, so E gets FAILED and waits. Any two quorums have such a member \
-                   in common. Select a process and point at another one to see where their quorums meet.",
+            title: "Two voting sets intersect",
+            headline: "To enter the critical section, A needs the votes of B and C, and E needs the votes of B and G. \
+                       What stops both of them from entering?",
+            look: "Only B is in both voting sets. It has voted for A, so it replies to E with FAILED, and E has to \
+                   wait. Any two voting sets, or quorums, have such a member in common.",
             ..with_enter_requests(Plan::new(&CARD), &[(0, A), (5, E)]).shows(4..18, ENTERS)
         },
         BuiltinScenario {
             id: "three-in-a-circle",
-            title: "Three wait for each other",
-            headline: "A waits for B, B waits for C and C waits for A: how does anybody get in?",
-            look: "Each is locked for its own request. C's is the last of the three and gets FAILED from A, so C yields its own \
-                   lock to B. B enters, then A, then C.",
+            title: "Breaking a cycle of waiting processes",
+            headline: "A needs B’s vote, B needs C’s, and C needs A’s. Each process has already voted for itself. How \
+                       is the deadlock avoided?",
+            look: "Each process has voted for itself. C’s request has the lowest priority, so A replies to it with \
+                   FAILED, and C yields its own vote to B. B enters first, then A, and then C.",
             ..with_enter_requests(Plan::new(&CARD).processes(3), &[(0, A), (0, B), (0, C)]).shows(6..17, ENTERS)
         },
         BuiltinScenario {
             id: "grid",
-            title: "A row and a column",
-            headline: "Nine processes stand in a grid of three rows, and E in the middle asks to enter: who hears of it?",
-            look: "Its row and its column: D and F, B and H. That takes 12 messages, where asking everybody takes 16 to 24. The more \
-                   processes there are, the greater is the difference.",
+            title: "Voting sets in a grid",
+            headline: "Nine processes are arranged in a 3 × 3 grid. E, in the center, wants to enter the critical \
+                       section. How many other processes does E have to contact?",
+            look: "E’s voting set is its row and its column, so it contacts only B, D, F, and H. The entry costs 12 \
+                   messages, compared with 16 for Ricart–Agrawala and 24 for Lamport’s algorithm. The savings grow \
+                   with the number of processes.",
             ..with_enter_requests(Plan::new(&CARD).processes(9), &[(0, E)]).shows(3..15, ENTERS)
         },
         BuiltinScenario {
             id: "displaced",
-            title: "A request is displaced",
-            headline: "At B, E's request is the next in the queue, and then A's comes, which is earlier: what must E be told?",
-            look: "FAILED. E holds D's lock, which A needs, and yields it only if it knows that it has failed somewhere. Without that \
-                   message A would wait for E, and E for A.",
+            title: "A request is displaced in the queue",
+            headline: "H, E, and A all want to enter. E’s request is first in B’s queue until A’s arrives with a \
+                       higher priority. In what order do they enter?",
+            look: "B sends FAILED to E. E holds D’s vote, which A needs, and it only yields after it has received a \
+                   FAILED. Without that message, A and E would wait for each other forever.",
             ..displaced(Plan::new(&CARD)).shows(11..54, ENTERS)
         },
         BuiltinScenario {
             id: "idle-crash",
-            title: "A crash in some quorums",
-            headline: "D wanted nothing and has crashed, and A and G ask to enter: whom does that keep out?",
-            look: "G, which has D in its quorum. A asks only B and C, and enters. Where everybody is asked, nobody would enter. But \
-                   once A has left, C is locked for G for ever, so A cannot enter a second time.",
+            title: "A crash blocks only some voting sets",
+            headline: "D has crashed. A needs the votes of B and C, and G needs the votes of C and D. Which process \
+                       can enter?",
+            look: "G is blocked because D is in its voting set, but A only needs B and C, so it enters. After A \
+                   leaves, C votes for G and never gets that vote back, so A can’t enter a second time.",
             ..with_enter_requests(Plan::new(&CARD).at(ms(5)).crash(D), &[(10, A), (12, G)])
                 .shows(3..15, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
             id: "lock-for-all",
-            title: "A member that agrees to all",
-            headline: "B is locked for A, and says LOCKED to E as well: who gets in?",
-            look: "Both. B was the only process that could keep them apart. With the rule on, E gets FAILED and waits until A has left.",
+            title: "A voter that votes twice",
+            headline: "In this scenario, a voter replies to every REQUEST with LOCKED. A and E both need B’s vote. \
+                       Which process enters?",
+            look: "Both processes enter, because B was the only voter that could keep them apart. Normally B would \
+                   reply to E with FAILED, and E would wait until A has left.",
             ..with_enter_requests(Plan::new(&CARD).variant("lock-for-all"), &[(0, A), (5, E)])
                 .shows(6..12, ExpectedOutcome::Violates("mutual exclusion"))
         },
         BuiltinScenario {
             id: "no-inquire",
-            title: "Members that do not inquire",
-            headline: "A waits for B, B waits for C and C waits for A, and nobody is asked to yield: who gets in?",
-            look: "Nobody: it is a deadlock. Mutual exclusion holds, and is worth nothing. With the rule on, C is inquired, and yields \
-                   its lock to B.",
+            title: "Deadlock without INQUIRE",
+            headline: "In this scenario, voters never send INQUIRE to get a vote back. A needs B’s vote, B needs C’s, \
+                       and C needs A’s. Which process enters?",
+            look: "The three processes deadlock. Mutual exclusion holds, but no request is ever granted. With INQUIRE \
+                   and YIELD, C would give its vote to B.",
             ..with_enter_requests(Plan::new(&CARD).processes(3).variant("no-inquire"), &[(0, A), (0, B), (0, C)])
                 .shows(6..8, DEADLOCK)
         },
         BuiltinScenario {
             id: "no-second-failed",
             title: "The FAILED that the paper leaves out",
-            headline: "A's request displaces E's in B's queue, and E is not told: what will E do when D inquires?",
-            look: "Nothing: as far as E knows, it has not failed anywhere. So A waits for D, which is locked for E, and E waits for B, \
-                   which is locked for A. With the rule on, B sends E a FAILED, and E yields.",
+            headline: "In this scenario, a voter doesn’t send FAILED when a request is displaced in its queue. A and E \
+                       both need the votes of B and D. Which process enters?",
+            look: "E hasn’t received a FAILED, so it doesn’t yield when D sends INQUIRE. A waits for D, which has \
+                   voted for E, and E waits for B, which has voted for A. With the extra FAILED from B, E would yield.",
             ..displaced(Plan::new(&CARD).variant("no-second-failed")).shows(14..31, DEADLOCK)
         },
     ]

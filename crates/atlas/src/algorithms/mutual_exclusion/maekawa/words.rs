@@ -1,121 +1,201 @@
-//! Steps of Maekawa’s mutual exclusion in words, for somebody who watches a run.
+//! Narrates the steps of Maekawa’s algorithm, in which a LOCKED message is a vote.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::tell_refusal;
+use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving};
 use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    let from = step.sender().unwrap_or(me);
-    let ran_all = |labels: &[&str]| labels.iter().all(|label| step.ran_line(label));
-    let (vote_count, quorum_size) = (after.locked.len(), after.quorum.len());
-    // Whose request has this process’s own vote.
-    let new_holder = after.lock.map(|request| request.process);
-    let old_holder = before.lock.map(|request| request.process);
-    let members: Vec<&ProcessId> = after.quorum.iter().filter(|member| **member != me).collect();
-    let members = if members.len() > 4 { "its group".to_owned() } else { names(members) };
-    Some(match &step.cause {
-        StepCause::Message { message: Message::Request(request), .. } => tell_request(step, before, *request)?,
-        _ if ran_all(&[label::FAILED, label::YIELDED, label::LOCK]) => {
-            format!(
-                "{from}’s vote goes to another first, so {me} must wait, and gives its own vote to {}.",
-                new_holder?
-            )
+pub(super) const VOTING: &str = "Collect votes";
+
+type Step<'a> = StepView<'a, Maekawa>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            "Every process has one vote and a voting set.",
+            "To enter the critical section, a process needs the votes of its whole voting set. Any two sets intersect, so \
+             only one process can have all its votes.",
+        ),
+        StepCause::Recovery => restart(me, "any record of its vote"),
+        StepCause::Message { from, message: Message::Request(theirs) } => {
+            serving(from, VOTING, request(step, step.before?, *theirs))
         }
-        _ if ran_all(&[label::YIELDED, label::LOCKED, label::ENTER]) => {
-            format!(
-                "{from} gives {me}’s vote back: {me} votes for itself, has {quorum_size} of {quorum_size} votes, and enters."
-            )
+        StepCause::Message { from, message } => vote_message(step, from, message)?,
+        _ if step.ran_line(label::WANT) => {
+            let own_vote = match after.lock?.process {
+                holder if holder == me => "It votes for itself without sending a message.".to_owned(),
+                holder => format!("It has already voted for {holder}, so it queues its own request."),
+            };
+            let headline = format!("{me} sends REQUEST {} to {}.", after.stamp?.to_value(), other_voters(step));
+            let reason = format!("{me} needs a vote from every member of its voting set, including itself. {own_vote}");
+            serving(me, REQUESTING, Narration::new(headline, reason))
         }
-        _ if ran_all(&[label::RELEASE, label::LOCKED, label::ENTER]) => {
-            format!("{from} has left: {me} votes for itself, has {quorum_size} of {quorum_size} votes, and enters.")
-        }
-        _ if ran_all(&[label::WANT, label::LOCKED]) => {
-            format!("{me} wants to enter: {me} votes for itself, and asks {members} to vote for {me} too.")
-        }
-        _ if ran_all(&[label::YIELDED, label::LOCKED]) => {
-            format!(
-                "{from} gives {me}’s vote back: {me} votes for itself, and has {vote_count} of {quorum_size} votes."
-            )
-        }
-        _ if ran_all(&[label::RELEASE, label::LOCKED]) => {
-            format!("{from} has left: {me} votes for itself, and has {vote_count} of {quorum_size} votes.")
-        }
-        _ if ran_all(&[label::LEAVE, label::RELEASE, label::LOCK]) => {
-            format!("{me} leaves, and gives all votes back. {me}’s own vote goes to {}.", new_holder?)
-        }
-        _ if ran_all(&[label::LOCKED, label::ENTER]) => {
-            format!("{from} votes for {me}: {me} has {quorum_size} of {quorum_size} votes, and enters.")
-        }
-        _ if ran_all(&[label::FAILED, label::YIELD]) => {
-            let yielded_to = names(step.sent().map(|(to, _)| to));
-            format!("{from}’s vote goes to another first: {me} must wait, and gives back the vote of {yielded_to}.")
-        }
-        _ if ran_all(&[label::INQUIRED, label::YIELD]) => {
-            format!("{from} wants its vote back, and {me} cannot enter yet: {me} gives {from}’s vote back.")
-        }
-        _ if ran_all(&[label::YIELDED, label::LOCK]) => {
-            format!("{from} gives {me}’s vote back: {me} votes for {}, the first in its queue.", new_holder?)
-        }
-        _ if ran_all(&[label::RELEASE, label::LOCK]) => {
-            format!("{from} has left, so {me} has its vote back: {me} votes for {}.", new_holder?)
-        }
-        _ if ran_all(&[label::LEAVE]) => {
-            format!("{me} leaves, and gives all votes back: {members} can vote for others now.")
-        }
-        _ if ran_all(&[label::WANT]) => {
-            format!("{me} wants to enter, and asks {members}. {me} has given its own vote to {}.", old_holder?)
-        }
-        _ if ran_all(&[label::LOCKED]) => {
-            format!("{from} votes for {me}: {me} has {vote_count} of {quorum_size} votes.")
-        }
-        _ if ran_all(&[label::FAILED]) => format!("{from}’s vote goes to another request first: {me} must wait."),
-        _ if ran_all(&[label::INQUIRED]) => {
-            format!("{from} wants its vote back, but {me} may still get all votes: {me} keeps the vote.")
-        }
-        _ if ran_all(&[label::RELEASE]) => {
-            format!("{from} has left, and {me}’s queue is empty: {me} can vote for the next who asks.")
-        }
-        _ => match step.ignore_reason()? {
-            reason::REQUEST_NOT_WAITING => {
-                format!("{me} is not waiting for votes any more: nothing changes.")
-            }
-            reason::NOT_LOCKED_FOR_REQUEST => format!("{me}’s vote is not with {from}: nothing changes."),
-            reason => return tell_refusal(me, reason),
-        },
+        _ if step.ran_line(label::LEAVE) => exit(
+            me,
+            RELEASING,
+            format!("{me} leaves and sends RELEASE to {}.", other_voters(step)),
+            match after.lock {
+                Some(next) => format!(
+                    "RELEASE returns each vote to its voter. {me}’s own vote goes to {}, so it also sends LOCKED.",
+                    next.process
+                ),
+                None => "RELEASE returns each vote to its voter, which can then vote for another request.".to_owned(),
+            },
+        ),
+        _ => return refusal(me, step.ignore_reason()?),
     })
 }
 
-/// Sentence for a REQUEST: whether the process gives its vote.
-fn tell_request(step: &StepView<'_, Maekawa>, before: &Maekawa, request: LamportTimestamp) -> Option<String> {
-    let (me, from) = (step.me, request.process);
-    let Some(locked_for) = before.lock else { return Some(format!("{me}’s vote is free: {me} votes for {from}.")) };
-    let holder = locked_for.process;
-    let queue_head = step.after.queue.first().map_or(holder, |queue_head| queue_head.process);
-    Some(match (step.ran_line(label::FAIL), step.ran_line(label::INQUIRE)) {
-        _ if step.ran_line(label::YIELDED) => {
-            format!("{from}’s request is older, and {me} must wait anyway: {me} gives its own vote to {from}.")
+fn other_voters(step: &Step<'_>) -> String {
+    names(step.after.quorum.iter().filter(|member| **member != step.me))
+}
+
+/// How a voter responds to a REQUEST.
+fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narration {
+    let (me, from, timestamp) = (step.me, theirs.process, theirs.to_value());
+    let Some(voted) = before.lock else {
+        return Narration::new(
+            format!("{me} votes for {from} by replying with LOCKED."),
+            format!("{me}’s vote was free. Each voter may support only one request at a time."),
+        );
+    };
+    let holder = voted.process;
+    let priority = format!("{timestamp} has priority over {}, which has {me}’s vote", voted.to_value());
+    let queues = |action: &str| format!("{me} queues {from}’s REQUEST {action}.");
+    let head = before.queue.first().copied();
+    if step.ran_line(label::YIELDED) {
+        let reason = format!("{priority}. {me} can’t get all its votes yet, so it yields to avoid a deadlock.");
+        Narration::new(format!("{me} takes back its own vote and sends LOCKED to {from}."), reason)
+            .key(format!("{me} yields"))
+            .caption("yields")
+    } else if step.after.lock == Some(theirs) {
+        let headline = format!("{me} sends LOCKED to {from}, although it has already voted for {holder}.");
+        Narration::new(headline, "Each voter should support only one request at a time, but that rule is disabled.")
+            .key(format!("{me} votes twice"))
+    } else if step.ran_line(label::FAIL) {
+        let reason = match head.filter(|_| theirs < voted) {
+            Some(head) => {
+                format!("{me} has voted for {holder}, and {} is ahead of {timestamp} in its queue.", head.to_value())
+            }
+            None => format!(
+                "{me} has only one vote. It has given it to {}, which has priority over {timestamp}.",
+                voted.to_value()
+            ),
+        };
+        Narration::new(queues("and replies with FAILED"), reason)
+            .key(format!("{from} must wait"))
+            .compares(me, "lock", None)
+    } else if step.ran_line(label::INQUIRE) && holder != me {
+        let reason = format!("{priority}. INQUIRE requests that vote back in order to prevent a deadlock.");
+        Narration::new(queues(&format!("and sends INQUIRE to {holder}")), reason)
+            .key("INQUIRE sent")
+            .compares(me, "lock", None)
+    } else if step.ran_line(label::INQUIRE) {
+        let because = if before.state == State::Held {
+            "is already in the critical section"
+        } else {
+            "hasn’t received a FAILED, so it doesn’t yield yet"
+        };
+        Narration::new(queues("but keeps its own vote"), format!("{priority}. But {me} {because}."))
+    } else if let Some(displaced) = head.filter(|head| *head < voted).map(|head| head.process) {
+        let (action, reason) = if step.ran_line(label::DISPLACE) {
+            (
+                format!("and sends FAILED to {displaced}"),
+                format!("The FAILED lets {displaced} know that it should yield any vote that is requested back."),
+            )
+        } else {
+            (
+                format!("but doesn’t send FAILED to {displaced}"),
+                format!("The rule to notify it is disabled, so {displaced} still expects to get {me}’s vote next."),
+            )
+        };
+        Narration::new(
+            queues(&action),
+            format!("{timestamp} displaces {displaced}’s request from the head of the queue. {reason}"),
+        )
+        .key(format!("{displaced} displaced"))
+    } else if before.inquiring {
+        Narration::new(
+            queues("and waits for its vote to return"),
+            format!("{priority}, but {me} has already sent INQUIRE."),
+        )
+    } else {
+        Narration::new(
+            queues("without replying"),
+            format!("{priority}. But INQUIRE is disabled, so {me} can’t get that vote back."),
+        )
+    }
+}
+
+/// Any message other than a REQUEST.
+fn vote_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let name = match message {
+        Message::Request(_) => return None,
+        Message::Locked(_) => "LOCKED",
+        Message::Failed(_) => "FAILED",
+        Message::Inquire(_) => "INQUIRE",
+        Message::Yield(_) => "YIELD",
+        Message::Release(_) => "RELEASE",
+    };
+    let receives = format!("{me} receives {from}’s {name}");
+    let (votes, needed) = (after.locked.len(), after.quorum.len());
+    if step.ran_line(label::ENTER) {
+        let last_vote =
+            if matches!(message, Message::Locked(_)) { "" } else { "It got its own vote back and voted for itself. " };
+        let reason = format!(
+            "{last_vote}{me} now has all {needed} votes of its voting set, which overlaps with every other voting set."
+        );
+        return Some(entry(me, format!("{receives} and enters the critical section."), reason));
+    }
+    let (headline, reason) = match message {
+        _ if step.ignore_reason().is_some() => {
+            return Some(Narration::routine(format!("{me} ignores {from}’s {name} because it no longer applies.")));
         }
-        _ if step.after.lock == Some(request) => {
-            format!("{me} has voted for {holder} already, and votes for {from} too.")
-        }
-        (true, _) if locked_for < request => match holder == me {
-            true => format!("{me} has voted for itself, and its own request is older: {from} must wait."),
-            false => format!("{me} has voted for {holder}, whose request is older: {from} must wait."),
-        },
-        (true, _) => format!("{me}’s vote is given, and {queue_head} is the next in its queue: {from} must wait."),
-        (_, true) if holder != me => {
-            format!("{from}’s request is older than {holder}’s: {me} asks {holder} to give the vote back.")
-        }
-        (_, true) if step.ran_line(label::INQUIRED) => {
-            format!("{from}’s request is older, but {me} may still get all votes: {me} keeps its own.")
-        }
-        (_, true) => format!("{me} is inside, and its vote is its own: {from} must wait until {me} leaves."),
-        _ if step.ran_line(label::DISPLACE) => {
-            let displaced = before.queue.first()?.process;
-            format!("{from}’s request is older than {displaced}’s: {me} tells {displaced} to wait longer.")
-        }
-        _ => format!("{me} has given its vote already: {from} must wait for it."),
-    })
+        Message::Yield(_) | Message::Release(_) => return Some(returned_vote(step, from, &receives)),
+        _ if step.ran_line(label::YIELD) => return Some(yielding(step, &receives)),
+        Message::Locked(_) => (format!("{receives} and now has {votes} of the {needed} votes that it needs."), {
+            let missing = after.quorum.iter().filter(|member| !after.locked.contains(*member));
+            format!("It can’t enter the critical section without {}.", names(missing))
+        }),
+        Message::Failed(_) => (
+            format!("{receives} and keeps waiting."),
+            format!(
+                "{me} now knows that another request goes first, so it will yield a vote if it receives an INQUIRE."
+            ),
+        ),
+        _ => (
+            format!("{receives} but keeps the vote for now."),
+            format!("{me} has no outstanding FAILED, so as far as it knows, it can still collect all its votes."),
+        ),
+    };
+    Some(serving(me, VOTING, Narration::new(headline, reason)))
+}
+
+fn yielding(step: &Step<'_>, receives: &str) -> Narration {
+    let me = step.me;
+    let voters = names(step.sent().filter(|(_, message)| matches!(message, Message::Yield(_))).map(|(to, _)| to));
+    let action = match step.after.lock {
+        Some(next) if voters.is_empty() => format!("gives its own vote to {} with LOCKED", next.process),
+        _ => format!("sends YIELD to {voters}"),
+    };
+    let reason = format!(
+        "{me} can’t get all its votes yet, and a request with higher priority needs one that it holds. Yielding that vote \
+         prevents a deadlock."
+    );
+    serving(me, VOTING, Narration::new(format!("{receives} and {action}."), reason))
+        .key(format!("{me} yields"))
+        .caption("yields")
+}
+
+/// A voter gets its vote back through YIELD or RELEASE.
+fn returned_vote(step: &Step<'_>, from: ProcessId, receives: &str) -> Narration {
+    let me = step.me;
+    let Some(next) = step.after.lock.map(|request| request.process) else {
+        let reason = format!("{me}’s queue is empty, so it will vote for the next REQUEST that arrives.");
+        return serving(from, RELEASING, Narration::new(format!("{receives}, so its vote is free again."), reason));
+    };
+    let action = if next == me { "votes for itself".to_owned() } else { format!("sends LOCKED to {next}") };
+    let reason = "When a voter gets its vote back, it gives it to the queued request with the lowest timestamp.";
+    serving(next, VOTING, Narration::new(format!("{receives} and {action}."), reason))
 }

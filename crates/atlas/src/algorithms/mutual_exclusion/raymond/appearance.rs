@@ -1,13 +1,33 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::{
+    AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN, REQUESTING, token_row,
+};
 
 impl Appearance for Raymond {
-    const TAKEAWAY: &'static str =
-        "Nobody needs to know who has the token: it is enough to know the next step towards it.";
+    const TAKEAWAY: &'static str = "Each node only needs to know which neighbor is closer to the token.";
     const NEXT: &'static str = "lease-lock";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("holder").note("toward the token"),
+            StateColumn::new("queue").shown_as("request queue").short("queue").queue(),
+            StateColumn::new("state"),
+            StateColumn::new("asked").note("REQUEST sent"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "").phase(REQUESTING),
+            MessageLabel::new("TOKEN", "").phase(PASSING_TOKEN),
+        ])
+        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN]])
+        .meanings(&[
+            ("state", "whether the node wants or holds the lock"),
+            ("holder", "the neighbor in the direction of the token"),
+            ("queue", "the neighbors that are waiting, or the node itself"),
+            ("asked", "whether it has an outstanding REQUEST"),
+        ]);
 
     fn role(&self) -> Role {
         let (name, style) = match self.state {
@@ -19,17 +39,14 @@ impl Appearance for Raymond {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let row =
+            token_row(self.state, self.has_token(), "node").cell("asked", StateCell::value(self.asked.to_value()));
+        if self.has_token() { row.cell("holder", StateCell::value("self")) } else { row }
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let pointer = if self.has_token() {
-            Holdings::settled("has the token")
-        } else {
-            Holdings::result("points to", self.holder)
-        };
-        Some(Holdings { cells: self.queue.iter().map(|process| HeldCell::pending("", process)).collect(), ..pointer })
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     /// The tree with the pointers as arrows. The edge that the token is crossing has none.

@@ -9,22 +9,22 @@ pub fn all() -> &'static [Property<Raymond>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .with_label("only one may be inside")
+                .with_label("mutual exclusion")
                 .with_evidence(both_inside),
             Property::always(
                 "pointers lead to the token",
                 "All pointers lead to one place: the process that has the token, or the edge that it is crossing.",
                 pointers_lead_to_the_token,
             )
-            .with_label("all arrows lead to one token"),
-            Property::always("queued once", "No neighbour stands twice in a queue.", queued_once)
-                .with_label("one request for each neighbour"),
+            .with_label("all pointers lead to one token"),
+            Property::always("queued once", "No neighbor appears twice in a request queue.", queued_once)
+                .with_label("one request per neighbor"),
             Property::eventually(
                 "every request enters",
-                "Whoever asks enters some day, if nobody crashes.",
+                "If no process crashes, every request is eventually granted.",
                 every_request_enters,
             )
-            .with_label("whoever asks enters")
+            .with_label("every request is granted")
             .within(entry_bound),
         ]
     }
@@ -51,7 +51,7 @@ fn pointers_lead_to_the_token(view: &Global<'_>) -> Option<Violation> {
         *id <= process.holder && view.process(process.holder).is_some_and(|next| next.holder == *id)
     });
     let ((first, _), (second, _)) = (sinks.next()?, sinks.next()?);
-    let sentence = format!("some pointers lead to {first}, and others to {second}");
+    let sentence = format!("some holder pointers lead to {first}, but others lead to {second}");
     Some(Violation { process: Some(second), variable: "holder", sentence })
 }
 
@@ -61,7 +61,7 @@ fn queued_once(view: &Global<'_>) -> Option<Violation> {
     Some(Violation {
         process: Some(id),
         variable: "queue",
-        sentence: format!("{last} stands twice in the queue of {id}"),
+        sentence: format!("{last} appears twice in {id}’s request queue"),
     })
 }
 

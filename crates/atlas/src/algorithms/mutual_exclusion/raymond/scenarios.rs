@@ -12,67 +12,77 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "follow-the-arrows",
-            title: "Following the arrows",
-            headline: "D fetches the token from A, and nobody tells C: how does C find it?",
-            look: "C still points to A, but the token has reversed the pointers of A and B on its way. Three REQUESTs follow \
-                   them to D, and the token crosses the same three edges.",
+            title: "Following the holder pointers",
+            headline: "The root A starts with the token, and D fetches it without C’s knowledge. Then C wants to enter \
+                       the critical section. How does C find the token?",
+            look: "C still points to A, but the token reversed the pointers of A and B on its way to D. Three REQUEST \
+                   messages follow the pointers to D, and the token comes back along the same three edges.",
             ..with_enter_requests(plan(), &[(0, D), (80, C)]).shows(6..15, ENTERS)
         },
         BuiltinScenario {
             id: "one-request-for-two",
-            title: "Two ask the same neighbour",
-            headline: "D and E both ask B for the token: how many requests does A get?",
-            look: "One. B queues both and asks once. It sends the token to D with a REQUEST behind it, so that the token \
-                   comes back for E.",
+            title: "One REQUEST covers a whole queue",
+            headline: "A has the token. D and E both send a REQUEST to their neighbor B. How many requests does A \
+                       receive?",
+            look: "B queues both requests but sends only one REQUEST to A. It then forwards the token to D, followed \
+                   by a REQUEST, so that the token comes back for E.",
             ..with_enter_requests(plan(), &[(0, D), (5, E)]).shows(3..13, ENTERS)
         },
         BuiltinScenario {
             id: "nearer-first",
-            title: "Whose turn is it in a tree?",
-            headline: "A is inside, and D, C and E ask in this order: in which order do they enter?",
-            look: "D, E, C. Each queue is first come, first served, but the tree as a whole is not: E stands in B's queue \
-                   before A asks for the token back for C.",
+            title: "Requests aren’t served in global order",
+            headline: "While A is in the critical section, D, C, and E request the token, in that order. In what order \
+                       do they enter?",
+            look: "The order is D, E, C. Each request queue is FIFO, but the tree as a whole isn’t. E is already in \
+                   B’s queue when A requests the token back for C.",
             ..with_enter_requests(plan(), &[(0, A), (2, D), (15, C), (18, E)]).shows(8..23, ENTERS)
         },
         BuiltinScenario {
             id: "request-overtakes",
-            title: "A request overtakes the token",
-            headline: "A asks B for the token back before B has got it: does the request go round in circles?",
-            look: "No. A and B point to each other, but B has asked already and only queues A. So the algorithm needs neither \
-                   ordered links nor sequence numbers.",
+            title: "A REQUEST overtakes the token",
+            headline: "The token is delayed on its way from A to B. A requests it back, and that REQUEST arrives \
+                       first. What does B do with the early REQUEST?",
+            look: "A and B briefly point to each other, but B already has an outstanding REQUEST, so it just queues A. \
+                   The algorithm needs neither FIFO channels nor sequence numbers.",
             ..overtaken(plan().processes(3)).shows(4..10, ENTERS)
         },
         BuiltinScenario {
             id: "broken-branch",
-            title: "A crash on the way to the token",
-            headline: "B crashes without the token, and then C and D ask: who gets in?",
-            look: "Only C. A tree has one path between two processes, and that from D to the token leads through B.",
+            title: "A crash cuts off a subtree",
+            headline: "B crashes while A has the token. Then C and D request the token. Which nodes can still enter?",
+            look: "Only C enters. There is exactly one path between any two nodes of a spanning tree, and D’s path to \
+                   the token goes through B.",
             ..with_enter_requests(plan().at(ms(2)).crash(B), &[(5, C), (30, D)])
                 .shows(2..8, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
             id: "no-reverse",
-            title: "An arrow that is not turned",
-            headline: "A has sent the token to B and still points to itself: what if A wants to enter?",
-            look: "A enters at once, because pointing to oneself is all that having the token means. With the rule on, A \
-                   points to B, asks, and waits.",
+            title: "Sending the token without updating holder",
+            headline: "In this scenario, a node doesn’t update its holder when it sends the token. A sends the token \
+                       to B, and then wants to enter. Does A have to wait for B?",
+            look: "A enters immediately, because a node whose holder points to itself believes that it has the token. \
+                   Normally A would point to B, send a REQUEST, and wait.",
             ..with_enter_requests(plan().processes(3).variant("no-reverse"), &[(0, B), (15, A)])
                 .shows(2..7, ExpectedOutcome::Violates("mutual exclusion"))
         },
         BuiltinScenario {
             id: "ask-always",
-            title: "Passing on every request",
-            headline: "B asks A once for D and once more for E: what is in A's queue?",
-            look: "B, twice. So A asks for the token back although nobody on its side wants it. Such requests cause \
-                   more of them, and the token never comes to rest. With the rule on, B asks once.",
+            title: "Forwarding every REQUEST",
+            headline: "In this scenario, a node forwards every REQUEST. While A is in the critical section, D and E \
+                       both send one to B. What ends up in A’s request queue?",
+            look: "B is in A’s queue twice, so A requests the token back even though no node on its side wants it. \
+                   These extra requests cause more of the same, and the token never stops moving. Normally B would \
+                   send only one REQUEST.",
             ..with_enter_requests(plan().variant("ask-always"), &[(0, A), (2, D), (6, E)])
                 .shows(4..24, ExpectedOutcome::Violates("queued once"))
         },
         BuiltinScenario {
             id: "no-request-back",
-            title: "Not asking for the token back",
-            headline: "B sends the token to D and does not say that E waits: will it come back?",
-            look: "No. The token carries no queue, so D knows of nobody and keeps it. With the rule on, a REQUEST follows it.",
+            title: "Not requesting the token back",
+            headline: "In this scenario, a node doesn’t request the token back for the rest of its queue. D and E are \
+                       both queued at B, and D is first. Does E get the token?",
+            look: "The token doesn’t carry a queue, so D doesn’t know that E is waiting and keeps it. Normally B would \
+                   send a REQUEST right after the token.",
             ..with_enter_requests(plan().variant("no-request-back"), &[(0, D), (5, E)])
                 .shows(6..9, ExpectedOutcome::Violates("every request enters"))
         },

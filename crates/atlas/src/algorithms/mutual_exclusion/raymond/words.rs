@@ -1,59 +1,123 @@
-//! Steps of Raymond’s mutual exclusion in words, for somebody who watches a run.
+//! Narrates the steps of Raymond’s tree algorithm.
+//!
+//! Messages don't say whose request they serve, so these steps have no scope.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::tell_refusal;
+use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, PASSING_TOKEN, REQUESTING, entry, refusal, restart};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Raymond>) -> Option<String> {
-    let (me, before, after) = (step.me, step.before?, step.after);
+type Step<'a> = StepView<'a, Raymond>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
     if let Some(reason) = step.ignore_reason() {
-        return tell_refusal(me, reason);
+        return refusal(me, reason);
     }
-    let (from, holder) = (step.sender().unwrap_or(me), after.holder);
     if let Some((next, _)) = step.sent().find(|(_, message)| **message == Message::Token) {
-        return Some(tell_token_passed(step, next));
+        return Some(handover(step, next));
     }
-    if step.ran_line(label::LEAVE) {
-        return Some(format!("{me} leaves. No neighbour is in its queue, so the token stays with {me}."));
-    }
-    let cause = if from == me { format!("{me} wants to enter") } else { format!("{from} asks for the token") };
-    Some(match (step.ran_line(label::TOKEN), step.ran_line(label::ENTER)) {
-        (true, true) => format!("The token comes from {from}, and {me} itself is first in its queue: {me} enters."),
-        (true, false) if before.has_token() => {
-            format!("A second token comes from {from}: {me} has one, so nothing changes.")
+    let enters = step.ran_line(label::ENTER);
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            format!("The nodes form a spanning tree, and the root {ROOT} has the TOKEN."),
+            "Each node’s holder variable points to the neighbor in the direction of the token. Only the node with the \
+             token may enter the critical section.",
+        ),
+        StepCause::Recovery => restart(me, "the token or its request queue"),
+        StepCause::Message { from, message: Message::Token } if enters => entry(
+            me,
+            format!("{me} receives the TOKEN from {from} and enters the critical section."),
+            format!("{me}’s own request was at the head of its request queue, so it uses the token itself."),
+        )
+        .scope(""),
+        StepCause::Message { from, message: Message::Token } if step.before?.has_token() => {
+            Narration::routine(format!("{me} receives a second TOKEN from {from}, which changes nothing."))
         }
-        (true, false) => format!("The token comes from {from}, but nobody here waits for it: {me} keeps it."),
-        (false, true) => format!("{me} points to itself, which means that it has the token: {me} enters at once."),
-        _ if after.has_token() => format!("{cause}, but {me} is inside: {me} queues {from}."),
-        _ if step.ran_line(label::ASK) && before.asked => {
-            format!("{cause}. {me} has asked {holder} already, and asks once more.")
-        }
-        _ if step.ran_line(label::ASK) && from == me => {
-            format!("{cause}, and its arrow to the token points to {holder}: {me} asks {holder}.")
-        }
-        _ if step.ran_line(label::ASK) => {
-            format!("{cause}, which lies towards {holder}: {me} queues {from}, and asks {holder}.")
-        }
-        _ if from == holder => {
-            format!("{from} asks for the token that {me} itself expects from {from}: {me} only queues {from}.")
-        }
-        _ => format!("{cause}. {me} is waiting for {holder} already, so {from} only joins the queue."),
+        StepCause::Message { from, message: Message::Token } => Narration::new(
+            format!("{me} receives the TOKEN from {from} and keeps it."),
+            format!("{me}’s request queue is empty, so the token stays until a REQUEST arrives."),
+        ),
+        _ if enters => entry(
+            me,
+            format!("{me}’s holder points to itself, so it enters the critical section."),
+            "Pointing to itself is how a node knows that it has the token, so it doesn’t need to send a REQUEST.",
+        )
+        .scope(""),
+        _ if step.ran_line(label::LEAVE) => Narration::new(
+            format!("{me} leaves the critical section and keeps the TOKEN."),
+            format!("{me}’s request queue is empty, so the token stays until a REQUEST arrives."),
+        )
+        .phase(PASSING_TOKEN)
+        .caption("leaves"),
+        _ => request(step, step.before?),
     })
 }
 
-/// Sentence for a step in which the token is sent to `next`.
-fn tell_token_passed(step: &StepView<'_, Raymond>, next: ProcessId) -> String {
+/// A node queues a neighbor's request or its own, and can't serve it yet.
+fn request(step: &Step<'_>, before: &Raymond) -> Narration {
+    let (me, holder) = (step.me, step.after.holder);
+    let queues = match step.sender() {
+        Some(from) => format!("{me} queues {from}’s REQUEST"),
+        None => format!("{me} queues its own request"),
+    };
+    if step.ran_line(label::ASK) {
+        return if before.asked {
+            let reason = "One outstanding REQUEST should cover the whole queue, but that rule is disabled.";
+            Narration::new(format!("{queues} and sends another REQUEST to {holder}."), reason).key("Second REQUEST")
+        } else {
+            let reason = format!("{me} doesn’t know which node has the token. It only knows that its holder, {holder}, is the next step toward it.");
+            Narration::new(format!("{queues} and sends REQUEST to {holder}."), reason)
+        }
+        .phase(REQUESTING);
+    }
+    let reason = if step.after.has_token() {
+        format!("{me} is in the critical section, so it keeps the token until it leaves.")
+    } else if step.sender() == Some(holder) {
+        format!(
+            "{me} is still waiting for the token from {holder}, so it doesn’t send another REQUEST. It will return the token later."
+        )
+    } else {
+        format!("{me} has already requested the token from {holder}, and one REQUEST covers its whole queue.")
+    };
+    Narration::new(format!("{queues} and sends nothing."), reason)
+        .phase(AWAITING_TOKEN)
+        .key(format!("{} queued", step.sender().unwrap_or(me)))
+}
+
+fn handover(step: &Step<'_>, next: ProcessId) -> Narration {
     let me = step.me;
-    let cause = match &step.cause {
-        StepCause::Message { message: Message::Request, .. } => format!("{me} is not inside"),
-        StepCause::Message { .. } => format!("{next} is first in the queue"),
-        _ => format!("{me} leaves, and {next} is next"),
+    let action = match step.cause {
+        StepCause::Message { message: Message::Request, .. } => {
+            format!("{me} receives {next}’s REQUEST and sends it the TOKEN")
+        }
+        StepCause::Message { .. } => format!("{me} forwards the TOKEN to {next}"),
+        _ => format!("{me} leaves and sends the TOKEN to {next}"),
     };
-    let final_clause = match step.after.queue.first() {
-        _ if step.after.has_token() => "but still points to itself".to_owned(),
-        Some(waiting) if step.ran_line(label::ASK) => format!("and asks for it back for {waiting}"),
-        Some(waiting) => format!("but does not say that {waiting} waits"),
-        None => format!("and now points to {next}"),
+    let narration = match step.after.queue.first() {
+        _ if step.after.has_token() => Narration::new(
+            format!("{action}."),
+            format!(
+                "{me} should point its holder at {next}, but that rule is disabled, so it still believes that it has the token."
+            ),
+        ),
+        Some(waiting) if step.ran_line(label::ASK) => Narration::new(
+            format!("{action}, followed by a REQUEST."),
+            format!(
+                "{next} was first in {me}’s request queue, but {waiting} is still in it, so {me} needs the token back."
+            ),
+        ),
+        Some(waiting) => Narration::new(
+            format!("{action} without a REQUEST."),
+            format!(
+                "{waiting} is still in {me}’s queue, but the rule to request the token back is disabled, so {next} won’t know."
+            ),
+        ),
+        None => Narration::new(
+            format!("{action}."),
+            format!(
+                "{me} now points its holder at {next}. The token reverses each edge that it crosses, so the pointers keep leading to it."
+            ),
+        ),
     };
-    format!("{cause}: {me} sends {next} the token, {final_clause}.")
+    let narration = narration.phase(PASSING_TOKEN).key(format!("Token to {next}"));
+    if step.ran_line(label::LEAVE) { narration.caption("leaves") } else { narration }
 }

@@ -1,12 +1,33 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, REQUESTING, heard_from, permission_row};
 
 impl Appearance for RicartAgrawala {
     const TAKEAWAY: &'static str =
-        "Whoever has a yes from all others may enter, and the earlier request gets it first.";
+        "Deferring a REPLY makes later requests wait, so each entry costs only 2(N − 1) messages.";
     const NEXT: &'static str = "maekawa";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("state"),
+            StateColumn::new("stamp").shown_as("timestamp").note("of its request"),
+            StateColumn::new("Replies").counts(&["REPLY"]),
+            StateColumn::new("deferred").note("owed a REPLY"),
+            StateColumn::new("clock"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "{stamp}").phase(REQUESTING),
+            MessageLabel::new("REPLY", "").phase(words::COLLECTING).reply(),
+        ])
+        .phases(&[&[REQUESTING, words::COLLECTING, CRITICAL_SECTION, words::REPLYING]])
+        .meanings(&[
+            ("state", "whether the process wants or holds the lock"),
+            ("clock", "the Lamport clock"),
+            ("stamp", "the request’s clock value and process ID"),
+            ("awaiting", "processes whose REPLY is still missing"),
+            ("deferred", "processes that get a REPLY when this one leaves"),
+        ]);
 
     fn role(&self) -> Role {
         let style = match self.state {
@@ -17,16 +38,15 @@ impl Appearance for RicartAgrawala {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let stamp = self.stamp.filter(|_| self.state != State::Released);
+        permission_row(self.state, "process")
+            .cell("stamp", StateCell::or_none(stamp.map(|stamp| stamp.to_value())))
+            .cell("Replies", stamp.map(|_| heard_from(env, &self.awaiting)))
     }
 
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let (State::Wanted | State::Held) = self.state else { return Some(Holdings::default()) };
-        let others = ProcessId::all(env.process_count).filter(|other| *other != env.me);
-        let agreed: Vec<ProcessId> = others.filter(|other| !self.awaiting.contains(other)).collect();
-        let total = env.process_count - 1;
-        Some(Holdings::default().with_count(HeldCount::new("agree", &agreed, (total, total))))
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -8,22 +8,22 @@ pub fn all() -> &'static [Property<RicartAgrawala>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .with_label("only one may be inside")
+                .with_label("mutual exclusion")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
                 }),
             Property::always(
                 "entries in stamp order",
-                "The requests enter in the order of their stamps, ties broken by process.",
+                "Requests are granted in timestamp order, and process IDs break ties.",
                 entries_in_stamp_order,
             )
-            .with_label("the smaller timestamp goes first"),
+            .with_label("requests go in timestamp order"),
             Property::eventually(
                 "every request enters",
-                "Whoever asks enters some day, if nobody crashes.",
+                "If no process crashes, every request is eventually granted.",
                 every_request_enters,
             )
-            .with_label("whoever asks enters"),
+            .with_label("every request is granted"),
         ]
     }
 }
@@ -42,13 +42,13 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let waiting = || view.live().filter(|(_, process)| process.state == State::Wanted);
     let crashed_awaited = |process: &RicartAgrawala| process.awaiting.iter().copied().find(|&other| !view.is_up(other));
     if let Some((id, crashed)) = waiting().find_map(|(id, process)| Some((id, crashed_awaited(process)?))) {
-        return LivenessProgress::Blocked(format!("{id} waits for the permission of {crashed}, which is crashed"));
+        return LivenessProgress::Blocked(format!("{id} is waiting for a REPLY from {crashed}, which has crashed"));
     }
     match waiting().next() {
         None => LivenessProgress::Reached,
         Some((id, process)) => {
             let awaited = process.awaiting.to_value();
-            LivenessProgress::NotYet(format!("{id} still waits for the permission of {awaited}"))
+            LivenessProgress::NotYet(format!("{id} is still waiting for a REPLY from {awaited}"))
         }
     }
 }

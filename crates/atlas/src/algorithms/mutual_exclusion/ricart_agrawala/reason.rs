@@ -2,4 +2,4 @@
 
 pub use crate::algorithms::mutual_exclusion::reason::{ALREADY_ASKED, NOT_INSIDE};
 
-pub const PERMISSION_NOT_AWAITED: &str = "no permission is missing from this process";
+pub const PERMISSION_NOT_AWAITED: &str = "it isn’t waiting for a REPLY from this process";

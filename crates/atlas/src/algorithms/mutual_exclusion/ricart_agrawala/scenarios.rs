@@ -11,67 +11,70 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "two-at-once",
-            title: "Two ask for the critical section",
-            headline: "C asked first, with stamp 12; A asks 4 ms later with stamp 8: who gets in first, and how do \
-                       both know?",
-            look: "A has just received C's request and keeps its answer back, because 8 is before 12, whatever a wall \
-                   clock says; C will compare the same two stamps and agree to A. Watch A's deferred set, and the one \
-                   message after A leaves that lets C in. Later B asks while C is inside, and A asks again.",
+            title: "The lower timestamp wins",
+            headline: "C requests the critical section with timestamp 12. Then, 4 ms later, A requests it with \
+                       timestamp 8. Which process enters first?",
+            look: "A defers C’s REQUEST because 8 is lower than 12, even though C made its request first in real time. \
+                   C compares the same two timestamps and replies to A. When A leaves, one deferred REPLY is enough to \
+                   let C enter. Later, B and A make further requests.",
             ..with_enter_requests(clocks(7, 2), &[(0, C), (4, A), (74, B), (88, A)]).shows(5..25, ENTERS)
         },
         BuiltinScenario {
             id: "equal-stamps",
-            title: "Four ask with equal stamps",
-            headline: "Four processes ask in the same instant with the same clock value: in which order will they \
-                       enter?",
-            look: "All four stamps say 1, so the process decides: A before B before C before D. Everybody agrees to \
-                   those before it and defers those after it. Each entry after the first costs one message delay.",
+            title: "Process IDs break ties",
+            headline: "Four processes request the critical section at the same moment, all with clock value 1. In what \
+                       order do they enter?",
+            look: "All four requests have clock value 1, so the process ID breaks the tie. Each process replies to the \
+                   lower IDs and defers the higher ones. Each handover then takes just one message delay.",
             ..with_enter_requests(Plan::new(&CARD).processes(4), &[(0, A), (0, B), (0, C), (0, D)]).shows(8..33, ENTERS)
         },
         BuiltinScenario {
             id: "overtaking",
-            title: "Mutual exclusion on unordered links",
-            headline: "Five processes on links that do not keep order: try to bring two of them inside together.",
-            look: "Replies and requests overtake one another here, and it does no harm: a request is answered by what \
-                   the receiver wants now, whatever came before. Deliver messages by hand in any order you like and \
-                   watch “mutual exclusion”.",
+            title: "Mutual exclusion on non-FIFO channels",
+            headline: "Five processes request the critical section over channels that can reorder messages. Can two \
+                       processes enter at the same time?",
+            look: "Reordering does no harm, because a process decides whether to reply from its current state alone. \
+                   Try delivering the messages in any order you like, and watch the mutual exclusion property.",
             ..overtaking().shows(20..61, ENTERS)
         },
         BuiltinScenario {
             id: "idle-crash",
             title: "An idle process crashes",
-            headline: "B wanted nothing and has crashed, and A asks for the critical section: will A get in?",
-            look: "A has C's permission and waits for B's, and cannot tell a crashed process from a slow one. C asks \
-                   later and waits as well. Nothing wrong happens, but nothing good either: the algorithm assumes that \
-                   nobody crashes.",
+            headline: "B crashes while it is idle. Then A requests the critical section, which takes a REPLY from both \
+                       B and C. Will A enter?",
+            look: "A has C’s REPLY but also needs B’s, and it can’t tell a crashed process from a slow one. C requests \
+                   the lock later and gets stuck too. Mutual exclusion still holds, but the algorithm can’t tolerate \
+                   any crashes.",
             ..with_enter_requests(Plan::new(&CARD).at(ms(5)).crash(B), &[(10, A), (30, C)])
                 .shows(3..9, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
             id: "no-tiebreak",
-            title: "Equal stamps without a tie-break",
-            headline: "A and C ask in the same instant with equal clock values, and nothing else is compared: who gets \
-                       in first?",
-            look: "Both requests carry clock value 1. Neither is smaller, so neither process defers, and both collect \
-                   every permission. With the rule on, C waits for A.",
+            title: "Equal clock values without tie-breaking",
+            headline: "In this scenario, process IDs don’t break ties. A and C request the critical section at the \
+                       same moment, both with clock value 1. Which process enters first?",
+            look: "Neither clock value is lower, so neither process defers, and both collect all their replies. With \
+                   tie-breaking, A would defer C.",
             ..with_enter_requests(Plan::new(&CARD).variant("no-tiebreak"), &[(0, A), (0, C)])
                 .shows(4..11, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "no-clock-merge",
-            title: "Requests without merged clocks",
-            headline: "A agreed to C's request with stamp 5, and then asks with stamp 1: what will C answer?",
-            look: "A has forgotten, so to say, that it has seen a 5. C still waits for B's slow answer, sees a smaller \
-                   stamp than its own and agrees to A, although A has agreed to C already. With the rule on, A asks \
-                   with 7 and C defers it.",
+            title: "Requests without clock updates",
+            headline: "In this scenario, receiving a REQUEST doesn’t advance the clock. A replies to C’s request with \
+                       timestamp 5, and then makes its own with timestamp 1. Does mutual exclusion still hold?",
+            look: "C is still waiting for B’s slow REPLY when it sees A’s lower timestamp, so it replies, even though \
+                   A has already replied to C. With clock updates, A’s request would have timestamp 7, and C would \
+                   defer it.",
             ..no_clock_merge().shows(7..13, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "reply-while-held",
-            title: "Answering from inside",
-            headline: "A is in the critical section when C's request arrives, and answers at once: when will C enter?",
-            look: "A gives its permission away while it uses it. C needs one round trip and enters beside A. With the \
-                   rule on, A defers C until it leaves.",
+            title: "Replying from inside the critical section",
+            headline: "In this scenario, a process replies even while it is in the critical section. A has entered \
+                       when C’s REQUEST arrives. When does C enter?",
+            look: "A gives C permission while it is still using the lock, so C enters after one round trip. Normally A \
+                   would defer its REPLY until it leaves.",
             ..with_enter_requests(Plan::new(&CARD).variant("reply-while-held").set("section", 40), &[(0, A), (25, C)])
                 .shows(7..12, EXCLUSION_FAILS)
         },

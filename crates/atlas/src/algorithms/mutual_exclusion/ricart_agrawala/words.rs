@@ -1,72 +1,114 @@
-//! Steps of Ricart and Agrawala’s mutual exclusion in words, for somebody who watches a run.
+//! Narrates the steps of the Ricart–Agrawala algorithm.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::tell_refusal;
-use crate::algorithms::words::{names, names_or};
+use crate::algorithms::mutual_exclusion::words::{REQUESTING, entry, exit, refusal, restart, serving};
+use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
+pub(super) const COLLECTING: &str = "Collect replies";
+pub(super) const REPLYING: &str = "Send deferred replies";
+
+type Step<'a> = StepView<'a, RicartAgrawala>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let before = step.before?;
-    let from = step.sender().unwrap_or(me);
     match step.ignore_reason() {
         Some(reason::PERMISSION_NOT_AWAITED) => {
-            return Some(format!("{me} is not waiting for a reply from {from}: nothing changes."));
+            return Some(Narration::routine(format!("{me} ignores a REPLY that it isn’t waiting for.")));
         }
-        Some(reason) => return tell_refusal(me, reason),
+        Some(reason) => return refusal(me, reason),
         None => {}
     }
-    let other_count = step.process_count - 1;
     Some(match step.cause {
-        StepCause::Message { message: Message::Request(theirs), .. } => tell_request(step, before, *theirs),
-        _ if step.ran_line(label::ENTER) => {
-            format!("{from} agrees, and {me} has the replies of all others: {me} enters.")
+        StepCause::Start => Narration::new(
+            "Every process starts outside the critical section.",
+            "To enter, a process needs a REPLY from every other process. When two requests conflict, the lower timestamp wins.",
+        ),
+        StepCause::Recovery => restart(me, "its clock or its deferred requests"),
+        StepCause::Request(Request::Enter) => {
+            let headline = format!("{me} wants the lock, so it broadcasts REQUEST {}.", after.stamp?.to_value());
+            let reason = format!(
+                "The timestamp consists of {me}’s Lamport clock and its process ID. {me} can enter the critical section \
+                 once every other process has replied."
+            );
+            serving(me, REQUESTING, Narration::new(headline, reason))
         }
-        _ if step.ran_line(label::WANT) => {
-            let asked = names_or(&after.awaiting, "all others");
-            format!("{me} wants to enter: {me} asks {asked}, with timestamp {}.", after.clock)
+        StepCause::Message { from, message: Message::Request(theirs) } => {
+            serving(from, COLLECTING, request(step, step.before?, *theirs))
         }
-        _ if step.ran_line(label::REPLY) => {
-            let reply_count = usize::from(other_count) - after.awaiting.len();
-            format!("{from} agrees: {me} now has {reply_count} of {other_count} replies.")
+        StepCause::Message { from, .. } if step.ran_line(label::ENTER) => entry(
+            me,
+            format!("{me} receives {from}’s REPLY and enters the critical section."),
+            format!("{me} now has permission from every other process."),
+        ),
+        StepCause::Message { from, .. } => {
+            let needed = usize::from(step.process_count) - 1;
+            let headline = format!("{me} receives {from}’s REPLY and is still waiting for {}.", names(&after.awaiting));
+            let reason = format!("That makes {} of the {needed} replies that it needs.", needed - after.awaiting.len());
+            serving(me, COLLECTING, Narration::new(headline, reason))
         }
-        _ if step.ran_line(label::LEAVE) && before.deferred.is_empty() => {
-            format!("{me} leaves. As far as {me} knows, nobody is waiting for its reply.")
-        }
-        _ if step.ran_line(label::LEAVE) => format!("{me} leaves, so {me} now agrees to {}.", names(&before.deferred)),
-        _ => return None,
+        _ if step.before?.deferred.is_empty() => exit(
+            me,
+            REPLYING,
+            format!("{me} leaves the critical section without sending any messages."),
+            format!("{me} hasn’t deferred any requests, and this algorithm has no RELEASE message."),
+        ),
+        _ => exit(
+            me,
+            REPLYING,
+            format!("{me} leaves and sends its deferred REPLY to {}.", names(&step.before?.deferred)),
+            "The deferred REPLY does the job of a RELEASE, so each entry costs only 2(N − 1) messages.",
+        ),
     })
 }
 
-/// Why a process agrees to a request, or lets it wait.
-fn tell_request(step: &StepView<'_, RicartAgrawala>, before: &RicartAgrawala, theirs: LamportTimestamp) -> String {
-    let (me, from, grants) = (step.me, theirs.process, step.ran_line(label::GRANT));
-    let LamportTimestamp { clock: their_clock, .. } = theirs;
-    match (before.state, before.stamp) {
-        (State::Held, _) if grants => format!("{me} is inside, and agrees to {from} anyway."),
-        (State::Held, _) => format!("{me} is inside: {from} must wait for {me}’s reply until {me} leaves."),
-        (State::Wanted, Some(mine)) => match (mine.clock == their_clock, grants) {
-            (true, true) if me < from => {
-                format!("Both timestamps are {their_clock}, and {me} compares nothing else: {me} agrees to {from}.")
-            }
-            (true, true) => format!(
-                "Both timestamps are {their_clock}, and {from} comes before {me} in the alphabet: {me} agrees to {from}."
-            ),
-            (true, false) => {
-                format!(
-                    "Both timestamps are {their_clock}, and {me} comes before {from} in the alphabet: {from} must wait."
-                )
-            }
-            (false, true) => {
-                format!("{from}’s timestamp {their_clock} is before {me}’s {}: {me} agrees to {from}.", mine.clock)
-            }
-            (false, false) => {
-                let mine = mine.clock;
-                format!(
-                    "{me}’s timestamp {mine} is before {from}’s {their_clock}: {from} must wait until {me} has been inside."
-                )
-            }
-        },
-        _ => format!("{me} does not want to enter, and agrees to {from}’s request."),
+/// Why a process replies to a request or defers it.
+fn request(step: &Step<'_>, before: &RicartAgrawala, theirs: LamportTimestamp) -> Narration {
+    let (me, from, replies) = (step.me, theirs.process, step.ran_line(label::GRANT));
+    let reason = match (before.state, before.stamp) {
+        (State::Held, _) if replies => {
+            format!("{me} is in the critical section and should defer its REPLY, but that rule is disabled.")
+        }
+        (State::Held, _) => format!("{me} is in the critical section, so it won’t reply until it leaves."),
+        (State::Wanted, Some(mine)) => comparison(mine, theirs, replies),
+        _ if step.after.clock == before.clock => format!(
+            "{me} doesn’t want the lock, so it gives permission. Clock updates are disabled, so its clock stays at {}.",
+            before.clock
+        ),
+        _ => format!(
+            "{me} doesn’t want the lock, so it gives permission immediately. Its clock advances past the request’s timestamp."
+        ),
+    };
+    let narration = if replies {
+        Narration::new(format!("{me} receives {from}’s REQUEST and sends a REPLY."), reason)
+    } else {
+        Narration::new(format!("{me} receives {from}’s REQUEST and defers its REPLY."), reason)
+            .key(format!("{from} deferred"))
+            .caption(format!("defers {from}"))
+    };
+    match before.state {
+        State::Wanted => narration.compares(me, "stamp", None).compares(from, "stamp", None),
+        State::Released | State::Held => narration,
+    }
+}
+
+fn comparison(mine: LamportTimestamp, theirs: LamportTimestamp, replies: bool) -> String {
+    let (first, second) = (mine.min(theirs), mine.max(theirs));
+    let (winner, clock) = (first.process, first.clock);
+    let order = format!("{} is lower than {}", first.to_value(), second.to_value());
+    if clock != second.clock {
+        format!("Both processes want the lock, and the lower timestamp has priority. {order}, so {winner} goes first.")
+    } else if replies && mine < theirs {
+        format!(
+            "Both requests have clock value {clock}. Tie-breaking is disabled, so {winner} doesn’t defer its REPLY."
+        )
+    } else if replies {
+        format!(
+            "Both requests have clock value {clock}, and {}’s own request doesn’t have priority over {winner}’s.",
+            mine.process
+        )
+    } else {
+        format!(
+            "Both requests have clock value {clock}, so the process ID breaks the tie. {order}, so {winner} goes first."
+        )
     }
 }

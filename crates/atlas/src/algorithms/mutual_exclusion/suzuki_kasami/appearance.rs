@@ -1,12 +1,33 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::{
+    AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN, REQUESTING, token_row,
+};
 
 impl Appearance for SuzukiKasami {
-    const TAKEAWAY: &'static str = "The token comes to whoever asks for it, and its holder enters without any message.";
+    const TAKEAWAY: &'static str = "An entry costs N messages, or none at all if the process already has the token.";
     const NEXT: &'static str = "raymond";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("RN").note("highest requested").slots(),
+            StateColumn::new("LN").note("last served").slots(),
+            StateColumn::new("Q").note("token queue").queue(),
+            StateColumn::new("state"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "number {n}").phase(REQUESTING),
+            MessageLabel::new("TOKEN", "LN {LN} · Q {Q}").phase(PASSING_TOKEN),
+        ])
+        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN]])
+        .meanings(&[
+            ("n", "the request’s sequence number"),
+            ("RN", "the highest request number from each process"),
+            ("LN", "each process’s last served request"),
+            ("Q", "the processes that get the token next"),
+        ]);
 
     fn role(&self) -> Role {
         let (name, style) = match (self.state, &self.token) {
@@ -18,18 +39,13 @@ impl Appearance for SuzukiKasami {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let row = token_row(self.state, self.token.is_some(), "process");
+        if self.token.is_some() { row } else { row.cell("LN", None).cell("Q", None) }
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let next = self.token.as_ref().map(|token| token.queue.first());
-        Some(match (next, self.state) {
-            (Some(Some(next)), _) => Holdings::result("has the token, next:", next),
-            (Some(None), _) => Holdings::settled("has the token"),
-            (None, State::Wanted) => Holdings::state("waits for the token"),
-            (None, _) => Holdings::default(),
-        })
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -27,7 +27,7 @@ pub fn all() -> &'static [Property<SuzukiKasami>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .with_label("only one may be inside")
+                .with_label("mutual exclusion")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
                 }),
@@ -39,13 +39,13 @@ pub fn all() -> &'static [Property<SuzukiKasami>] {
                 "Each entry follows a request of the same process.",
                 nobody_enters_unasked,
             )
-            .with_label("nobody enters without asking"),
+            .with_label("no entry without a request"),
             Property::eventually(
                 "every request enters",
-                "Whoever asks enters some day, if nobody crashes.",
+                "If no process crashes, every request is eventually granted.",
                 every_request_enters,
             )
-            .with_label("whoever asks enters")
+            .with_label("every request is granted")
             .within(entry_bound),
         ]
     }
@@ -72,7 +72,7 @@ fn one_token(view: &Global<'_>) -> Option<Violation> {
 
 fn nobody_enters_unasked(view: &Global<'_>) -> Option<Violation> {
     let id = view.ghost().entered_unasked?;
-    let sentence = format!("{id} entered without having asked");
+    let sentence = format!("{id} entered the critical section without requesting it");
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 

@@ -2,4 +2,4 @@
 
 pub use crate::algorithms::mutual_exclusion::reason::{ALREADY_ASKED, NOT_INSIDE};
 
-pub const HAS_TOKEN: &str = "it has the token already";
+pub const HAS_TOKEN: &str = "it already has the token";

@@ -12,19 +12,20 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "ask-for-the-token",
-            title: "Ask for the token",
-            headline: "C asks three others and one of them has the token: what does its second entry cost?",
-            look: "Three REQUESTs and one TOKEN let C in after two delays. The token stays where it was last used, so \
-                   when C wants in again, it enters at once and nobody hears of it.",
+            title: "Requesting and reusing the token",
+            headline: "C broadcasts a REQUEST, gets the token, and uses the critical section. Later, it wants to enter \
+                       again. How many messages does the second entry cost?",
+            look: "The first entry costs three REQUEST messages and one TOKEN. The token stays where it was last used, \
+                   so C’s second entry costs no messages at all.",
             ..enter(enter(Plan::new(&CARD), 0, C), 70, C).shows(2..9, ENTERS)
         },
         BuiltinScenario {
             id: "queue",
-            title: "The token's queue",
-            headline: "B, C and D ask while A is inside: who decides in which order they enter?",
-            look: "A does when it leaves: it puts into the token's queue everybody whose number in RN is one more than \
-                   in LN, and hands the token to the first. The queue travels with the token, so B and C find it ready \
-                   made.",
+            title: "The token queue",
+            headline: "While A is in the critical section, D, C, and B request the token, in that order. What \
+                       determines the order in which they enter?",
+            look: "When A leaves, it appends every process with RN = LN + 1 to the token queue, in order of process \
+                   ID, and sends the token to the first one. The rest of the queue travels with the token.",
             ..[(0, A), (5, D), (6, C), (7, B)]
                 .into_iter()
                 .fold(Plan::new(&CARD), |plan, (time, process)| enter(plan, time, process))
@@ -32,35 +33,39 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "late-request",
-            title: "An old request and the token",
-            headline: "C's REQUEST reaches B long after C has been in and out, and B has the token: will C get it again?",
-            look: "The request says 1, and the token says that C's request 1 was served. So B keeps the token. The two \
-                   numbers are all that tells an old request from a new one.",
+            title: "An outdated request",
+            headline: "C has already used the token, and B has it now. Only then does C’s delayed REQUEST reach B. \
+                       Does B send the token back to C?",
+            look: "The REQUEST has sequence number 1, and LN shows that C’s request 1 has been served, so B keeps the \
+                   token. Sequence numbers are the only way to tell an outdated request from a new one.",
             ..late_request(Plan::new(&CARD).processes(3)).shows(10..12, ENTERS)
         },
         BuiltinScenario {
             id: "overtaken-request",
-            title: "An old request comes after a new one",
-            headline: "B hears of C's second request, and then of its first: which one will it believe?",
-            look: "The one with the greater number, whichever came last: RN keeps the maximum. So B, which is inside, \
-                   finds C waiting when it leaves.",
+            title: "Requests arrive out of order",
+            headline: "While B is in the critical section, it receives C’s second REQUEST and then C’s first one. \
+                       Which request number does B keep?",
+            look: "RN keeps the highest sequence number, no matter which request arrives last. When B leaves, it sees \
+                   that C’s second request is pending.",
             ..overtaken(Plan::new(&CARD).processes(3)).shows(12..17, ENTERS)
         },
         BuiltinScenario {
             id: "any-order",
-            title: "One token on unordered links",
-            headline: "Five processes on links that do not keep order: try to bring two of them inside together.",
-            look: "There is one token, and who is inside has it. Deliver what you like when you like: an order of \
-                   messages decides who is next, never how many.",
+            title: "One token on non-FIFO channels",
+            headline: "Five processes request the token over channels that can reorder messages. Can two processes \
+                       enter at the same time?",
+            look: "There is only one token, and a process needs it to enter. Try delivering the messages in any order \
+                   you like. The order affects which process is next, but never how many can enter.",
             ..any_order().shows(20..38, ENTERS)
         },
         BuiltinScenario {
             id: "token-lost",
-            title: "The token's holder crashes",
-            headline: "A crashes while it is inside: what do the others wait for?",
-            look: "For a token that no longer exists. Nothing wrong happens and nothing good either. The algorithm \
-                   assumes that nobody crashes; to make a new token, the others would have to agree that the old one is \
-                   gone.",
+            title: "The token holder crashes",
+            headline: "A crashes in the critical section while it holds the token. C has requested the token. Will C \
+                       ever enter?",
+            look: "The token is lost with A, so C waits forever. The algorithm assumes that there are no crashes. To \
+                   create a new token safely, the other processes would have to agree that the old one no longer \
+                   exists.",
             ..enter(enter(Plan::new(&CARD), 0, A), 5, C)
                 .at(ms(12))
                 .crash(A)
@@ -68,44 +73,48 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "token-doubled",
-            title: "The token arrives twice",
-            headline: "A link delivers the TOKEN to C a second time, when B has it: what will C do?",
-            look: "Enter: to C it is the token. All safety rests on links that deliver nothing twice, so with such a \
-                   link in the plan two are inside although every rule is kept.",
+            title: "The network duplicates the token",
+            headline: "The network duplicates the TOKEN that A sent to C. The copy arrives after C has passed the \
+                       original on to B. What does C do with the copy?",
+            look: "C enters because it can’t tell the duplicate from the real token. Every process follows the rules, \
+                   but the algorithm is only safe on channels that never duplicate messages.",
             ..token_doubled().shows(12..17, ExpectedOutcome::Unpromised("mutual exclusion"))
         },
         BuiltinScenario {
             id: "keep-token",
-            title: "Passing the token and keeping it",
-            headline: "A has passed the token to C and wants to enter again: whom does it have to ask?",
-            look: "A still finds a token at home and enters without asking. With the rule on, it has none, asks, and waits \
-                   until C leaves.",
+            title: "Sending the token but keeping a copy",
+            headline: "In this scenario, a process keeps a copy of the token when it sends it. A sends the token to C, \
+                       and then wants to enter. Does A have to wait for C?",
+            look: "A still has a token, so it enters without sending a REQUEST. Normally it would have to request the \
+                   token and wait until C leaves.",
             ..enter(enter(Plan::new(&CARD).processes(3).variant("keep-token"), 0, C), 30, A)
                 .shows(4..8, ExpectedOutcome::Violates("mutual exclusion"))
         },
         BuiltinScenario {
             id: "no-outdated-check",
-            title: "Serving an old request",
-            headline: "C's old REQUEST reaches B, which has the token: where does the token go?",
-            look: "To C, which has not asked since it left, and enters all the same. With the rule on, B compares the \
-                   request's number with LN and keeps the token.",
+            title: "Serving an outdated request",
+            headline: "In this scenario, the token holder doesn’t check whether a request is outdated. B has the token \
+                       when C’s old REQUEST arrives. Where does the token go?",
+            look: "B sends the token to C, which enters without a pending request. Normally B would compare the \
+                   request number with LN and keep the token.",
             ..late_request(Plan::new(&CARD).processes(3).variant("no-outdated-check")).shows(11..14, UNASKED)
         },
         BuiltinScenario {
             id: "not-noted",
-            title: "A token without a record",
-            headline: "C has been inside, and the token does not say so: what will B think when it leaves?",
-            look: "That C still waits, because its number in RN is 1 and in LN 0. B hands the token to C, which enters \
-                   unasked. With the rule on, C has noted its 1 in the token.",
+            title: "Leaving without updating LN",
+            headline: "In this scenario, a process doesn’t update LN when it leaves. C has used the token, and now B \
+                       has it. Where does the token go when B leaves?",
+            look: "RN[C] is 1 and LN[C] is still 0, so B concludes that C is waiting and sends it the token. Normally \
+                   C would have set LN[C] to 1 when it left.",
             ..enter(enter(Plan::new(&CARD).processes(3).variant("not-noted"), 0, C), 60, B).shows(9..13, UNASKED)
         },
         BuiltinScenario {
             id: "latest-arrived",
-            title: "Which request number counts?",
-            headline: "An old request of C's arrives at B after its new one, and B forgets the new one: who else will \
-                       tell it?",
-            look: "Nobody. B leaves, finds that C's request 1 was served and keeps the token; C waits for ever. With the \
-                   rule on, B keeps the greater number.",
+            title: "An old request overwrites a new one",
+            headline: "In this scenario, RN stores the number that arrived last, not the highest one. C’s first \
+                       REQUEST reaches B after its second. Does C get the token again?",
+            look: "When B leaves, RN[C] equals LN[C], so B keeps the token, and C waits forever. Normally RN would \
+                   keep the higher sequence number.",
             ..overtaken(Plan::new(&CARD).processes(3).variant("latest-arrived"))
                 .shows(13..15, ExpectedOutcome::Violates("every request enters"))
         },

@@ -1,73 +1,135 @@
-//! Steps of Suzuki and Kasami’s mutual exclusion in words, for somebody who watches a run.
+//! Narrates the steps of the Suzuki–Kasami algorithm.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::tell_refusal;
-use crate::algorithms::words::{names, names_or};
+use crate::algorithms::mutual_exclusion::words::{
+    AWAITING_TOKEN, PASSING_TOKEN, REQUESTING, entry, exit, refusal, restart, serving,
+};
+use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
-    let (me, before) = (step.me, step.before?);
-    let from = step.sender().unwrap_or(me);
+type Step<'a> = StepView<'a, SuzukiKasami>;
+
+const KEEPS_COPY: &str = "The sender should give up the token, but that rule is disabled, so it keeps a copy.";
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
     match step.ignore_reason() {
-        Some(reason::HAS_TOKEN) => return Some(format!("{me} has the token already: nothing changes.")),
-        Some(reason) => return tell_refusal(me, reason),
+        Some(reason::HAS_TOKEN) => {
+            return Some(Narration::routine(format!("{me} discards a second TOKEN because it already has one.")));
+        }
+        Some(reason) => return refusal(me, reason),
         None => {}
     }
-    let handover = step.sent().find_map(|(to, message)| match message {
-        Message::Token(token) => Some((to, &token.queue)),
-        Message::Request(_) => None,
-    });
-    Some(match &step.cause {
-        StepCause::Message { message: Message::Request(number), .. } => tell_request(step, before, from, *number),
-        _ if step.ran_line(label::RE_ENTER) => {
-            format!("{me} wants to enter, and has the token already: {me} enters without asking.")
-        }
-        _ if step.ran_line(label::TOKEN) && before.state == State::Wanted => {
-            format!("The token comes from {from}: {me} enters.")
-        }
-        _ if step.ran_line(label::TOKEN) => {
-            format!("The token comes from {from}, and {me} enters, although {me} has not asked for it.")
-        }
-        _ if step.ran_line(label::LEAVE) => match handover {
-            Some((next, rest)) if rest.is_empty() => {
-                format!("{me} leaves. As far as {me} knows, {next} is waiting: {me} sends the token to {next}.")
-            }
-            Some((next, rest)) => {
-                format!("{me} leaves, and sends the token to {next}. After {next} it is the turn of {}.", names(rest))
-            }
-            None => format!("{me} leaves. Nobody is waiting, as far as {me} knows: the token stays with {me}."),
-        },
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            format!("{FIRST_HOLDER} starts with the TOKEN."),
+            "Only the token holder may enter the critical section. The token carries LN, each process’s last served \
+             request, and Q, a queue of waiting processes.",
+        ),
+        StepCause::Recovery => restart(me, "the token or its request numbers"),
+        StepCause::Message { from, message: Message::Request(number) } => request(step, step.before?, from, *number),
+        StepCause::Message { from, .. } => entry(
+            me,
+            format!("{me} receives the TOKEN from {from} and enters the critical section."),
+            match step.before?.state {
+                State::Wanted => format!("Holding the token is the only permission that {me} needs."),
+                _ => format!(
+                    "{me} has no pending request, but the algorithm assumes that the token only arrives when it is wanted."
+                ),
+            },
+        ),
+        _ if step.ran_line(label::RE_ENTER) => entry(
+            me,
+            format!("{me} already has the TOKEN, so it enters the critical section."),
+            "The token holder doesn’t need to broadcast a REQUEST, so this entry costs no messages.",
+        ),
         _ if step.ran_line(label::WANT) => {
-            let others = names_or(step.sent().map(|(to, _)| to), "all others");
-            format!("{me} wants to enter, but does not have the token: {me} asks {others} for it.")
+            let number = step.after.request_numbers[me.index()];
+            let headline = format!("{me} needs the token, so it broadcasts REQUEST number {number}.");
+            let reason = format!(
+                "{me} doesn’t know where the token is. It increments its own sequence number in RN and sends it to every other process."
+            );
+            serving(me, REQUESTING, Narration::new(headline, reason))
         }
-        _ => return None,
+        _ => leaving(step)?,
     })
 }
 
-/// What a process does about a request for the token.
-fn tell_request(step: &StepView<'_, SuzukiKasami>, before: &SuzukiKasami, from: ProcessId, number: u32) -> String {
-    let (me, after) = (step.me, step.after);
-    let (known_number, index) = (before.request_numbers[from.index()], from.index());
-    // Whether the request is the next one of its process, by the numbers in the token.
-    let is_new =
-        before.token.as_ref().is_some_and(|token| after.request_numbers[index] == token.last_served[index] + 1);
-    match (&before.token, before.state) {
-        _ if step.ran_line(label::PASS) => match is_new {
-            true => format!("{me} has the token, and does not need it: {me} sends it to {from}."),
-            false => format!("This is an old request of {from}, and {me} sends the token anyway."),
-        },
-        _ if number < known_number && after.request_numbers[index] == number => {
-            format!("This is an old request of {from}, but {me} believes it, because it came last.")
+fn leaving(step: &Step<'_>) -> Option<Narration> {
+    let (me, index) = (step.me, step.me.index());
+    let handover = step.sent().find_map(|(to, message)| match message {
+        Message::Token(token) => Some((to, token)),
+        Message::Request(_) => None,
+    });
+    let token = handover.map(|(_, token)| token).or(step.after.token.as_ref())?;
+    let recorded = if token.last_served[index] == step.after.request_numbers[index] {
+        format!("{me} copies its own request number to LN.")
+    } else {
+        format!("Updating LN is disabled, so {me}’s request still looks pending.")
+    };
+    let Some((next, _)) = handover else {
+        let reason = format!(
+            "{recorded} No other process has an RN entry that is one higher than its LN entry, so {me} sees no pending request."
+        );
+        return Some(exit(me, PASSING_TOKEN, format!("{me} leaves the critical section and keeps the TOKEN."), reason));
+    };
+    let reason = if step.after.token.is_some() {
+        KEEPS_COPY.to_owned()
+    } else {
+        let rest =
+            if token.queue.is_empty() { String::new() } else { format!(", followed by {}", names(&token.queue)) };
+        format!("{recorded} The token queue takes every process with RN = LN + 1, and {next} is first{rest}.")
+    };
+    Some(exit(me, PASSING_TOKEN, format!("{me} leaves the critical section and sends the TOKEN to {next}."), reason))
+}
+
+fn request(step: &Step<'_>, before: &SuzukiKasami, from: ProcessId, number: u32) -> Narration {
+    let (me, index, slot) = (step.me, from.index(), u32::from(from.0) + 1);
+    let (known, recorded) = (before.request_numbers[index], step.after.request_numbers[index]);
+    let served = before.token.as_ref().map(|token| token.last_served[index]);
+    let numbers = |served: u32| format!("RN[{from}] is {recorded} and LN[{from}] is {served}");
+    let records = format!("{me} records {from}’s REQUEST number {number} in RN.");
+    let narration = match served {
+        Some(served) if step.ran_line(label::PASS) => Narration::new(
+            format!("{me} receives {from}’s REQUEST and sends it the TOKEN."),
+            if recorded != served + 1 {
+                format!("{}, so this is an outdated request. But the check for that is disabled.", numbers(served))
+            } else if step.after.token.is_some() {
+                KEEPS_COPY.to_owned()
+            } else {
+                format!("{}, so the request hasn’t been served yet, and {me} isn’t using the token.", numbers(served))
+            },
+        )
+        .key("Token sent"),
+        _ if recorded < known => Narration::new(
+            format!("{me} overwrites RN[{from}] with the old REQUEST number {number}."),
+            format!("RN should keep the maximum, but that rule is disabled, so {me} forgets {from}’s request {known}."),
+        )
+        .key("Request forgotten"),
+        _ if number < known => Narration::new(
+            format!("{me} ignores {from}’s outdated REQUEST number {number}."),
+            format!("RN keeps the highest sequence number from each process, so RN[{from}] stays at {known}."),
+        )
+        .key("Outdated request"),
+        None => Narration::new(
+            records,
+            format!("{me} doesn’t have the token, but it will need this number if it gets the token later."),
+        ),
+        Some(served) if recorded <= served => Narration::new(
+            format!("{me} keeps the TOKEN because {from}’s REQUEST is outdated."),
+            format!("{}, so this request has already been served.", numbers(served)),
+        )
+        .key("Outdated request")
+        .compares(me, "RN", slot)
+        .compares(me, "LN", slot),
+        Some(served) if recorded == served + 1 => Narration::new(
+            records,
+            format!(
+                "{me} is in the critical section, so it keeps the token. It checks for pending requests when it leaves."
+            ),
+        ),
+        Some(served) => {
+            Narration::new(records, format!("{}. Only a request with RN = LN + 1 counts as pending.", numbers(served)))
         }
-        _ if number < known_number => format!("This is an old request of {from}: {me} knows of a newer one."),
-        (None, _) => format!("{me} does not have the token, and only notes that {from} wants it."),
-        (Some(_), State::Held) if is_new => {
-            format!("{me} is inside: {from} must wait for the token until {me} leaves.")
-        }
-        (Some(_), State::Held) => {
-            format!("{me} notes this request of {from}, but by its number {from} is not waiting.")
-        }
-        (Some(_), _) => format!("This is request {number} of {from}, which has been served: {me} keeps the token."),
-    }
+    };
+    serving(from, AWAITING_TOKEN, narration)
 }

@@ -1,12 +1,23 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN, token_row};
 
 impl Appearance for TokenRingMutex {
-    const TAKEAWAY: &'static str = "Whoever has the only token may enter; but if the token is lost, nobody can.";
+    const TAKEAWAY: &'static str =
+        "One circulating token gives mutual exclusion and fairness, but a lost token blocks it.";
     const NEXT: &'static str = "suzuki-kasami";
     const IN_RING: bool = true;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("state"),
+            StateColumn::new("token"),
+            StateColumn::new("Timeout").note("for the token").timer(&["token"]),
+        ])
+        .messages(&[MessageLabel::new("TOKEN", "").phase(PASSING_TOKEN)])
+        .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN]])
+        .meanings(&[("state", "whether the process wants or holds the lock"), ("token", "whether it has the token")]);
 
     fn role(&self) -> Role {
         let style = match self.state {
@@ -17,8 +28,12 @@ impl Appearance for TokenRingMutex {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        token_row(self.state, self.token, "process").cell("token", StateCell::value(self.token.to_value()))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {

@@ -8,16 +8,16 @@ pub fn all() -> &'static [Property<TokenRingMutex>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .with_label("only one may be inside")
+                .with_label("mutual exclusion")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
                 }),
             Property::eventually(
                 "every request enters",
-                "Whoever asks enters some day, if nobody crashes.",
+                "If no process crashes, every request is eventually granted.",
                 every_request_enters,
             )
-            .with_label("whoever asks enters")
+            .with_label("every request is granted")
             .within(entry_bound),
         ]
     }

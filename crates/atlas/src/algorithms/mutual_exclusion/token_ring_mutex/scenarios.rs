@@ -11,42 +11,49 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "ring-order",
-            title: "The token's next stop",
-            headline: "B wants to enter, and 13 ms later E does too: who will be first?",
-            look: "E: the token has just passed B and comes to E first. Processes enter in the order of the ring. Whoever begins \
-                   to wait may see each of the others enter before it, but each of them only once.",
+            title: "Processes enter in ring order",
+            headline: "Only the token holder may enter the critical section. B wants to enter, and 13 ms later E does \
+                       too. Which process enters first?",
+            look: "E enters first because the token has already passed B. Processes enter in ring order, not in \
+                   request order. There is no starvation, because every other process can enter at most once while you \
+                   wait.",
             ..with_enter_requests(Plan::new(&CARD), &[(12, B), (25, E)]).shows(4..12, ENTERS)
         },
         BuiltinScenario {
             id: "idle-ring",
-            title: "A ring in which nobody waits",
-            headline: "Nobody wants to enter: how many messages does that take?",
-            look: "One after the other, for as long as nobody asks. Where processes ask for permission, an idle system is silent. \
-                   Here nobody has to ask, and the token is always under way.",
+            title: "An idle ring still sends messages",
+            headline: "Five processes pass a token around a ring, but none of them wants to enter the critical \
+                       section. How many messages does an idle ring send?",
+            look: "The token circulates for as long as the system runs. Permission-based algorithms are silent when \
+                   they are idle, but a token ring uses bandwidth even when no process wants the lock.",
             ..Plan::new(&CARD).shows(5..16, ENTERS)
         },
         BuiltinScenario {
             id: "just-missed",
-            title: "The token has just left",
-            headline: "C wants to enter 1 ms after it has passed the token on: how long does it wait?",
-            look: "Almost a whole round, 49 ms, although nobody is inside. Had C asked 2 ms earlier, it would have waited 1 ms.",
+            title: "Just missing the token",
+            headline: "C passes the token on, and 1 ms later it wants to enter the critical section. How long does C \
+                       have to wait?",
+            look: "C waits 49 ms, almost a full trip around the ring, even though the critical section is empty. If it \
+                   had wanted to enter 2 ms earlier, it would have waited only 1 ms.",
             ..with_enter_requests(Plan::new(&CARD), &[(21, C)]).shows(3..11, ENTERS)
         },
         BuiltinScenario {
             id: "idle-crash",
-            title: "A crash in the ring",
-            headline: "D wanted nothing and has crashed, and A waits for the token: will it come?",
-            look: "No: C passes it on to D, and there it is gone. The algorithm assumes that nobody crashes. To go on, C would have \
-                   to leave D out of the ring, and exactly one process would have to make a new token.",
+            title: "A crash breaks the ring",
+            headline: "D crashes while it is idle. Later, A wants to enter the critical section and waits for the \
+                       token. Will the token reach A?",
+            look: "C sends the token to D, where it is lost. The algorithm assumes that there are no crashes. To \
+                   recover, C would have to skip D, and exactly one process would have to create a new token.",
             ..with_enter_requests(with_enter_requests(Plan::new(&CARD).at(ms(5)).crash(D), &[(12, C)]), &[(55, A)])
                 .shows(6..8, ExpectedOutcome::Blocks("every request enters"))
         },
         BuiltinScenario {
             id: "lost-token",
-            title: "A new token for a lost one",
-            headline: "The link from B to C has lost the token, and D waits for it: what can A do?",
-            look: "This A does not wait for ever. After 100 ms it takes the token for lost and makes a new one, which lets D in. \
-                   A is right this time. In “Lost or late?” it is not.",
+            title: "Replacing a lost token",
+            headline: "The network drops the token between B and C while D is waiting for it. In this scenario, A \
+                       creates a new token after a timeout. Can D still enter?",
+            look: "After 100 ms, A assumes that the token was lost and creates a new one, which lets D enter. This \
+                   time A is right, but “Mistaking a slow token for a lost one” shows the risk.",
             ..with_enter_requests(
                 Plan::new(&CARD).variant("second-token").at(ms(15)).drop(MessageId { from: B, to: C, nth: 0, copy: 0 }),
                 &[(20, D)],
@@ -55,29 +62,31 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "second-token",
-            title: "Lost or late?",
-            headline: "C stays inside for 150 ms, and A takes the token for lost after 100 ms: what does that mean for B, which \
-                       waits?",
-            look: "B enters beside C, with a second token. To A, a token that is late looks like one that is lost. With the rule on, \
-                   B waits until C has left and the token has come round.",
+            title: "Mistaking a slow token for a lost one",
+            headline: "In this scenario, A creates a new token if it hasn’t seen one for 100 ms. C stays in the \
+                       critical section for 150 ms while B waits. Does mutual exclusion still hold?",
+            look: "B enters with a second token while C is still in the critical section, because a timeout can’t \
+                   distinguish a slow token from a lost one. Without the timeout, B would wait for the original token.",
             ..with_enter_requests(Plan::new(&CARD).variant("second-token").set("section", 150), &[(12, C), (30, B)])
                 .shows(4..9, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "pass-while-inside",
-            title: "Passing the token on from inside",
-            headline: "C enters and passes the token on at once, and E waits for it: when will E enter?",
-            look: "As soon as the token gets there, while C is still inside. With the rule on, the token stays with C until C \
-                   leaves.",
+            title: "Passing the token on too early",
+            headline: "In this scenario, a process passes the token on as soon as it enters the critical section. C \
+                       enters while E is waiting. When does E enter?",
+            look: "E enters as soon as the token reaches it, while C is still in the critical section. Normally C \
+                   would keep the token until it leaves.",
             ..with_enter_requests(Plan::new(&CARD).variant("pass-while-inside"), &[(12, C), (15, E)])
                 .shows(4..8, EXCLUSION_FAILS)
         },
         BuiltinScenario {
             id: "keep-while-idle",
-            title: "Keeping the token for later",
-            headline: "A has left and passed the token on to B, which wants nothing: when does it come to C, which waits?",
-            look: "Never: B keeps it for the day when it wants to enter, and nobody can ask B for it. With the rule on, B passes it \
-                   on at once.",
+            title: "An idle process keeps the token",
+            headline: "In this scenario, a process keeps the token until it has used it. The token reaches B, which is \
+                       idle, while C is waiting. When does C enter?",
+            look: "C starves because B keeps the token and there is no message for requesting it. Normally B would \
+                   pass it on immediately.",
             ..with_enter_requests(Plan::new(&CARD).variant("keep-while-idle"), &[(5, A), (10, C)])
                 .shows(3..5, ExpectedOutcome::Violates("every request enters"))
         },

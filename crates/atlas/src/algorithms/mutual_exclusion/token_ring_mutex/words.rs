@@ -1,52 +1,104 @@
-//! Steps of the token ring in words, for somebody who watches a run.
+//! Narrates the steps of mutual exclusion on a token ring.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::tell_refusal;
+use crate::algorithms::mutual_exclusion::words::{
+    AWAITING_TOKEN, PASSING_TOKEN, entry, exit, refusal, restart, serving,
+};
 use crate::algorithms::words::timer_duration;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, TokenRingMutex>) -> Option<String> {
-    let (me, has_token) = (step.me, step.after.token);
-    let next = ProcessId((me.0 + 1) % step.process_count);
+type Step<'a> = StepView<'a, TokenRingMutex>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    let (next, enters) = (step.sent().next().map(|(to, _)| to), step.ran_line(label::ENTER));
     match step.ignore_reason() {
         Some(reason::HAS_TOKEN) => {
-            return Some(format!("{me} has a token already: the second one, which comes now, ends here."));
+            return Some(Narration::routine(format!("{me} discards a second TOKEN because it already has one.")));
         }
-        Some(reason) => return tell_refusal(me, reason),
+        Some(reason) => return refusal(me, reason),
         None => {}
     }
-    Some(match step.cause {
-        StepCause::Start if has_token => format!("{me} has the token at the start, and keeps it."),
-        StepCause::Start if step.ran_line(label::PASS) => {
-            format!("{me} has the token at the start, and passes it on to {next}.")
+    Some(match (&step.cause, next) {
+        (StepCause::Start, _) => Narration::new(
+            match next {
+                Some(next) => format!("{me} starts with the TOKEN and passes it to {next}."),
+                None => format!("The processes form a ring, and {FIRST_HOLDER} starts with the TOKEN."),
+            },
+            "Only the token holder may enter the critical section, so a single token guarantees mutual exclusion.",
+        ),
+        (StepCause::Recovery, _) => restart(me, "a token"),
+        (StepCause::Request(Request::Enter), _) if enters => entry(
+            me,
+            format!("{me} already has the TOKEN, so it enters the critical section."),
+            format!("{me} kept the token while it was idle, so it doesn’t have to wait."),
+        ),
+        (StepCause::Request(Request::Enter), _) => {
+            let headline = format!("{me} wants to enter the critical section and waits for the TOKEN.");
+            let reason =
+                "There is no request message in a token ring. The process just waits until the token reaches it.";
+            serving(me, AWAITING_TOKEN, Narration::new(headline, reason))
         }
-        StepCause::Request(Request::Enter) if step.ran_line(label::ENTER) => {
-            format!("{me} wants to enter, and has the token already: {me} enters.")
-        }
-        StepCause::Request(Request::Enter) => format!("{me} wants to enter, and waits for the token."),
-        StepCause::Timer { timer: Timer::TokenDue, .. } => {
-            let opening = format!("No token has come for {}: {me} makes a new one", timer_duration(step));
-            match (step.ran_line(label::ENTER), has_token) {
-                (true, _) => format!("{opening}, and enters."),
-                (false, true) => format!("{opening}, and keeps it."),
-                (false, false) => format!("{opening}, and passes it on to {next}."),
-            }
-        }
-        StepCause::Message { .. } => match (step.ran_line(label::ENTER), has_token) {
-            (true, true) => format!("The token comes to {me}, who wants to enter: {me} enters, and keeps the token."),
-            (true, false) => {
-                format!("The token comes to {me}: {me} enters, but passes the token on to {next} at once.")
-            }
-            (false, true) => format!("{me} does not want to enter, but keeps the token."),
-            (false, false) if step.after.state == State::Held => {
-                format!("{me} is inside already, and passes this token on to {next}.")
-            }
-            (false, false) => format!("{me} does not want to enter, and passes the token on to {next}."),
-        },
-        _ if step.ran_line(label::LEAVE) => match step.sent().next() {
-            Some(_) => format!("{me} leaves, and passes the token on to {next}."),
-            None => format!("{me} leaves, and has no token to pass on."),
-        },
-        _ => return None,
+        (StepCause::Timer { timer: Timer::TokenDue, .. }, _) => regeneration(step, next),
+        (StepCause::Message { .. }, _) => arrival(step, next),
+        (_, Some(next)) => exit(
+            me,
+            PASSING_TOKEN,
+            format!("{me} leaves the critical section and passes the TOKEN to {next}."),
+            "The token always moves on after one entry. This gives fairness, because every other process gets a turn first.",
+        ),
+        (_, None) => exit(
+            me,
+            PASSING_TOKEN,
+            format!("{me} leaves the critical section."),
+            format!("{me} passed the token on when it entered, so it has nothing to send now."),
+        ),
     })
+}
+
+fn regeneration(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
+    let me = step.me;
+    let action = match next {
+        _ if step.ran_line(label::ENTER) => "enters the critical section".to_owned(),
+        Some(next) => format!("sends it to {next}"),
+        None => "keeps it".to_owned(),
+    };
+    Narration::new(
+        format!("{me} times out, creates a new TOKEN, and {action}."),
+        format!(
+            "{me} hasn’t seen the token for {}, so it assumes that it was lost. But a timeout can’t distinguish a lost \
+             token from a slow one.",
+            timer_duration(step)
+        ),
+    )
+    .key("New token")
+    .caption("new token")
+}
+
+fn arrival(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
+    let me = step.me;
+    match (step.ran_line(label::ENTER), next) {
+        (true, None) => entry(
+            me,
+            format!("{me} receives the TOKEN and enters the critical section."),
+            format!("Holding the token is the permission to enter. {me} keeps it until it leaves."),
+        ),
+        (true, Some(next)) => entry(
+            me,
+            format!("{me} enters the critical section but passes the TOKEN on to {next}."),
+            "The holder should keep the token until it leaves, but that rule is disabled.",
+        ),
+        (false, None) => Narration::new(
+            format!("{me} keeps the TOKEN, although it doesn’t want to enter."),
+            "An idle process should pass the token on, but that rule is disabled. The others have no way to request it.",
+        )
+        .key(format!("{me} keeps token"))
+        .caption("keeps it"),
+        (false, Some(next)) if step.after.state == State::Held => {
+            Narration::routine(format!("{me} is already in the critical section, so it passes this TOKEN to {next}."))
+        }
+        (false, Some(next)) => Narration::new(
+            format!("{me} doesn’t need the TOKEN, so it passes it to {next}."),
+            "An idle process forwards the token immediately, because a process farther along the ring may be waiting.",
+        ),
+    }
 }
