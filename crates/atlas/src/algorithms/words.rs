@@ -1,4 +1,4 @@
-//! Parts of the sentences in which algorithms tell their steps.
+//! Phrases that the algorithms share when they narrate their steps.
 
 use std::borrow::Borrow;
 
@@ -7,19 +7,19 @@ use crate::sim::prelude::*;
 /// Greatest number of processes that are named one by one.
 const MAX_NAMED: usize = 6;
 
-/// Lists processes as “A, B and C”; more than `MAX_NAMED` as “7 processes”.
+/// Lists processes as “A, B, and C”; more than `MAX_NAMED` as “7 processes”.
 pub fn names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
     let all: Vec<ProcessId> = processes.into_iter().map(|process| *process.borrow()).collect();
     names_or(&all, &format!("{} processes", all.len()))
 }
 
-/// “A, B and C”; for more than `MAX_NAMED` processes, the text `many`.
+/// “A, B, and C”; for more than `MAX_NAMED` processes, the text `many`.
 pub fn names_or(processes: impl IntoIterator<Item: Borrow<ProcessId>>, many: &str) -> String {
     let names: Vec<String> = processes.into_iter().map(|process| process.borrow().to_string()).collect();
     if names.len() > MAX_NAMED { many.to_owned() } else { join_with_and(&names) }
 }
 
-/// “its own, B’s and C’s”: from whom a process has something.
+/// “its own, B’s, and C’s”: from whom a process has something.
 pub fn possessives(me: ProcessId, from: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
     let (own, others): (Vec<ProcessId>, Vec<ProcessId>) =
         from.into_iter().map(|process| *process.borrow()).partition(|process| *process == me);
@@ -28,10 +28,11 @@ pub fn possessives(me: ProcessId, from: impl IntoIterator<Item: Borrow<ProcessId
     join_with_and(&phrases)
 }
 
-/// Joins texts as “x, y and z”.
+/// Joins texts as “x and y” or “x, y, and z”.
 pub fn join_with_and(parts: &[String]) -> String {
     match parts {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        [first, last] => format!("{first} and {last}"),
+        [first @ .., last] if !first.is_empty() => format!("{}, and {last}", first.join(", ")),
         _ => parts.concat(),
     }
 }
@@ -44,6 +45,13 @@ pub fn all_others_have(process_count: u16) -> String {
     }
 }
 
+/// The processes that the step sent a message to, each named once. A process that crashes in the middle of a broadcast
+/// reaches only some of them.
+pub fn receiver_names<A: Algorithm>(step: &StepView<'_, A>) -> String {
+    let receivers: Set<ProcessId> = step.sent().map(|(to, _)| to).collect();
+    if receivers.is_empty() { "no one".to_owned() } else { names(&receivers) }
+}
+
 /// Duration of the timer that caused the step; zero for any other cause.
 pub fn timer_duration<A: Algorithm>(step: &StepView<'_, A>) -> Time {
     match step.cause {
@@ -52,10 +60,10 @@ pub fn timer_duration<A: Algorithm>(step: &StepView<'_, A>) -> Time {
     }
 }
 
-/// “A, B and C”; where they are more than three, “4 neighbours”.
+/// “A, B, and C”; where they are more than three, “4 neighbors”.
 pub fn neighbour_names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
     let all: Vec<ProcessId> = processes.into_iter().map(|process| *process.borrow()).collect();
-    if all.len() > 3 { format!("{} neighbours", all.len()) } else { names(all) }
+    if all.len() > 3 { format!("{} neighbors", all.len()) } else { names(all) }
 }
 
 /// A vote, as the field of a message.

@@ -114,7 +114,11 @@ pub fn item_names(partitions: &Set<Item>) -> String {
     join_with_and(&partitions.iter().map(|&partition| item_name(partition).to_owned()).collect::<Vec<_>>())
 }
 
-/// Items and values of the versions as a phrase: “x=1 and y=1”.
+/// Lists versions as “x=1, y=1 and z=1”. Run digests include this text, so its wording must never change.
 pub fn values_text(versions: &[Version]) -> String {
-    join_with_and(&versions.iter().map(ToString::to_string).collect::<Vec<_>>())
+    let parts: Vec<String> = versions.iter().map(ToString::to_string).collect();
+    match parts.split_last() {
+        Some((last, first)) if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => parts.concat(),
+    }
 }
