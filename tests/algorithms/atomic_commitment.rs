@@ -167,7 +167,7 @@ fn an_acknowledgement_before_the_decision_is_not_taken_for_one_after_the_end() {
         let ignored = step.effects.ignored.filter(|_| step.row.process == A && step.about == Some(3));
         reasons.extend(ignored.map(|ignored| (decided, ignored.reason)));
     });
-    assert_eq!(reasons, [(false, "not decided yet"), (false, "not decided yet")]);
+    assert_eq!(reasons, [(false, "it hasn’t decided yet"), (false, "it hasn’t decided yet")]);
 }
 
 /// Bernstein, Hadzilacos and Goodman's five conditions are all there, and nobody needs to know the others' names.

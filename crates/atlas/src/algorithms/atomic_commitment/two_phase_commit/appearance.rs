@@ -4,8 +4,9 @@ use super::*;
 
 impl Appearance for TwoPhaseCommit {
     const TAKEAWAY: &'static str =
-        "Whoever has voted yes must wait for the decision, even while the coordinator is down.";
+        "A participant that votes yes must wait for the decision, even if the coordinator crashes.";
     const NEXT: &'static str = "three-phase-commit";
+    const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
     fn role(&self) -> Role {
@@ -15,8 +16,12 @@ impl Appearance for TwoPhaseCommit {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
     }
 
     fn badge(&self) -> Option<Badge> {
@@ -25,13 +30,6 @@ impl Appearance for TwoPhaseCommit {
             Self::Cohort(cohort) => cohort.latest_transaction(),
         };
         (number > 0).then_some(Badge { letter: 'T', number })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(match self {
-            Self::Coordinator(coordinator) => coordinator.holdings(env.process_count),
-            Self::Cohort(cohort) => cohort.holdings(),
-        })
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// A participant's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Cohort {
-    log: Log,
+    pub(super) log: Log,
     /// Will it vote no when it is asked next?
     will_vote_no: bool,
 }
@@ -135,7 +135,7 @@ impl Cohort {
     }
 
     /// Phase to display: `Prepared` while any transaction is in doubt, else that of the latest one.
-    fn shown_phase(&self) -> Phase {
+    pub(super) fn shown_phase(&self) -> Phase {
         if self.in_doubt().next().is_some() { Phase::Prepared } else { self.log.phase(self.latest_transaction()) }
     }
 
@@ -156,15 +156,6 @@ impl Cohort {
         let mut variables = log.variables();
         variables.push(Variable::volatile("will vote no", *will_vote_no));
         variables
-    }
-
-    /// Phase of the latest transaction that it has heard of, for display.
-    pub(super) fn holdings(&self) -> Holdings {
-        match self.log.phase(self.latest_transaction()) {
-            Phase::Init => Holdings::default(),
-            Phase::Prepared => Holdings::state("in doubt"),
-            Phase::Decided(outcome) => Holdings::settled(format!("{}s", outcome.name())),
-        }
     }
 
     pub(super) fn summary(&self) -> ProcessSummary {

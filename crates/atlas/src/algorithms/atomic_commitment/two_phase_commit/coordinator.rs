@@ -6,13 +6,13 @@ use crate::sim::prelude::*;
 /// The coordinator's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Coordinator {
-    log: Log,
+    pub(super) log: Log,
     /// The transaction whose votes are being collected.
-    voting_on: Option<Transaction>,
-    voted_yes: Set<ProcessId>,
-    voted_no: Set<ProcessId>,
+    pub(super) voting_on: Option<Transaction>,
+    pub(super) voted_yes: Set<ProcessId>,
+    pub(super) voted_no: Set<ProcessId>,
     /// By transaction: who has not acknowledged the decision.
-    unacked: Map<Transaction, Set<ProcessId>>,
+    pub(super) unacked: Map<Transaction, Set<ProcessId>>,
 }
 
 type Ctx<'a> = Context<'a, TwoPhaseCommit>;
@@ -179,16 +179,6 @@ impl Coordinator {
             _ => false,
         };
         is_awaited.then_some(0)
-    }
-
-    pub(super) fn holdings(&self, process_count: u16) -> Holdings {
-        match self.log.outcome(self.log.latest_transaction) {
-            _ if self.is_voting() => {
-                Holdings::default().with_count(HeldCount::from_summary(&self.summary(process_count)))
-            }
-            Some(outcome) => Holdings::settled(format!("{}s", outcome.name())),
-            None => Holdings::default(),
-        }
     }
 
     pub(super) fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -17,6 +17,7 @@ mod label;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 #[doc(hidden)]

@@ -66,31 +66,31 @@ pub fn all() -> &'static [Property<TwoPhaseCommit>] {
         &[
             Property::always(
                 "agreement",
-                "AC1: all processes that decide on a transaction decide alike, also counting those that crash \
-                 afterwards.",
+                "AC1: all processes that decide on a transaction reach the same decision, including those \
+                 that crash afterward.",
                 agreement,
-            ).with_label("all decide the same").with_evidence(agreement_evidence),
+            ).with_label("all processes reach the same decision").with_evidence(agreement_evidence),
             Property::always(
                 "commit validity",
                 "AC3: a transaction commits only if every participant voted yes.",
                 commit_validity,
-            ).with_label("no commit without every yes").with_evidence(missing_yes_evidence),
+            ).with_label("a commit requires every vote to be yes").with_evidence(missing_yes_evidence),
             Property::always(
                 "stable decisions",
-                "AC2: a decision is never reversed, also not by a crash.",
+                "AC2: a decision is never reversed, even after a crash.",
                 stable_decisions,
-            ).with_label("nobody changes a decision"),
+            ).with_label("decisions are final"),
             Property::eventually(
                 "everyone decides",
-                "AC5: whoever takes part in a transaction decides some day, once all failures are repaired.",
+                "AC5: every process in a transaction eventually decides, once all failures are repaired.",
                 everyone_decides,
-            ).with_label("in the end all know the decision"),
+            ).with_label("every process eventually decides"),
             Property::always(
                 "abort validity",
                 "AC4: if every participant votes yes and nothing fails, the transaction commits. A vote that comes after \
                  the timeout is a failure.",
                 abort_validity,
-            ).with_label("if all say yes, all commit"),
+            ).with_label("no abort without a no vote or a failure"),
         ]
     }
 }
@@ -102,7 +102,8 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
     let outcome = *view.ghost().decided.get(&(transaction, process))?;
     let (other, other_outcome) = view.ghost().opposite_decision(transaction, process, outcome)?;
     let verb = |outcome| if outcome == Outcome::Commit { "committed" } else { "aborted" };
-    let sentence = format!("{process} {} transaction {transaction}, {other} {} it", verb(outcome), verb(other_outcome));
+    let sentence =
+        format!("{process} {} transaction {transaction}, but {other} {} it", verb(outcome), verb(other_outcome));
     Some(Violation { process: Some(process), variable: "log", sentence })
 }
 
@@ -118,8 +119,7 @@ fn commit_validity(view: &Global<'_>) -> Option<Violation> {
 
 fn abort_validity(view: &Global<'_>) -> Option<Violation> {
     let transaction = view.ghost().needless_abort.0?;
-    let sentence =
-        format!("{COORDINATOR} aborted transaction {transaction}, although it had a yes from every participant");
+    let sentence = format!("{COORDINATOR} aborted transaction {transaction} even though every participant voted yes");
     Some(Violation { process: Some(COORDINATOR), variable: "log", sentence })
 }
 
@@ -133,7 +133,9 @@ fn everyone_decides(view: &Global<'_>) -> LivenessProgress {
     if let Some(TwoPhaseCommit::Coordinator(coordinator)) = view.process(COORDINATOR)
         && let Some(transaction) = coordinator.voting_on()
     {
-        return LivenessProgress::NotYet(format!("{COORDINATOR} still collects votes on transaction {transaction}"));
+        return LivenessProgress::NotYet(format!(
+            "{COORDINATOR} is still collecting votes on transaction {transaction}"
+        ));
     }
     let in_doubt = live_cohorts(view).find_map(|(id, cohort)| Some((id, cohort.in_doubt().next()?)));
     let Some((id, transaction)) = in_doubt else { return LivenessProgress::Reached };
@@ -141,11 +143,9 @@ fn everyone_decides(view: &Global<'_>) -> LivenessProgress {
     if view.is_up(COORDINATOR) || !all_prepared {
         return LivenessProgress::NotYet(format!("{id} does not know the outcome of transaction {transaction}"));
     }
-    let up: Vec<ProcessId> = live_cohorts(view).map(|(id, _)| id).collect();
-    let up = Value::processes(&up);
+
     LivenessProgress::Blocked(format!(
-        "{COORDINATOR} is crashed, and of the participants that are up, {up}, all voted yes on transaction {transaction} \
-         and none knows its outcome"
+        "{COORDINATOR} is down, and every live participant is in doubt about transaction {transaction}"
     ))
 }
 

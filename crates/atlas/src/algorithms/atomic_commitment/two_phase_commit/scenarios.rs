@@ -18,103 +18,102 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "both-voted-yes",
             title: "The coordinator crashes after the votes",
-            headline: "A asked B and C to commit a transaction. Both voted yes. Then A crashed: what can B do now?",
-            look: "B may neither commit nor abort. For all it knows, A decided one or the other before it crashed, and C, \
-                   whom it asks, knows no more. B waits with its locks held until A is back. Recover A to see what it finds \
-                   in its log.",
+            headline: "Participants B and C have voted yes, and then the coordinator, A, crashes. What can B do now?",
+            look: "B can neither commit nor abort, because A might have made either decision before it crashed. C is \
+                   in doubt too, so B is blocked and keeps its locks. Recover A to see what it finds in its log.",
             ..both_voted_yes().shows(5..13, ExpectedOutcome::Blocks("everyone decides"))
         },
         BuiltinScenario {
             id: "commit-then-abort",
-            title: "Two transactions, one no",
-            headline: "Everybody says yes to the first transaction; in the second C says no: who may decide alone, and \
-                       who must wait?",
-            look: "The yes votes are on their way. From its yes until the DECISION a participant is in doubt and holds \
-                   its locks, while a no would settle everything at once. In the second transaction C aborts the moment \
-                   it votes, and gets no DECISION.",
+            title: "One commit and one abort",
+            headline: "Every participant votes yes on the first transaction, but C votes no on the second. Which \
+                       participants have to wait for the decision?",
+            look: "From the moment a participant votes yes until the DECISION arrives, it is in doubt and holds its \
+                   locks. In the second transaction, C aborts as soon as it votes no, so A doesn’t send it a \
+                   DECISION.",
             ..commit(request(commit(Plan::new(&CARD), 0), 50, C, REFUSE), 60).shows(4..26, DECIDES)
         },
         BuiltinScenario {
             id: "one-no",
-            title: "One of six votes no",
-            headline: "Six participants, one no: try to make anybody commit.",
-            look: "The no decides as soon as it arrives; the yes votes after it come too late and are dropped. No \
-                   majority helps: commit needs every single yes.",
+            title: "One of six participants votes no",
+            headline: "Five participants vote yes and one votes no. Can you get any of them to commit?",
+            look: "A aborts as soon as the no vote arrives, and it ignores the later votes. Atomic commit requires a \
+                   unanimous vote, so a majority doesn’t help.",
             ..one_no().shows(6..25, DECIDES)
         },
         BuiltinScenario {
             id: "coordinator-crash",
-            title: "Three participants without a coordinator",
-            headline: "All participants have voted yes, and then the coordinator crashes: what can they do now?",
-            look: "B, C and D ask one another again and again, and each is in doubt itself. For all they know, A may \
-                   have committed or aborted before it fell. They wait with their locks held: blocked, not wrong. \
-                   Recover A to free them.",
+            title: "Three blocked participants",
+            headline: "All three participants have voted yes, and then the coordinator crashes. Can they decide \
+                       without it?",
+            look: "B, C, and D keep sending each other INQUIRE, but all three are in doubt. As far as they know, A \
+                   could have committed or aborted before it crashed, so they wait with their locks held. Recover A \
+                   to unblock them.",
             ..with_fault(commit(Plan::new(&CARD), 0), 15, Fault::Crash { process: A })
                 .shows(11..33, ExpectedOutcome::Blocks("everyone decides"))
         },
         BuiltinScenario {
             id: "coordinator-returns",
             title: "The coordinator recovers",
-            headline: "The coordinator recovers without a decision in its log: what will it do with the yes votes it has \
-                       forgotten?",
-            look: "A knows only that transaction 1 began. Nothing in the log means abort: it forces that decision and \
-                   tells everybody, and the locks are free after one message delay.",
+            headline: "The coordinator recovers and finds no decision in its log. What will it decide?",
+            look: "A’s log shows only that transaction 1 began. No participant can have committed, so A logs an abort \
+                   and sends that DECISION. One message delay later, the participants release their locks.",
             ..recover(with_fault(commit(Plan::new(&CARD), 0), 15, Fault::Crash { process: A }), 130, A)
                 .shows(21..28, DECIDES)
         },
         BuiltinScenario {
             id: "one-knows",
-            title: "One participant knows the decision",
-            headline: "The coordinator crashes after its first DECISION, to B: must C and D wait until it is back?",
-            look: "B has committed; C and D are in doubt until their timeout, then they ask everybody. B's answer frees \
-                   them, although the coordinator stays down. One process that knows is enough.",
+            title: "Cooperative termination",
+            headline: "The coordinator crashes after sending its DECISION only to B. Do C and D have to wait for it \
+                       to recover?",
+            look: "C and D are in doubt until they time out and send INQUIRE. B has committed, so it can give them \
+                   the decision while the coordinator is still down.",
             ..commit(mid_broadcast(Plan::new(&CARD)), 0).shows(8..23, DECIDES)
         },
         BuiltinScenario {
             id: "written-first",
-            title: "The coordinator's log",
-            headline: "The coordinator crashes after telling only B to commit: what must its log say, and when must it \
-                       have been written?",
-            look: "A forced “commit” to its log before the first DECISION left. When it recovers, it finds that and \
-                   repeats it to everybody, B included; B has committed already and only acknowledges. Turn on \
-                   “no-force-decision” to see why the order matters.",
+            title: "The coordinator’s write-ahead log",
+            headline: "The coordinator crashes after sending DECISION commit only to B. How does it remember its \
+                       decision?",
+            look: "A forced “commit” to its write-ahead log before it sent the first DECISION. When it recovers, it \
+                   resends that decision to every participant. Turn on “no-force-decision” to see why the order \
+                   matters.",
             ..recover(commit(mid_broadcast(Plan::new(&CARD)), 0), 60, A).shows(11..18, DECIDES)
         },
         BuiltinScenario {
             id: "not-asked-yet",
-            title: "A participant that has not voted",
-            headline: "PREPARE never reaches D, and the coordinator crashes: which of the participants can still end it?",
-            look: "B and C voted yes and may not decide. D has not voted, so nobody can have committed: asked by the \
-                   others, it aborts and tells them. Only doubt blocks, not ignorance.",
+            title: "A participant that hasn’t voted",
+            headline: "D’s PREPARE is lost, and the coordinator crashes. Can any participant end the transaction?",
+            look: "B and C voted yes, so they can’t decide on their own. D hasn’t voted, so the coordinator can’t \
+                   have committed. When D receives an INQUIRE, it aborts and passes that decision on.",
             ..not_asked_yet().shows(9..20, DECIDES)
         },
         BuiltinScenario {
             id: "cohort-crash",
             title: "Participants crash and recover",
-            headline: "D is down when the coordinator asks, C crashes after its yes: what does each find in its log when \
-                       it comes back?",
-            look: "In the first transaction D's vote is missing, and the timeout of A aborts it. In the second C votes \
-                   yes, crashes and misses the DECISION; its log says PREPARED, so it asks when it recovers, and commits \
-                   late.",
+            headline: "D is down during the first transaction, and C crashes after voting yes on the second. What do \
+                       they do when they recover?",
+            look: "D’s vote never arrives, so A times out and aborts the first transaction. In the second, C misses \
+                   the DECISION. Its log says “prepared,” so it sends INQUIRE when it recovers and then commits.",
             ..cohort_crash().shows(19..38, DECIDES)
         },
         BuiltinScenario {
             id: "always-abort",
-            title: "A coordinator that ignores the votes",
-            headline: "Three yes votes are on their way to a coordinator that aborts whatever they say: which promise \
-                       does it break?",
-            look: "Only that a transaction commits if all say yes and nothing fails. All agree, no decision is reversed \
-                   and nobody waits for ever: without that one condition, doing nothing would be a correct protocol. \
-                   With the rule on, all four commit.",
+            title: "A coordinator that always aborts",
+            headline: "Every participant votes yes, but this coordinator aborts regardless. Which property does it \
+                       violate?",
+            look: "It violates only abort validity, which requires a commit if every vote is yes and nothing fails. \
+                   The processes still agree, and none of them blocks. Without that property, always aborting would \
+                   count as a correct protocol.",
             ..commit(Plan::new(&CARD).variant("always-abort"), 0)
                 .shows(4..14, ExpectedOutcome::Violates("abort validity"))
         },
         BuiltinScenario {
             id: "cohort-timeout-abort",
-            title: "A participant in doubt times out",
-            headline: "C has waited long enough for the decision and gives up: what did B do in the meantime?",
-            look: "The DECISION to C is held on the link. B and D have committed. C voted yes and aborts by itself when \
-                   its timeout runs out. With the rule on, C asks, and B tells it to commit.",
+            title: "Aborting while in doubt",
+            headline: "In this scenario, a participant aborts if the decision is late. What happens when C times out?",
+            look: "C’s DECISION is held back while B and D commit. C then times out and aborts, which violates \
+                   atomicity. In the correct protocol, C sends INQUIRE and learns that the transaction committed.",
             ..hold(
                 commit(Plan::new(&CARD).variant("cohort-timeout-abort"), 0),
                 25,
@@ -124,20 +123,22 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "no-force-decision",
-            title: "Telling before writing",
-            headline: "A tells B to commit and crashes before it writes that down: what will it say when it comes back?",
-            look: "B has committed. A's log has no decision, so on recovery A presumes abort and tells the others so. \
-                   With the rule on, the log says commit before B hears of it, and A repeats it.",
+            title: "Sending the decision before logging it",
+            headline: "A sends DECISION commit to B and crashes before logging it. What will A decide when it \
+                       recovers?",
+            look: "A finds no decision in its log, so it aborts even though B has committed. In the correct protocol, \
+                   the decision is on stable storage before any participant receives it.",
             ..recover(commit(mid_broadcast(Plan::new(&CARD).variant("no-force-decision")), 0), 60, A)
                 .shows(11..18, AGREEMENT_FAILS)
         },
         BuiltinScenario {
             id: "no-force-prepared",
-            title: "A yes vote that is not on disk",
-            headline: "C votes yes, crashes and comes back without a trace of it: what does it answer when D asks?",
-            look: "A crashed after telling B to commit. D, in doubt, asks everybody. C finds nothing in its log, takes \
-                   itself for a participant that never voted, and aborts. With the rule on, C would be in doubt too and \
-                   ask for itself.",
+            title: "Voting yes without logging it",
+            headline: "C votes yes without logging its vote, and then it crashes and recovers. How will it answer D’s \
+                       INQUIRE?",
+            look: "C finds nothing in its log, so it assumes that it never voted and aborts. But A has already \
+                   decided to commit. In the correct protocol, C finds its “prepared” record and asks for the \
+                   decision.",
             ..recover(
                 with_fault(
                     commit(mid_broadcast(Plan::new(&CARD).variant("no-force-prepared")), 0),

@@ -1,142 +1,231 @@
-//! Steps of two-phase commit in words, for somebody who watches a run.
+//! The narration of two-phase commit.
 
+use super::view::{DECIDING, RECOVERING};
 use super::*;
-use crate::algorithms::words::{all_others_have, names, timer_duration};
+use crate::algorithms::words::{names, receiver_names};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
-    match step.after {
-        _ if step.ignore_reason().is_some() => tell_ignored(step),
-        TwoPhaseCommit::Coordinator(after) => tell_coordinator(step, after),
-        TwoPhaseCommit::Cohort(after) => tell_cohort(step, after),
-    }
-}
+type Step<'a> = StepView<'a, TwoPhaseCommit>;
 
-fn tell_coordinator(step: &StepView<'_, TwoPhaseCommit>, after: &Coordinator) -> Option<String> {
-    let (me, cohort_count) = (step.me, step.process_count - 1);
-    let from = step.sender().unwrap_or(me);
-    let all_have = all_others_have(step.process_count);
-    // Participants whose answer would still count.
-    let missing = |state: &TwoPhaseCommit, answer: &Message| -> Vec<ProcessId> {
-        ProcessId::all(step.process_count).skip(1).filter(|other| state.counts_for(*other, answer).is_some()).collect()
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let narration = match (step.ignore_reason(), step.after) {
+        (Some(why), _) => ignored(step, why)?,
+        (None, TwoPhaseCommit::Coordinator(after)) => coordinator(step, after)?,
+        (None, TwoPhaseCommit::Cohort(after)) => participant(step, after)?,
     };
-    Some(match &step.cause {
-        _ if step.ran_line(label::BEGIN) => {
-            format!("The client wants to commit: {me} asks all others for their votes.")
-        }
-        _ if step.ran_line(label::PRESUME) => {
-            format!("{me} is back and finds no decision in its log: {me} decides to abort.")
-        }
-        _ if step.ran_line(label::RESEND) => {
-            let outcome = sent_outcome(step)?.name();
-            format!("{me} is back and finds “{outcome}” in its log: {me} tells all once more.")
-        }
-        _ if step.ran_line(label::COMMIT) => format!("{all_have} voted yes: {me} decides to commit."),
-        _ if step.ran_line(label::VOTES_DUE) => {
-            let vote = Message::Vote { transaction: after.latest_transaction(), yes: true };
-            let silent = names(missing(step.before?, &vote));
-            format!("No vote from {silent} after {}: {me} decides to abort.", timer_duration(step))
-        }
-        StepCause::Message { message: Message::Vote { yes, .. }, .. } if step.ran_line(label::ABORT) => match yes {
-            false => format!("{from} votes no, and one no is enough: {me} decides to abort."),
-            true => format!("{all_have} voted yes, but {me} ignores the votes here: {me} decides to abort."),
-        },
-        StepCause::Message { message: vote @ Message::Vote { .. }, .. } if step.ran_line(label::VOTE) => {
-            if step.before?.counts_for(from, vote).is_none() {
-                return Some(format!("{from}’s yes comes a second time: it counts only once."));
-            }
-            let vote_count = usize::from(cohort_count) - missing(step.after, vote).len();
-            format!("{from} votes yes: {me} has {vote_count} of {cohort_count} votes and needs them all.")
-        }
-        _ if step.ran_line(label::END) => {
-            format!("{from} is the last to confirm the decision: {me} notes that all is done.")
-        }
-        StepCause::Message { message: ack @ Message::Ack(_), .. } if step.ran_line(label::ACK) => {
-            match &missing(step.after, ack)[..] {
-                [] => format!("{from} confirms an earlier decision."),
-                missing => format!("{from} confirms the decision: {me} still waits for {}.", names(missing)),
-            }
-        }
-        _ if step.ran_line(label::ANSWER) => {
-            format!("{me} knows the decision and tells {from}: {}.", sent_outcome(step)?.name())
-        }
-        _ => return None,
+    let received = if let StepCause::Message { message, .. } = step.cause { Some(message) } else { None };
+    Some(match received.or_else(|| step.sent().last().map(|(_, message)| message)) {
+        Some(
+            Message::Prepare(transaction)
+            | Message::Vote { transaction, .. }
+            | Message::Decision { transaction, .. }
+            | Message::Ack(transaction)
+            | Message::Inquire(transaction),
+        ) => narration.scope(format!("Transaction {transaction}")),
+        None => narration,
     })
 }
 
-fn tell_cohort(step: &StepView<'_, TwoPhaseCommit>, after: &Cohort) -> Option<String> {
-    let me = step.me;
-    let from = step.sender().unwrap_or(me);
-    let previous = |transaction| match step.before {
-        Some(TwoPhaseCommit::Cohort(previous)) => previous.phase(transaction),
-        _ => Phase::Init,
-    };
+fn coordinator(step: &Step<'_>, after: &Coordinator) -> Option<Narration> {
+    let (me, total, to) = (step.me, step.process_count - 1, receiver_names(step));
     Some(match step.cause {
-        _ if step.ran_line(label::VOTE_YES) => {
-            format!("{me} can commit and votes yes: now {me} waits for {COORDINATOR}’s decision.")
-        }
-        _ if step.ran_line(label::VOTE_NO) => format!("{me} cannot commit: {me} votes no and aborts at once."),
-        StepCause::Message { message: &Message::Decision { transaction, outcome }, .. } => {
-            let (verb, previous) = (outcome.name(), previous(transaction));
-            match previous {
-                Phase::Decided(own_outcome) if own_outcome != outcome => {
-                    format!("{from} says “{verb}”, but {me} has done the opposite: that is final.")
-                }
-                Phase::Decided(_) => format!("{me} knows this decision already and only confirms it."),
-                _ if from == COORDINATOR => format!("{from} has decided to {verb}: {me} {verb}s too."),
-                Phase::Prepared => format!("{from} knows the decision: {me} {verb}s and is no longer in doubt."),
-                Phase::Init => format!("{from} knows the decision: {me} {verb}s too."),
+        StepCause::Start => Narration::new(
+            format!("{me} is the coordinator, and the other processes are participants."),
+            "Two-phase commit provides atomicity: either every participant commits a transaction, or none does.",
+        ),
+        StepCause::Request(_) => Narration::new(
+            format!("{me} starts the commit by sending PREPARE to {to}."),
+            "In phase 1, the coordinator asks each participant to vote on whether it can commit. The transaction \
+             commits only if every vote is yes.",
+        ),
+        StepCause::Recovery if step.ran_line(label::PRESUME) => Narration::new(
+            format!("{me} recovers, finds no decision in its log, and decides to abort."),
+            format!(
+                "Any votes that {me} had received were lost in the crash. It treats a transaction with no logged \
+                 decision as aborted, and sends that DECISION to {to}."
+            ),
+        )
+        .key("Decision: abort")
+        .caption("decides abort"),
+        StepCause::Recovery if step.ran_line(label::RESEND) => Narration::new(
+            format!("{me} recovers, finds “{}” in its log, and resends the DECISION.", sent_outcome(step)?.name()),
+            "The write-ahead log survived the crash, but the list of ACKs didn’t, so the coordinator sends the \
+             decision to every participant again.",
+        )
+        .key("Decision resent"),
+        StepCause::Recovery => Narration::new(format!("{me} recovers and finds no unfinished transaction."), ""),
+        _ if step.ran_line(label::COMMIT) || step.ran_line(label::ABORT) => decision(step, after),
+        StepCause::Message { from, message: vote @ Message::Vote { .. } } => {
+            if step.before?.counts_for(from, vote).is_none() {
+                return Some(Narration::routine(format!("{me} receives a duplicate of {from}’s VOTE.")));
             }
+            Narration::new(
+                format!("{me} receives {from}’s yes VOTE, so it has {} of the {total} votes.", after.voted_yes.len()),
+                "The coordinator can’t commit until every participant has voted yes. Even a majority isn’t enough.",
+            )
         }
-        _ if step.ran_line(label::RECOVER) => {
-            format!("{me} is back and finds its yes in the log: {me} asks all for the decision.")
-        }
-        _ if step.ran_line(label::INQUIRE) && after.in_doubt().next().is_none() => {
-            format!("No decision after {}: {me} gives up and aborts without asking anybody.", timer_duration(step))
-        }
-        _ if step.ran_line(label::INQUIRE) => {
-            format!("No decision after {}: {me} is in doubt and asks all others.", timer_duration(step))
-        }
-        _ if step.ran_line(label::ANSWER_INIT) => {
-            format!("{me} has not voted, so nobody can have committed: {me} aborts and tells {from}.")
-        }
-        _ if step.ran_line(label::ANSWER) => {
-            format!("{me} knows the decision and tells {from}: {}.", sent_outcome(step)?.name())
-        }
-        StepCause::Request(Request::Refuse) => {
-            format!("Something goes wrong at {me}: {me} will vote no next time.")
-        }
-        _ => return None,
+        StepCause::Message { from, .. } if step.ran_line(label::END) => Narration::new(
+            format!("{me} receives the last ACK, from {from}, and ends the transaction."),
+            "Every participant now knows the outcome, so the coordinator won’t have to resend it after a crash.",
+        ),
+        StepCause::Message { from, message: Message::Ack(transaction) } => Narration::routine(format!(
+            "{me} receives {from}’s ACK and is still waiting for {}.",
+            names(after.unacked.get(transaction)?)
+        )),
+        StepCause::Message { .. } => answer(step)?,
+        StepCause::Timer { .. } => return None,
     })
 }
 
-/// Decision that the process tells somebody in this step.
-fn sent_outcome(step: &StepView<'_, TwoPhaseCommit>) -> Option<Outcome> {
+/// The step in which the coordinator decides.
+fn decision(step: &Step<'_>, after: &Coordinator) -> Narration {
+    let (me, to) = (step.me, receiver_names(step));
+    let narration = match step.cause {
+        _ if step.ran_line(label::COMMIT) => {
+            let narration = Narration::new(
+                format!("{me} has every yes VOTE, so it sends DECISION commit to {to}."),
+                "The transaction commits at the moment the coordinator writes this decision to its log. From then on, \
+                 the outcome can’t change, even if the coordinator crashes.",
+            );
+            return narration.phase(DECIDING).key("Decision: commit").caption("decides commit");
+        }
+        StepCause::Message { from, message: Message::Vote { yes: false, .. } } => Narration::new(
+            format!("{me} receives {from}’s no VOTE and decides to abort."),
+            format!("One no vote is enough to abort. {from} has already aborted, so it doesn’t need a DECISION."),
+        ),
+        StepCause::Message { .. } => Narration::new(
+            format!("{me} has every yes VOTE, but it decides to abort anyway."),
+            "This coordinator ignores the votes. The correct protocol commits if every vote is yes and nothing fails.",
+        ),
+        _ => {
+            let silent = ProcessId::all(step.process_count).skip(1).filter(|other| !after.voted_yes.contains(other));
+            Narration::new(
+                format!("{me} times out with no VOTE from {} and decides to abort.", names(silent)),
+                "Aborting is safe because no participant can commit before the coordinator has decided.",
+            )
+        }
+    };
+    narration.phase(DECIDING).key("Decision: abort").caption("decides abort")
+}
+
+fn participant(step: &Step<'_>, after: &Cohort) -> Option<Narration> {
+    let (me, to) = (step.me, receiver_names(step));
+    Some(match step.cause {
+        StepCause::Start => return None,
+        StepCause::Request(_) => Narration::new(
+            format!("{me} runs into a problem and will vote no on the next transaction."),
+            "Until it votes, a participant is free to refuse, for example because a constraint is violated.",
+        ),
+        StepCause::Recovery if step.ran_line(label::RECOVER) => Narration::new(
+            format!("{me} recovers, finds “prepared” in its log, and sends INQUIRE."),
+            format!("The log shows that {me} voted yes but not the outcome, so {me} is still in doubt and must ask."),
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and finds no in-doubt transaction in its log."),
+            format!("Without a “prepared” record, {me} assumes that it has no yes vote to honor."),
+        ),
+        StepCause::Timer { .. } if after.in_doubt().next().is_none() => Narration::new(
+            format!("{me} times out waiting for the DECISION and aborts on its own."),
+            format!("This is unsafe. {me} voted yes, so the coordinator may already have decided to commit."),
+        )
+        .key(format!("{me} aborts alone"))
+        .caption("aborts"),
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} times out and sends INQUIRE to {to}."),
+            format!(
+                "{me} voted yes, so it can neither commit nor abort on its own. It keeps its locks and asks whether \
+                 any other process knows the decision."
+            ),
+        ),
+        _ if step.ran_line(label::VOTE_YES) => Narration::new(
+            format!("{me} receives PREPARE and replies with VOTE yes."),
+            format!(
+                "By voting yes, {me} promises that it can commit and gives up the right to abort on its own. It is \
+                 now in doubt, and it holds its locks until it learns the decision."
+            ),
+        )
+        .caption("votes yes"),
+        _ if step.ran_line(label::VOTE_NO) => Narration::new(
+            format!("{me} receives PREPARE, replies with VOTE no, and aborts."),
+            format!("The transaction can’t commit without {me}’s vote, so {me} doesn’t need to wait for the decision."),
+        )
+        .key(format!("{me} votes no"))
+        .caption("votes no"),
+        StepCause::Message { from, message: &Message::Decision { transaction, outcome } } => {
+            decision_received(step, from, outcome, after.phase(transaction))
+        }
+        StepCause::Message { from, .. } if step.ran_line(label::ANSWER_INIT) => Narration::new(
+            format!("{me} aborts and answers {from}’s INQUIRE with DECISION abort."),
+            format!(
+                "{me} has no record of voting yes. It concludes that the coordinator can’t have decided to commit, \
+                 so it considers itself free to abort."
+            ),
+        )
+        .phase(RECOVERING)
+        .key(format!("{me} aborts"))
+        .caption("aborts"),
+        StepCause::Message { .. } => answer(step)?,
+    })
+}
+
+fn decision_received(step: &Step<'_>, from: ProcessId, outcome: Outcome, own: Phase) -> Narration {
+    let (me, verb) = (step.me, outcome.name());
+    if own != Phase::Decided(outcome) {
+        return Narration::new(
+            format!("{me} receives DECISION {verb} from {from}, but it has already {}.", own.name()),
+            format!("Decisions are final, so {me} can’t change its outcome. The transaction is no longer atomic."),
+        );
+    }
+    if !step.ran_line(label::DECISION) {
+        return Narration::routine(format!("{me} already knows {from}’s DECISION, so it only sends an ACK."));
+    }
+    let reason = match from {
+        COORDINATOR => format!("{me} writes the outcome to its log, releases its locks, and replies with ACK."),
+        _ => format!("It doesn’t matter which process passes on the decision. {me} logs it and releases its locks."),
+    };
+    Narration::new(format!("{me} receives DECISION {verb} from {from} and {verb}s."), reason)
+        .caption(format!("{verb}s"))
+}
+
+/// The step in which a process that knows the outcome answers an inquiry.
+fn answer(step: &Step<'_>) -> Option<Narration> {
+    let narration = Narration::new(
+        format!("{} answers {}’s INQUIRE with DECISION {}.", step.me, step.sender()?, sent_outcome(step)?.name()),
+        "Any process that knows the outcome can pass it on. This is called the cooperative termination protocol.",
+    );
+    Some(narration.phase(RECOVERING).key("Decision shared"))
+}
+
+fn sent_outcome(step: &Step<'_>) -> Option<Outcome> {
     step.sent().find_map(|(_, message)| match message {
         Message::Decision { outcome, .. } => Some(*outcome),
         _ => None,
     })
 }
 
-fn tell_ignored(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
+fn ignored(step: &Step<'_>, why: &str) -> Option<Narration> {
     let me = step.me;
-    if step.ignore_reason()? == reason::VOTING_IN_PROGRESS {
-        return Some(format!("{me} still collects votes: a new request must wait."));
-    }
     let StepCause::Message { from, message } = step.cause else { return None };
-    Some(match (step.ignore_reason()?, message) {
-        (reason::ALSO_IN_DOUBT, _) => format!("{me} is in doubt too: {me} cannot help {from}."),
-        (reason::ALREADY_DECIDED, _) => format!("{from}’s vote comes too late: {me} has decided already."),
-        (reason::ALREADY_ENDED | reason::ALREADY_ACKNOWLEDGED, _) => {
-            format!("{from} confirms the decision once more: {me} knows that already.")
+    Some(match (why, message) {
+        (reason::ALSO_IN_DOUBT, _) => Narration::new(
+            format!("{me} can’t answer {from}’s INQUIRE because it is in doubt too."),
+            "Participants that are in doubt stay blocked until they reach a process that knows the decision or \
+             hasn’t voted. This is why two-phase commit is called a blocking protocol.",
+        ),
+        (reason::NOT_DECIDED, Message::Inquire(_)) => Narration::new(
+            format!("{me} can’t answer {from}’s INQUIRE because it hasn’t decided yet."),
+            format!("{from} stays in doubt while the coordinator collects the remaining votes."),
+        ),
+        (_, Message::Vote { .. }) => {
+            Narration::routine(format!("{me} has already decided, so it ignores {from}’s VOTE."))
         }
-        (reason::NOT_DECIDED, Message::Inquire(_)) => {
-            format!("{me} has not decided yet: {from} must go on waiting.")
+        (_, Message::Ack(_)) => {
+            Narration::routine(format!("{me} ignores {from}’s ACK because it isn’t waiting for it."))
         }
-        (reason::NOT_DECIDED, _) => format!("{from} has aborted already, while {me} still collects votes."),
-        (reason::ALREADY_VOTED, _) => format!("{from}’s question comes a second time: {me} has voted already."),
+        (reason::ALREADY_VOTED, _) => {
+            Narration::routine(format!("{me} has already voted, so it ignores this PREPARE."))
+        }
         (reason::OUTCOME_KNOWN, _) => {
-            format!("{from} asks for a vote, but {me} knows the outcome already: nothing changes.")
+            Narration::routine(format!("{me} already knows the outcome, so it ignores PREPARE."))
         }
         _ => return None,
     })
