@@ -3,8 +3,10 @@
 use super::*;
 
 impl Appearance for Percolator {
-    const TAKEAWAY: &'static str = "One row decides for all, so anybody can finish what a crashed client has begun.";
+    const TAKEAWAY: &'static str =
+        "The primary row decides the outcome, so any client can clean up after one that crashed.";
     const NEXT: &'static str = "spanner-commit-wait";
+    const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
     fn role(&self) -> Role {
@@ -18,25 +20,16 @@ impl Appearance for Percolator {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
-    /// The committed balance, and as a dashed cell the uncommitted one.
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        Some(match self {
-            Self::Oracle(last_issued) => Holdings::result("last:", last_issued),
-            Self::Account(account) => {
-                let visible = HeldCell::new("", account.value_at(Timestamp::MAX));
-                let locked = account.lock.and_then(|start| account.data.get(&start));
-                Holdings::cells([visible].into_iter().chain(locked.map(|value| HeldCell::pending("", value))))
-            }
-            Self::Client(client) => match (client.phase, client.amount) {
-                (Phase::Idle, _) => Holdings::default(),
-                (_, 0) => Holdings::state("reads"),
-                (_, amount) => Holdings::state(format!("transfers {amount}")),
-            },
-        })
+    fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self, env)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -19,6 +19,7 @@ mod label;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use account::Account;

@@ -1,4 +1,4 @@
-//! What Percolator's transactions promise whoever has money on the accounts.
+//! What Percolator's transactions guarantee about the two accounts.
 
 use super::{Indication, OPENING_BALANCES, ORACLE, PRIMARY, Percolator, Phase, SECONDARY, Timestamp};
 use crate::sim::prelude::*;
@@ -43,22 +43,22 @@ pub fn all() -> &'static [Property<Percolator>] {
         &[
             Property::always(
                 "all or nothing",
-                "Whoever reads both accounts sees all of a transfer, or nothing of it.",
+                "A client that reads both accounts sees either all of a transfer or none of it.",
                 all_or_nothing,
             )
-            .with_label("no money comes or goes"),
+            .with_label("transfers are atomic"),
             Property::always(
                 "no transfer is lost",
-                "What a client was told is transferred is gone from the first account.",
+                "Every transfer that was reported as successful has been deducted from the first account.",
                 no_transfer_is_lost,
             )
             .with_label("no transfer is lost"),
             Property::eventually(
                 "every transaction ends",
-                "Each client gets an answer, whatever other clients have left behind.",
+                "Every client finishes its transaction, even if other clients have left locks behind.",
                 every_transaction_ends,
             )
-            .with_label("everybody gets an answer"),
+            .with_label("every transaction finishes"),
         ]
     }
 }
@@ -75,7 +75,7 @@ fn inconsistent_transfer(view: &Global<'_>) -> Option<(ProcessId, u32, u32)> {
 fn all_or_nothing(view: &Global<'_>) -> Option<Violation> {
     let ended = view.ghost().inconsistent_read.or(*view.ghost().inconsistent_refusal);
     let (process, primary, secondary) = ended.or_else(|| inconsistent_transfer(view))?;
-    let sentence = format!("{process} reads {primary} and {secondary}, which is not {} in all", total_balance());
+    let sentence = format!("{process} reads {primary} and {secondary}, which don’t add up to {}", total_balance());
     Some(Violation { process: Some(process), variable: "read", sentence })
 }
 
@@ -92,7 +92,10 @@ fn no_transfer_is_lost(view: &Global<'_>) -> Option<Violation> {
     };
     let pending = account.lock.filter(may_be_confirmed).and_then(|start| account.data.get(&start).copied());
     let remaining = pending.unwrap_or_else(|| account.value_at(Timestamp::MAX));
-    let sentence = format!("{transferred} of {} were transferred, but {remaining} are left", OPENING_BALANCES[0]);
+    let sentence = format!(
+        "{PRIMARY} started with {} and transferred {transferred}, but its balance is {remaining}",
+        OPENING_BALANCES[0]
+    );
     (transferred + remaining > OPENING_BALANCES[0]).then_some(Violation {
         process: Some(PRIMARY),
         variable: "write",
@@ -107,7 +110,7 @@ fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     match [ORACLE, PRIMARY, SECONDARY].into_iter().find(|server| !view.is_up(*server)) {
-        Some(server) => LivenessProgress::Blocked(format!("{id} cannot go on, because {server} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} is at its transaction")),
+        Some(server) => LivenessProgress::Blocked(format!("{id} can’t continue because {server} is down")),
+        None => LivenessProgress::NotYet(format!("{id} hasn’t finished its transaction")),
     }
 }

@@ -12,64 +12,71 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "transfer",
             title: "A transfer between two servers",
-            headline: "D moves 7 from B to C. At which moment does the transfer count?",
-            look: "When B exchanges its lock for a write. Before that anybody may undo it, and after that anybody can finish it. The \
-                   writing at C comes later, and decides nothing.",
+            headline: "D transfers 7 from B to C. At which moment does the transaction commit?",
+            look: "It commits when B replaces the primary lock with a write record. Before that, any client can roll \
+                   it back, and after that, any client can roll it forward. Committing the secondary, C, is only \
+                   cleanup.",
             ..transfer(plan(), 0, D, 7).shows(13..18, ENDS)
         },
         BuiltinScenario {
             id: "crash-after-commit",
-            title: "A client crashes halfway",
-            headline: "D's transfer is visible at B and not yet at C, and D is gone. E reads both: is money missing?",
-            look: "No. E finds D's lock at C and asks B, the primary. There the transfer has committed, so E finishes it at C. Nobody \
-                   needs D for that.",
+            title: "Rolling forward after a client crash",
+            headline: "D commits the primary, B, and crashes while C is still locked. Will E see only half of the \
+                       transfer?",
+            look: "No. E finds the secondary lock at C and checks the primary. The primary has a write record, so E \
+                   rolls the transaction forward at C without any help from D.",
             ..halfway(plan(), 115).shows(22..31, ENDS)
         },
         BuiltinScenario {
             id: "crash-before-commit",
-            title: "A client crashes with its locks",
-            headline: "D has locked both accounts, and crashes before its transfer counts. E reads: who removes the locks?",
-            look: "E, when it has waited long enough. The primary undoes the transfer, and from then on D could not commit any more, even if \
-                   it were only slow.",
+            title: "Rolling back after a client crash",
+            headline: "D locks both rows and crashes before it commits. Who removes the locks?",
+            look: "The next reader does. E times out and has the primary roll the transaction back. From then on, D \
+                   couldn’t commit even if it were only slow.",
             ..halfway(plan(), 95).shows(18..30, ENDS)
         },
         BuiltinScenario {
             id: "two-transfers",
-            title: "Two transfers at once",
-            headline: "D moves 7 and E moves 2, and both have read 10 at B: what will be left there?",
-            look: "1. E finds B locked or changed, begins again, and reads what D has left. Without that check E would write 8, and D's \
-                   transfer would be gone from B.",
+            title: "A write-write conflict",
+            headline: "D transfers 7 and E transfers 2, and both have read a balance of 10 at B. What will B’s final \
+                       balance be?",
+            look: "It will be 1. E’s prewrite fails twice, first because of D’s lock and then because of D’s newer \
+                   write. On its third try, E reads the balance that D left.",
             ..transfer(transfer(plan(), 0, D, 7), 4, E, 2).shows(14..60, ENDS)
         },
         BuiltinScenario {
             id: "slow-client",
-            title: "A client that was only slow",
-            headline: "E took D for crashed and has undone its transfer. Now D's COMMIT reaches B: what does B say?",
-            look: "No: D's lock is gone, and without it nothing can commit. D begins again, and its transfer counts then. To undo \
-                   a transfer at the primary is safe, whether its client is down or slow.",
+            title: "A slow client is rolled back",
+            headline: "E suspected that D had crashed and rolled back its transfer. What happens when D’s COMMIT \
+                       finally reaches B?",
+            look: "B rejects it because the primary lock is no longer there, so D retries. Rolling back at the \
+                   primary is safe whether the client has crashed or is only slow.",
             ..slow_client(plan()).shows(29..70, ENDS)
         },
         BuiltinScenario {
             id: "skip-primary",
-            title: "Undoing a lock without asking",
-            headline: "D's transfer counts already, and only C does not show it yet. E undoes the lock that it finds at C: what is there?",
-            look: "3 at B and 2 at C: 7 are gone. A lock in another row does not say whether its transaction has committed. With the rule \
-                   on, E asks the primary.",
+            title: "Rolling back without checking the primary",
+            headline: "D’s transfer has committed at the primary, but E rolls back the lock at C without checking. \
+                       What will E read?",
+            look: "E reads 3 and 2, so 7 has disappeared. A secondary lock doesn’t show whether its transaction \
+                   committed, which is why the correct algorithm checks the primary.",
             ..halfway(plan().variant("skip-primary"), 115).shows(22..28, HALF)
         },
         BuiltinScenario {
             id: "secondary-first",
-            title: "The wrong row first",
-            headline: "D's transfer is visible at C, and D crashes before B shows it. E asks the primary: what does it learn?",
-            look: "That the transfer never committed. So E undoes it at B, and reads 10 and 9: 7 have come from nowhere. With the rule on, \
-                   nothing is visible before the primary has it.",
+            title: "Committing the secondary first",
+            headline: "D commits the secondary, C, and crashes before it commits the primary. What will E read?",
+            look: "The primary is still locked, so E rolls it back and reads 10 and 9. That creates 7 out of nothing. \
+                   In the correct algorithm, no write is visible until the primary has committed.",
             ..halfway(plan().variant("secondary-first"), 115).shows(22..30, HALF)
         },
         BuiltinScenario {
             id: "no-conflict-check",
-            title: "Writing over a newer value",
-            headline: "E has read 10 at B, and D has moved 7 since. B lets E lock it all the same: what will B have?",
-            look: "8, as if D had not moved anything. With the rule on, B sees that it was written after E's start, and E begins again.",
+            title: "A lost update",
+            headline: "E read 10 at B before D transferred 7, but B accepts E’s prewrite anyway. What will B’s \
+                       balance be?",
+            look: "It will be 8, as if D’s withdrawal had never happened. With the conflict check, B finds a write \
+                   record newer than E’s start timestamp and makes E retry.",
             ..late_lock(plan().variant("no-conflict-check"))
                 .shows(25..36, ExpectedOutcome::Violates("no transfer is lost"))
         },

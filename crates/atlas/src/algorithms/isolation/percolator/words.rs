@@ -1,122 +1,293 @@
-//! Steps of Percolator's transactions in words, for somebody who watches a run.
+//! The narration of Percolator.
 
+use super::view::{COMMITTING_PRIMARY, COMMITTING_SECONDARY, PREWRITING, READING, RESOLVING};
 use super::*;
-use crate::algorithms::words::timer_duration;
+use crate::algorithms::words::receiver_names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Percolator>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match (step.after, step.before?) {
-        (Percolator::Oracle(last), _) => match step.cause {
-            StepCause::Message { .. } => {
-                Some(format!("{from} gets the next timestamp, {last}: greater than all before."))
-            }
-            _ => Some(format!("{} only gives timestamps: clients begin transactions.", step.me)),
+type Step<'a> = StepView<'a, Percolator>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    let (narration, client) = match (step.after, step.before) {
+        (Percolator::Oracle(_), None) if matches!(step.cause, StepCause::Start) => {
+            return Some(Narration::new(
+                format!("{me} is the timestamp oracle, and {PRIMARY} and {SECONDARY} each store one account."),
+                "Percolator has no central coordinator. Each client runs two-phase commit itself, and keeps the \
+                 state of its transaction in the rows.",
+            ));
+        }
+        (Percolator::Oracle(last), _) => {
+            let from = step.sender()?;
+            let narration = Narration::new(
+                format!("{me} replies to {from} with TIMESTAMP {last}."),
+                "The timestamp oracle hands out strictly increasing timestamps, which put all starts and commits in \
+                 one order.",
+            );
+            (narration, from)
+        }
+        (Percolator::Account(after), Some(Percolator::Account(before))) => {
+            (server(step, before, after)?, step.sender()?)
+        }
+        (Percolator::Client(after), Some(Percolator::Client(before))) => (client(step, before, after)?, me),
+        _ => return None,
+    };
+    Some(narration.scope(format!("{client}’s transaction")))
+}
+
+fn server(step: &Step<'_>, before: &Account, after: &Account) -> Option<Narration> {
+    let me = step.me;
+    let StepCause::Message { from, message } = step.cause else { return None };
+    Some(match *message {
+        Message::Get { start } if step.ran_line(label::LOCKED) => Narration::new(
+            format!("{me} answers {from}’s GET with LOCKED."),
+            format!(
+                "The lock belongs to a transaction that started at {}. As far as {me} knows, its commit timestamp \
+                 could be below {start}, which would put its write in {from}’s snapshot.",
+                before.lock?
+            ),
+        )
+        .compares(me, "lock", None),
+        Message::Get { start } => Narration::new(
+            format!("{me} answers {from}’s GET with VALUE {}.", before.value_at(start)),
+            format!(
+                "{me} finds the latest write record before {from}’s start timestamp, {start}, and returns the data \
+                 that it points to."
+            ),
+        ),
+        Message::Prewrite { start, value } => prewrite(step, before, from, start, value)?,
+        Message::Commit { start, .. } => commit(step, before, after, from, start),
+        Message::Resolve { by } => match after.commit_timestamp(by) {
+            Some(commit) => Narration::new(
+                format!("{me} answers {from}’s RESOLVE with STATUS committed."),
+                format!("The primary has a write record for that transaction, with commit timestamp {commit}."),
+            ),
+            None if before.lock == after.lock => Narration::new(
+                format!("{me} answers {from}’s RESOLVE with STATUS rolled back."),
+                "The primary has neither a lock nor a write record for that transaction, so it can never commit.",
+            ),
+            None => Narration::new(
+                format!("{me} receives {from}’s RESOLVE and rolls back the primary lock."),
+                format!(
+                    "The primary was still locked, so {me} treats the transaction as uncommitted. Without the lock, \
+                     its client can’t commit here, even if it was only slow."
+                ),
+            )
+            .key("Rolled back")
+            .caption("rolls back"),
         },
-        (Percolator::Account(after), Percolator::Account(before)) => tell_account(step, from, before, after),
-        (Percolator::Client(after), Percolator::Client(before)) => tell_client(step, from, before, after),
-        _ => None,
+        Message::Undo { .. } if before.lock == after.lock => {
+            Narration::routine(format!("{me} ignores {from}’s ROLLBACK because it has no such lock."))
+        }
+        Message::Undo { .. } => Narration::new(
+            format!("{me} receives {from}’s ROLLBACK and removes the lock and its data."),
+            format!(
+                "No write record pointed to that data, so the balance is still {}.",
+                after.value_at(Timestamp::MAX)
+            ),
+        )
+        .caption("rolls back"),
+        _ => return None,
+    })
+}
+
+fn prewrite(step: &Step<'_>, before: &Account, from: ProcessId, start: Timestamp, value: u32) -> Option<Narration> {
+    let (me, latest) = (step.me, *before.write.keys().next_back()?);
+    if step.ran_line(label::CONFLICT) {
+        let (cause, column, reason) = match before.lock {
+            Some(_) => ("is locked", "lock", "Only one transaction at a time can lock a row.".to_owned()),
+            None => (
+                "has changed",
+                "write",
+                format!("Another transaction committed at {latest}, after {from} started at {start}."),
+            ),
+        };
+        let narration = Narration::new(
+            format!("{me} rejects {from}’s PREWRITE because the row {cause}."),
+            format!("{reason} This is a write-write conflict, so {from} has to abort."),
+        );
+        return Some(narration.key("Conflict").caption("conflict").compares(me, column, None));
+    }
+    let reason = match me {
+        _ if latest >= start => format!(
+            "Another transaction committed at {latest}, after {from} started at {start}. {me} should reject this \
+             write, but its conflict check is disabled."
+        ),
+        PRIMARY => "This is the primary lock, which will decide the outcome of the whole transaction. Readers can’t \
+                    see the new data until a write record points to it."
+            .to_owned(),
+        _ => format!("This secondary lock points to the primary, {PRIMARY}, where any client can look up the outcome."),
+    };
+    let narration =
+        Narration::new(format!("{me} receives {from}’s PREWRITE, locks the row, and stores {value}."), reason);
+    Some(narration.caption("locks the row").key(if me == PRIMARY { "" } else { "Rows locked" }))
+}
+
+fn commit(step: &Step<'_>, before: &Account, after: &Account, from: ProcessId, start: Timestamp) -> Narration {
+    let me = step.me;
+    match me {
+        _ if step.ran_line(label::TOO_LATE) => Narration::new(
+            format!("{me} rejects {from}’s COMMIT because the lock is no longer there."),
+            format!(
+                "The transaction with start timestamp {start} was rolled back, and it can’t commit without its lock."
+            ),
+        )
+        .key("Commit rejected"),
+        _ if before.lock == after.lock => {
+            Narration::routine(format!("{me} has already applied the COMMIT that {from} sent."))
+        }
+        PRIMARY => Narration::new(
+            format!("{me} receives COMMIT and replaces the primary lock with a write record."),
+            format!(
+                "This is the commit point: the transfer has now happened. If {from} crashes and leaves a lock at \
+                 {SECONDARY}, the next reader can check the primary and roll the transaction forward."
+            ),
+        )
+        .key("Commit point")
+        .caption("commit point"),
+        _ => Narration::new(
+            format!("{me} receives COMMIT and replaces the secondary lock with a write record."),
+            format!(
+                "Readers can now see {} at {me}. This step doesn’t decide the outcome, because only the primary’s \
+                 write record does that.",
+                after.value_at(Timestamp::MAX)
+            ),
+        )
+        .caption("unlocks the row"),
     }
 }
 
-fn tell_account(step: &StepView<'_, Percolator>, from: ProcessId, before: &Account, after: &Account) -> Option<String> {
-    let me = step.me;
-    let StepCause::Message { message, .. } = &step.cause else {
-        return Some(format!("{me} has an account: only clients begin transactions."));
-    };
-    let balance = after.value_at(Timestamp::MAX);
-    Some(match message {
-        _ if step.ran_line(label::LOCKED) => {
-            format!("{me} is locked by somebody else, who may be about to change it: {from} must wait.")
+fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration> {
+    let (me, to) = (step.me, receiver_names(step));
+    Some(match step.cause {
+        StepCause::Message { from, message } if step.ignore_reason().is_some() => Narration::routine(match message {
+            Message::Reply { .. } => format!("{me} receives {from}’s REPLY, which it doesn’t need to wait for."),
+            _ => format!("{me} ignores a late message from {from}."),
+        }),
+        _ if step.ignore_reason().is_some() => return None,
+        StepCause::Request(request) => {
+            let task = match request {
+                Request::Transfer(amount) => format!("a transfer of {amount} from {PRIMARY} to {SECONDARY}"),
+                Request::Read => "reading both accounts".to_owned(),
+            };
+            Narration::new(
+                format!("{me} starts {task} and sends GET-TIMESTAMP to {to}."),
+                "Every transaction begins by getting a start timestamp from the timestamp oracle.",
+            )
+            .phase(READING)
         }
-        Message::Get { start } => {
-            format!("{from} began at time {start}, and {me} says what was there then: {}.", before.value_at(*start))
-        }
-        Message::Prewrite { value, .. } if step.ran_line(label::LOCK) => {
-            format!("{me} is locked for {from}, and has the new amount {value}, which nobody sees yet.")
-        }
-        Message::Prewrite { .. } if before.lock.is_some() => {
-            format!("{me} is locked by somebody else: {from} has to begin again.")
-        }
-        Message::Prewrite { .. } => format!("{me} has changed since {from} began: {from} has to begin again."),
-        Message::Commit { .. } if step.ran_line(label::TOO_LATE) => {
-            format!("{from} comes too late: somebody has undone its transaction.")
-        }
-        Message::Commit { .. } if before.lock == after.lock => format!("That change is visible at {me} already."),
-        Message::Commit { .. } if me == PRIMARY => {
-            format!("{me} shows {balance} and is free again: by this the transfer counts.")
-        }
-        Message::Commit { .. } => format!("{me} shows {balance}, and is free again."),
-        Message::Resolve { .. } if before.lock != after.lock => {
-            format!("That transfer does not count yet: {me} undoes it, and tells {from}.")
-        }
-        Message::Resolve { .. } => format!("{me} tells {from} what has become of that transfer."),
-        Message::Undo { .. } if step.ignore_reason().is_some() => {
-            format!("{me} has no such lock: there is nothing to undo.")
-        }
-        Message::Undo { .. } => format!("{me} gives up the lock, and keeps {balance}."),
-        _ => return None,
+        StepCause::Timer { .. } if after.blocked_by.is_none() => Narration::new(
+            format!("{me} times out and sends ROLLBACK to {SECONDARY} without checking the primary."),
+            "This is unsafe, because a secondary lock doesn’t show whether its transaction has committed.",
+        )
+        .phase(RESOLVING),
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} times out waiting for the lock and sends RESOLVE to {to}."),
+            format!("{me} suspects that the lock’s owner has crashed. Only the primary knows whether it committed."),
+        ),
+        StepCause::Message { from, message } => match *message {
+            Message::Timestamp { ts } if before.phase == Phase::Starting => Narration::new(
+                format!("{me} gets start timestamp {ts} and sends GET to {to}."),
+                "Under snapshot isolation, a transaction sees exactly the writes that committed before its start \
+                 timestamp.",
+            ),
+            Message::Timestamp { ts } => {
+                let (phase, reason) = match step.sent().next() {
+                    Some((SECONDARY, _)) => (
+                        COMMITTING_SECONDARY,
+                        "This client commits the secondary first, so part of the transfer becomes visible before the commit point.",
+                    ),
+                    _ => (
+                        COMMITTING_PRIMARY,
+                        "The primary commits first. Until this message arrives, another client can still roll the transaction back.",
+                    ),
+                };
+                Narration::new(format!("{me} gets commit timestamp {ts} and sends COMMIT to {to}."), reason)
+                    .phase(phase)
+            }
+            Message::Value { value, .. } => value_received(step, before, from, value),
+            Message::Locked { .. } => Narration::new(
+                format!("{me} receives LOCKED from {from} and waits."),
+                format!("The lock’s owner may still be running, so {me} gives it time to finish before cleaning up."),
+            )
+            .key("Read blocked"),
+            Message::Fate { commit: Some(_), .. } => Narration::new(
+                format!("{me} receives STATUS committed, so it sends COMMIT to {SECONDARY}."),
+                format!(
+                    "The primary has committed, so {me} rolls the transaction forward for its owner and reads again."
+                ),
+            )
+            .phase(RESOLVING)
+            .key("Roll forward")
+            .caption("rolls forward"),
+            Message::Fate { .. } => Narration::new(
+                format!("{me} receives STATUS rolled back, so it sends ROLLBACK to {SECONDARY}."),
+                format!("The primary didn’t commit, so {me} removes any secondary lock and reads again."),
+            )
+            .phase(RESOLVING),
+            Message::Reply { done, .. } => reply_received(step, before, from, done),
+            _ => return None,
+        },
+        StepCause::Start | StepCause::Recovery => return None,
     })
 }
 
-fn tell_client(step: &StepView<'_, Percolator>, from: ProcessId, before: &Client, after: &Client) -> Option<String> {
-    let me = step.me;
-    let outcome = step.indications().next();
-    Some(match (&step.cause, outcome) {
-        (StepCause::Request(_), _) if step.ignore_reason().is_some() => {
-            format!("{me} is at a transaction, and does one at a time.")
-        }
-        (StepCause::Request(Request::Transfer(amount)), _) => {
-            format!("{me} wants to move {amount} from {PRIMARY} to {SECONDARY}, and asks {ORACLE} for the time.")
-        }
-        (StepCause::Request(Request::Read), _) => {
-            format!("{me} wants to read both accounts, and asks {ORACLE} for the time.")
-        }
-        (StepCause::Timer { .. }, _) if step.sent().any(|(_, message)| matches!(message, Message::Undo { .. })) => {
-            format!("{me} has waited {} for the lock to go: {me} undoes it, and asks nobody.", timer_duration(step))
-        }
-        (StepCause::Timer { .. }, _) => {
+fn value_received(step: &Step<'_>, before: &Client, from: ProcessId, value: u32) -> Narration {
+    let (me, amount) = (step.me, before.amount);
+    match step.indications().next() {
+        Some(&Indication::Read(primary, secondary)) => Narration::new(
+            format!("{me} receives {from}’s VALUE and has now read {primary} and {secondary}."),
             format!(
-                "{me} has waited {} for the lock to go: {me} asks {PRIMARY} what became of it.",
-                timer_duration(step)
-            )
-        }
-        (_, Some(Indication::Aborted)) => format!("{from} says no: {me} undoes what it has done, and begins again."),
-        (_, Some(Indication::Refused)) => format!("There is too little money at {PRIMARY}: {me} changes nothing."),
-        (_, Some(Indication::Read(primary, secondary))) => {
-            format!("{me} has read {primary} and {secondary}, which is {} in all.", primary + secondary)
-        }
-        (_, Some(Indication::Transferred(_))) => {
-            format!("{from} shows the change, so the transfer counts: {me} has the other account follow.")
-        }
-        (StepCause::Message { message, .. }, None) => match message {
-            Message::Reply { done: true, .. } if step.ignore_reason().is_some() => {
-                format!("{from} shows that transfer too. It had counted before, so {me} did not wait for this.")
-            }
-            _ if step.ignore_reason().is_some() => format!("{from}’s answer comes late: {me} no longer waits for it."),
-            Message::Timestamp { ts } if before.phase == Phase::Starting => {
-                format!("{me} begins at time {ts}, and reads both accounts as they were then.")
-            }
-            Message::Timestamp { ts } => format!("{me} may commit at time {ts}, and asks to make the change visible."),
-            Message::Value { value, .. } if after.phase == Phase::Reading => {
-                format!("{from} has {value}: {me} waits for the other one.")
-            }
-            Message::Value { value, .. } => {
-                format!("{from} has {value}, so {me} knows both: {me} locks {PRIMARY} first.")
-            }
-            Message::Locked { .. } => format!("Somebody has locked {from}: {me} gives it some time."),
-            Message::Reply { .. } if before.phase == Phase::Locking(PRIMARY) => {
-                format!("{me} has locked {from}, and now locks {SECONDARY}.")
-            }
-            Message::Reply { .. } => {
-                format!("{me} has locked both accounts, and asks {ORACLE} for the time of the commit.")
-            }
-            Message::Fate { commit: Some(_), .. } => {
-                format!("That transfer counts: {me} finishes it at {SECONDARY}, and reads again.")
-            }
-            Message::Fate { .. } => format!("That transfer is undone: {me} clears {SECONDARY} too, and reads again."),
-            _ => return None,
-        },
-        _ => return None,
-    })
+                "The balances add up to {}. Any consistent snapshot adds up to {}, because transfers only move money.",
+                primary + secondary,
+                OPENING_BALANCES.iter().sum::<u32>()
+            ),
+        )
+        .key("Snapshot read")
+        .caption(format!("reads {primary}, {secondary}")),
+        Some(_) => Narration::new(
+            format!("{me} receives {from}’s VALUE and cancels the transfer."),
+            format!("{PRIMARY}’s balance is less than {amount}, so {me} writes nothing."),
+        ),
+        None if step.ran_line(label::PREWRITE) => Narration::new(
+            format!("{me} receives VALUE {value} from {from} and sends PREWRITE to {PRIMARY}."),
+            format!(
+                "{me} has read both balances. In the prewrite phase, it locks each row, starting with the primary."
+            ),
+        )
+        .phase(PREWRITING),
+        None => Narration::new(format!("{me} receives VALUE {value} from {from} and waits for the other balance."), ""),
+    }
+}
+
+fn reply_received(step: &Step<'_>, before: &Client, from: ProcessId, done: bool) -> Narration {
+    let (me, to) = (step.me, receiver_names(step));
+    match before.phase {
+        _ if !done => Narration::new(
+            format!("{me} receives a failed REPLY from {from}, so it aborts and retries."),
+            format!("{me} rolls back any lock that it may still hold and starts over with a new start timestamp."),
+        )
+        .phase(READING)
+        .caption("aborts"),
+        Phase::Locking(PRIMARY) => Narration::new(
+            format!("{me} receives {from}’s REPLY and sends PREWRITE to {to}."),
+            "The primary is locked, so the client can lock the secondary.",
+        ),
+        Phase::Locking(_) => Narration::new(
+            format!("{me} receives {from}’s REPLY and sends GET-TIMESTAMP to {to}."),
+            "Both rows are locked, so the prewrite phase is complete. The client now needs a commit timestamp.",
+        )
+        .phase(PREWRITING),
+        _ if from == PRIMARY => Narration::new(
+            format!("{me} receives {from}’s REPLY, reports success, and sends COMMIT to {to}."),
+            format!(
+                "The transfer committed when {from} wrote its write record, so {me} doesn’t wait for the secondary."
+            ),
+        )
+        .phase(COMMITTING_SECONDARY),
+        _ => Narration::new(
+            format!("{me} receives {from}’s REPLY, reports success, and sends COMMIT to {to}."),
+            "This is too early, because another client can still roll back the primary lock.",
+        )
+        .phase(COMMITTING_PRIMARY),
+    }
 }
