@@ -4,8 +4,57 @@ use super::versions::{clock_value, display_value};
 use super::*;
 
 impl Appearance for Dynamo {
-    const TAKEAWAY: &'static str = "A read surely meets the last write only if the copies that they use must overlap.";
+    const TAKEAWAY: &'static str =
+        "With R + W > N, every read quorum overlaps the quorum of the last successful write.";
     const NEXT: &'static str = "merkle-anti-entropy";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("store").note("value [vector clock]").versions(),
+            StateColumn::new("hints").note("for other nodes"),
+            StateColumn::new("answered").shown_as("Replies").note("to the coordinator").counts(&["VERSIONS", "ACK"]),
+            StateColumn::new("context").shown_as("Last read").note("value [context]"),
+        ])
+        .messages(&[
+            MessageLabel::new("PUT", "{value} · context {context}").phase(words::WRITING),
+            MessageLabel::new("GET", "").phase(words::READING).like("PUT"),
+            MessageLabel::new("REPLY", "{versions}").reply().like("PUT"),
+            MessageLabel::new("FAILURE", "").reply().like("PUT"),
+            MessageLabel::new("WRITE", "{versions} · for {hint}"),
+            MessageLabel::new("ACK", "").reply(),
+            MessageLabel::new("READ", "").phase(words::READING),
+            MessageLabel::new("VERSIONS", "{versions}").reply(),
+            MessageLabel::new("HANDOFF", "{versions}").phase(words::HANDOFF),
+        ])
+        .phases(&[
+            &[words::READING, words::AWAITING_REPLIES, words::REPAIRING],
+            &[words::WRITING, words::AWAITING_ACKS, words::HANDOFF],
+            &[words::COLLECTING],
+        ])
+        .parameters(&[("replicas", "N"), ("read-quorum", "R"), ("write-quorum", "W")])
+        .meanings(&[
+            ("store", "this replica’s versions"),
+            ("hints", "versions kept for other replicas"),
+            ("context", "the vector clock of the client’s last read"),
+            ("n", "the number of writes it has coordinated"),
+            ("answered", "the nodes that have replied"),
+            ("versions", "values with their vector clocks"),
+            ("value", "the value to write"),
+            ("hint", "the replica that this write is meant for"),
+            ("operation", "the coordinator’s number for the operation"),
+            ("request", "the client’s number for the request"),
+        ])
+        .scenarios(&[
+            ScenarioView::of(&["figure-3"]).starts_at(15),
+            ScenarioView::of(&[
+                "new-then-old",
+                "delete",
+                "missed-delete",
+                "delete-beside-write",
+                "away-too-long",
+                "no-tombstone",
+            ])
+            .starts_at(10),
+        ]);
     const CHARTED: &'static [&'static str] = &["siblings"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver, IndicationKind::Abort];
 
@@ -24,12 +73,55 @@ impl Appearance for Dynamo {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+        let context = clock_value(&self.context).to_string();
+        let last_read = self.last_read.as_ref().map(Siblings::values);
+        let row = match self.is_replica {
+            true if self.stable.last_number > 0 => StateRow::new("coordinator").note("and replica"),
+            true => StateRow::new("replica"),
+            false if options.sloppy => StateRow::new("fallback node"),
+            false => {
+                let row = StateRow::new("client").pair("last read", StateCell::or_none(last_read));
+                return row.pair("context", StateCell::value(context));
+            }
+        };
+        let store = StateCell::versions(self.stable.store.iter().rev().map(version_item));
+        let hints = self.stable.hints.iter().flat_map(|(replica, hint)| {
+            hint.versions.iter().map(move |version| version_item(version).note(format!("for {replica}")))
+        });
+        let replies = self.operations.values().next_back().map(|operation| {
+            let subject = if operation.task == Task::Get { "read" } else { "write" };
+            StateCell::quorum(operation.answers.keys(), (operation.quorum_size, operation.replica_count), subject)
+        });
+        row.cell("store", self.is_replica.then_some(store))
+            .cell("hints", (!self.is_replica).then(|| StateCell::versions(hints)))
+            .cell("answered", replies)
+            .cell("context", last_read.map(|values| StateCell::noted(values, context)))
     }
 
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(env.process_count)))
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let shown = |(name, value): (&'static str, Value)| match value {
+            Value::Nothing => None,
+            Value::List(versions) => Some((name, Value::text(StateCell::list(versions).to_string()))),
+            value => Some((name, value)),
+        };
+        crate::sim::Message::fields(message).into_iter().filter_map(shown).collect()
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        let replicas = replica_count(settings);
+        let note = if read_quorum(settings) + write_quorum(settings) <= replicas {
+            "R + W ≤ N, so a read can miss a write."
+        } else if settings.number("sloppy") == 1 && settings.processes() > replicas {
+            "R + W > N, but the quorums are sloppy."
+        } else {
+            "R + W > N, so the quorums overlap."
+        };
+        Some(note.to_owned())
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -68,6 +160,10 @@ impl Appearance for Dynamo {
     fn chart_values(&self) -> Vec<u32> {
         vec![self.stable.store.iter().len() as u32]
     }
+}
+
+fn version_item(version: &Version) -> CellItem {
+    CellItem::new(display_value(&version.value)).note(clock_value(&version.clock()).to_string())
 }
 
 /// Text of a version's cell: its value, or a cross for a tombstone.

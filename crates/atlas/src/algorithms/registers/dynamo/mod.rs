@@ -49,6 +49,12 @@ pub struct Dynamo {
     /// A copy of the option for the observer, which can't read the options.
     #[variable(skip)]
     has_version_3_rules: Unhashed<bool>,
+    /// For the state table: what its client's last read returned.
+    #[variable(skip)]
+    last_read: Unhashed<Option<Siblings>>,
+    /// For the narration: the number of each coordinator's last READ. A WRITE with that number is a read repair.
+    #[variable(skip)]
+    answered_reads: Unhashed<Map<ProcessId, u32>>,
 }
 
 /// Stable storage.
@@ -185,6 +191,8 @@ impl Algorithm for Dynamo {
             operations: Map::new(),
             is_replica: ctx.me().0 < ctx.options().replicas,
             has_version_3_rules: Unhashed(ctx.options().has_version_3_rules),
+            last_read: Unhashed(None),
+            answered_reads: Unhashed(Map::new()),
         }
     }
 
@@ -207,6 +215,7 @@ impl Algorithm for Dynamo {
             Message::Failure { request } => self.upon_failure(request, ctx),
             Message::Read { operation } => {
                 ctx.step(label::READ);
+                self.answered_reads.insert(from, operation);
                 ctx.send(from, Message::Versions { operation, versions: self.known_versions(ctx) });
             }
             Message::Versions { operation, versions } => self.upon_answer(from, operation, versions, ctx),
@@ -326,6 +335,7 @@ impl Dynamo {
         match pending.request {
             Request::Read => {
                 self.context = versions.context(ctx.count());
+                *self.last_read = Some(versions.clone());
                 ctx.indicate(Indication::Returns { versions, number });
             }
             Request::Write(_) | Request::Delete => {

@@ -117,32 +117,32 @@ pub fn all() -> &'static [Property<Dynamo>] {
         &[
             Property::always(
                 "no write is lost",
-                "A write that has ended is kept until a client that has read it writes again, or deletes it.",
+                "A successful write is kept until a client that has read it overwrites or deletes it.",
                 no_write_is_lost,
-            ).with_label("only readers may replace a value"),
+            ).with_label("no successful write is lost"),
             Property::always(
                 "fresh reads",
-                "A read returns every write that had ended before it began, or what has replaced it, if R + W > N and \
-                 nobody stands in for a replica.",
+                "If R + W > N and quorums aren't sloppy, a read returns every write that completed before it began, \
+                 or a version that replaces it.",
                 fresh_reads,
-            ).with_label("a read misses no finished write"),
+            ).with_label("reads see all completed writes"),
             Property::eventually(
                 "every operation ends",
-                "Each client gets a reply, or is told that too few have answered.",
+                "Each client gets either a result or a failure.",
                 every_operation_ends,
-            ).with_label("everybody gets an answer")
+            ).with_label("every operation finishes")
             .within(|view, delay| u64::from(view.options().replicas) * view.options().reply_timeout() + 2 * delay),
             Property::eventually(
                 "replicas converge",
                 "All replicas hold the same versions, once hints have been handed off and reads have repaired the rest.",
                 replicas_converge,
-            ).with_label("in the end all copies are equal"),
+            ).with_label("the replicas converge"),
             Property::always(
                 "deleted stays deleted",
-                "No read that begins after a delete has ended returns what was deleted, if quorums meet and tombstones are \
-                 kept long enough.",
+                "A read that begins after a delete has completed never returns the deleted value, provided that \
+                 quorums overlap and tombstones are kept long enough.",
                 deleted_stays_deleted,
-            ).with_label("what is deleted stays deleted"),
+            ).with_label("deleted values stay deleted"),
         ]
     }
 }
@@ -164,27 +164,27 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
     kept.extend(ghost.collected.iter().copied());
     let (dot, value) = ghost.written.iter().find(|(dot, _)| !kept.iter().any(|kept| ghost.covers(*kept, **dot)))?;
     let value = value_text(*value);
-    let sentence = format!("{value} was written and is kept nowhere, and nobody who wrote since had read it");
+    let sentence = format!("the write of {value} is lost, even though no later writer had read it");
     Some(Violation { process: Some(dot.replica), variable: "store", sentence })
 }
 
 fn fresh_reads(view: &Global<'_>) -> Option<Violation> {
     let (client, dot) = view.ghost().stale_read?;
     let value = value_text(view.ghost().written.get(&dot).copied().unwrap_or_default());
-    let sentence = format!("{client} has read neither {value}, which was written before, nor what has replaced it");
+    let sentence = format!("{client} has read neither {value}, which was already written, nor a newer version");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
 
 fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
     let (client, value) = (*view.ghost().resurrected)?;
-    let sentence = format!("{client} has read {value}, which was deleted before");
+    let sentence = format!("{client} has read {value}, even though it had been deleted");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
 
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, process)| process.pending_request.is_some()) {
         None => LivenessProgress::Reached,
-        Some((id, _)) => LivenessProgress::NotYet(format!("{id}'s client still waits")),
+        Some((id, _)) => LivenessProgress::NotYet(format!("{id}'s client is still waiting")),
     }
 }
 
@@ -201,10 +201,10 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     if view.live().any(|(_, process)| !process.operations.is_empty()) {
-        return LivenessProgress::NotYet("an operation is under way".to_owned());
+        return LivenessProgress::NotYet("an operation is in progress".to_owned());
     }
     if !view.is_up(replica) {
-        return LivenessProgress::Blocked(format!("{replica} is crashed, and has missed something"));
+        return LivenessProgress::Blocked(format!("{replica} is down and has missed a write"));
     }
     let has_rival = |version: &&Version| store.iter().any(|known| known.dot == version.dot && known != *version);
     if let Some(Version { dot, .. }) = merged.iter().find(has_rival) {
@@ -218,9 +218,9 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let mut stand_ins = missing.filter_map(|version| view.ghost().hints.get(&(replica, version.dot)));
     match stand_ins.next() {
         Some(stand_in) if view.is_up(*stand_in) => {
-            LivenessProgress::NotYet(format!("{replica} has not got what {stand_in} took in its place"))
+            LivenessProgress::NotYet(format!("{replica} hasn't received the hint that {stand_in} holds for it"))
         }
-        Some(stand_in) => LivenessProgress::Blocked(format!("{stand_in}, which has a hint for {replica}, is crashed")),
-        None => LivenessProgress::Blocked(format!("{replica} has missed something, and no read has found that out")),
+        Some(stand_in) => LivenessProgress::Blocked(format!("{stand_in}, which has a hint for {replica}, is down")),
+        None => LivenessProgress::Blocked(format!("{replica} has missed a write, and no read has repaired it")),
     }
 }

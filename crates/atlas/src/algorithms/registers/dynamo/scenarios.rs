@@ -15,50 +15,58 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "figure-3",
-            title: "Versions of one object",
-            headline: "B and C both change version 2, and neither knows of the other: what does A read then?",
-            look: "Both 3 and 4: neither clock is greater, so the two are siblings. A has seen both when it writes 5, and \
-                   5 replaces them. This is figure 3 of the paper, with A, B and C for Sx, Sy and Sz.",
+            title: "Concurrent writes create siblings",
+            headline: "B and C both read 2. Then B writes 3 while C concurrently writes 4. What does A read next?",
+            look: "Neither vector clock dominates the other, so the replicas keep 3 and 4 as siblings. A reads both \
+                   before it writes 5, so 5 replaces them. This is Figure 3 of the Dynamo paper, with A, B, and C in \
+                   place of Sx, Sy, and Sz.",
             ..figure_3().shows(32..46, BOTH)
         },
         BuiltinScenario {
             id: "read-repair",
-            title: "A replica misses a write",
-            headline: "C was down while D wrote 7, and has come back: who will tell it?",
-            look: "The next read. Two answers are enough for D's reply, but the coordinator also looks at the third, finds \
-                   that C has less, and sends it what it missed.",
+            title: "Read repair",
+            headline: "C is down while D writes 7. After C recovers, D reads the key. How does C get the value it \
+                   missed?",
+            look: "The coordinator answers D after R = 2 replies, but it also checks the third one. C’s reply is \
+                   empty, so the coordinator sends it the latest version.",
             ..read_repair().shows(10..19, BOTH)
         },
         BuiltinScenario {
             id: "two-clients",
-            title: "Two clients and one coordinator",
-            headline: "D and E write through A, and neither has read what the other wrote: which value stays?",
-            look: "Both. Each write has a number of its own, its dot, and a context: what its client had read. E's context \
-                   is empty, so 2 replaces nothing. Then D reads both, and its 3 replaces them.",
+            title: "Two clients, one coordinator",
+            headline: "D writes 1 and E writes 2, both through A. Neither client has read the other’s value. Which \
+                   value survives?",
+            look: "Each write has a unique ID, called a dot, and a context that records what its client had read. E’s \
+                   context is empty, so 2 replaces nothing. D then reads both siblings, so its write of 3 replaces \
+                   them.",
             ..two_clients(Plan::new(&CARD)).shows(15..29, BOTH)
         },
         BuiltinScenario {
             id: "hinted-handoff",
-            title: "A node stands in",
-            headline: "B does not answer, and D takes the write in its place: what happens when B is back?",
-            look: "D has kept the version with a hint that it is for B. It tries to hand it off again and again, and \
-                   deletes it when B has acknowledged it. No client has to read for that.",
+            title: "Hinted handoff",
+            headline: "A writes 7 while B is down, so the fallback node D accepts the write in B’s place. How does B \
+                   get 7 after it recovers?",
+            look: "D stores the version with a hint that it belongs to B. It retries the HANDOFF until B acknowledges \
+                   it, and only then deletes the hint. Unlike read repair, hinted handoff doesn’t need a client to \
+                   read the key.",
             ..hinted_handoff(Plan::new(&CARD)).shows(7..15, BOTH)
         },
         BuiltinScenario {
             id: "failed-write",
-            title: "A write that failed",
-            headline: "A was told that writing 8 has failed, because B and C were cut off: what does C read afterwards?",
-            look: "8. A has stored it before it asked the others, and nothing is undone. A failure says that too few have \
-                   answered, not that the value is nowhere.",
+            title: "Failed writes aren’t rolled back",
+            headline: "A is cut off from B and C, so its write of 8 fails to reach a quorum. What does C read after \
+                   the partition heals?",
+            look: "A stores 8 before it contacts the other replicas, and it never rolls the write back. Failure only \
+                   means that fewer than W nodes acknowledged the write in time.",
             ..failed_write().shows(4..12, BOTH)
         },
         BuiltinScenario {
             id: "first-replica-down",
-            title: "The first replica is down",
-            headline: "D's client writes through A, and A is down: what does D do?",
-            look: "It waits for a while and asks the next replica, B. Any replica can coordinate, because none of them is \
-                   the leader.",
+            title: "The coordinator is down",
+            headline: "D sends its write of 6 to A, the first node in the preference list, but A is down. How does D \
+                   complete its write?",
+            look: "D times out and tries B, the next node in the preference list. There is no leader, so no election \
+                   is needed.",
             ..Plan::new(&CARD)
                 .at(0)
                 .crash(A)
@@ -69,24 +77,26 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "too-few",
             title: "All replicas are down",
-            headline: "E writes while A, B and C are down: how long will it wait?",
-            look: "Until it has asked each of the three in vain. Then it gives up.",
+            headline: "E tries to write 6, but all three replicas are down. How long does E keep trying?",
+            look: "E tries each replica in the preference list as its coordinator, and reports a failure after the \
+                   third timeout.",
             ..too_few().shows(5..11, ExpectedOutcome::Holds { reached: &[ENDS] })
         },
         BuiltinScenario {
             id: "new-then-old",
-            title: "Reads beside a slow write",
-            headline: "A is writing 5 over 4. B has read 5 already: what does C read after that?",
-            look: "4. R + W > N says that a read meets every write that has ended, and this one has not. So \
-                   the object is no atomic register, although all quorums meet.",
+            title: "Quorums aren’t linearizable",
+            headline: "A’s write of 5 over 4 is still in progress. B reads 5, and then C starts a read. What does C \
+                   read?",
+            look: "R + W > N only guarantees that a read sees every completed write, and A’s write hasn’t completed. \
+                   C reads 4 after B has read 5, so overlapping quorums alone don’t make the store linearizable.",
             ..new_then_old().shows(20..40, BOTH)
         },
         BuiltinScenario {
             id: "read-one-write-one",
-            title: "Quorums of one",
-            headline: "With R = W = 1 A's write ends at once: what does C read right after it?",
-            look: "Nothing yet. One replica has the value and another one is asked: R + W = 2 is not more than 3. Whoever \
-                   chooses such numbers gets fast answers, and sometimes old values.",
+            title: "Stale read with R = W = 1",
+            headline: "With R = W = 1, A writes 5, and C reads right after the write succeeds. What does C read?",
+            look: "Only A has the value, and C consults only its own store. R + W > N doesn’t hold, so operations are \
+                   fast but reads can be stale.",
             ..quorums_of_one()
                 .at(0)
                 .request(A, Write(5))
@@ -96,72 +106,82 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "sloppy-partition",
-            title: "Stand-ins on one side of a partition",
-            headline: "A, D and E are cut off from B and C. A's write of 9 succeeds: what does B read?",
-            look: "Nothing. D and E stood in for B and C, so W = 2 was met on one side, and R = 2 is met on the other. \
-                   Sloppy quorums need not meet, although R + W > N. After the partition the hints reach B and C.",
+            title: "Sloppy quorum in a partition",
+            headline: "A, D, and E are cut off from B and C. A writes 9, using D and E as fallback nodes. Then B \
+                   reads. What does B read?",
+            look: "The write reaches W = 2 on one side of the partition, and the read reaches R = 2 on the other. \
+                   Sloppy quorums don’t have to overlap, even when R + W > N. After the partition heals, hinted \
+                   handoff delivers 9 to B and C.",
             ..sloppy_partition().shows(8..23, ExpectedOutcome::Unpromised("fresh reads"))
         },
         BuiltinScenario {
             id: "compare-clocks",
-            title: "Comparing vector clocks alone",
-            headline: "A numbers D's write [A:1] and E's [A:2], and E had read nothing: what will be left?",
-            look: "Only 2: its clock is greater, as if E had known 1. With the rule on, the dot of 1 is not in E's empty \
-                   context, and both stay.",
+            title: "Lost write with plain vector clocks",
+            headline: "In this run, a higher vector clock always wins. D writes 1, and then E writes 2 without \
+                   reading first. What does D read next?",
+            look: "A gives the writes the clocks [A:1] and [A:2], so it looks as if E had seen 1. The correct rule \
+                   checks E’s context, which is empty, and keeps both values as siblings.",
             ..two_clients(Plan::new(&CARD).variant("compare-clocks")).shows(9..24, LOST)
         },
         BuiltinScenario {
             id: "new-version-alone",
-            title: "Sending the new version alone",
-            headline: "B missed A's first write and got the second: what does a client at B know after reading?",
-            look: "It was told 2 alone, but the clock [A:2] also stands for version 1. So 3 replaces 1, which nobody has \
-                   read. With the rule on, 1 would have come along with 2.",
+            title: "Replicating without the siblings",
+            headline: "In this run, WRITE carries only the new version. B misses 1, reads 2, and then writes 3. What \
+                   happens to 1?",
+            look: "B receives only 2, but its clock [A:2] also covers the write of 1. So 3 replaces a value that no \
+                   client has read. Normally the WRITE would have carried 1 along with 2.",
             ..missed_sibling().variant("new-version-alone").shows(20..25, LOST)
         },
         BuiltinScenario {
             id: "forget-hint",
-            title: "A hint that is sent once",
-            headline: "D hands off B's version while B is still down, and deletes it: who will tell B?",
-            look: "Nobody, until some client reads. With the rule on, D keeps the hint until B has acknowledged it.",
+            title: "Deleting a hint too early",
+            headline: "D holds 7 as a hint for B, which is down. In this run, D deletes the hint as soon as it sends \
+                   HANDOFF. Does B get 7 after it recovers?",
+            look: "The HANDOFF is lost, and D has nothing left to retry with. B stays stale until a read repairs it. \
+                   Normally D keeps the hint until B acknowledges it.",
             ..hinted_handoff(Plan::new(&CARD).variant("forget-hint")).shows(9..13, ExpectedOutcome::Violates(CONVERGE))
         },
         BuiltinScenario {
             id: "delete",
-            title: "A delete and its tombstone",
-            headline: "A deletes 7, and all replicas hear of it: what do they keep?",
-            look: "A tombstone: a version without a value, which replaces 7. Each drops it when the grace period of 80 ms is \
-                   over. That does no harm here, because no replica has 7 any more.",
+            title: "Deleting with a tombstone",
+            headline: "A writes 7, reads it, and deletes it. The delete reaches every replica. What do the replicas \
+                   store after the delete?",
+            look: "The delete writes a tombstone, a version without a value, which replaces 7. Each replica drops it \
+                   after a grace period of 80 ms. That is safe in this run because no replica still has 7.",
             ..seven_is_read().set("grace", 80).at(ms(60)).request(A, Delete).shows(11..19, BOTH)
         },
         BuiltinScenario {
             id: "missed-delete",
-            title: "A replica misses a delete",
-            headline: "C was down while A deleted 7, and comes back with its 7: what does C read?",
-            look: "Nothing. A answers with its tombstone, whose context says that it replaces 7. Read repair then gives C the \
-                   tombstone too.",
+            title: "Read repair spreads a tombstone",
+            headline: "C is down while A deletes 7. Then C recovers with 7 still on its disk and starts a read. What \
+                   does C read?",
+            look: "A replies with its tombstone, whose context covers 7. Read repair then gives C the tombstone too.",
             ..missed_delete().shows(17..23, BOTH)
         },
         BuiltinScenario {
             id: "delete-beside-write",
-            title: "A delete beside a write",
-            headline: "A deletes 7 while B writes 8, and neither knows of the other: what does C read?",
-            look: "8. A tombstone replaces only what its client had read, so it stays beside 8 as a sibling.",
+            title: "Concurrent delete and write",
+            headline: "A deletes 7 while B concurrently writes 8. Then C reads. What does C read?",
+            look: "A hadn’t read 8, so its tombstone doesn’t replace it. The replicas keep the tombstone and 8 as \
+                   siblings.",
             ..delete_beside_write().shows(12..26, BOTH)
         },
         BuiltinScenario {
             id: "away-too-long",
-            title: "Away for longer than the grace period",
-            headline: "C has missed the delete of 7, and comes back when the tombstones are gone: what does C read?",
-            look: "7: the resurrected row. A and B look as if they had missed a write, and read repair gives them 7 again. A \
-                   replica that was away for longer than the grace period must not come back with its old data.",
+            title: "Deleted data comes back",
+            headline: "C is down while A deletes 7, and it stays down for longer than the 80 ms grace period. What \
+                   does C read after it recovers?",
+            look: "Without their tombstones, A and B look as if they had missed a write, so read repair resurrects 7. \
+                   Any replica that was down for longer than the grace period must not rejoin with its old data.",
             ..missed_delete().set("grace", 80).shows(19..29, ExpectedOutcome::Unpromised(STAYS_DELETED))
         },
         BuiltinScenario {
             id: "no-tombstone",
             title: "Deleting without a tombstone",
-            headline: "A and B have removed 7 without a trace while C was down: what does C read when it is back?",
-            look: "7, and read repair copies it to A and B: nobody can tell a delete from a missed write. With the rule on, \
-                   their tombstone replaces C's 7.",
+            headline: "In this run, a delete leaves no tombstone. C is down while A deletes 7, and then it recovers. \
+                   What does C read?",
+            look: "Without a tombstone, a delete looks exactly like a missed write. Normally the tombstone at A and B \
+                   would replace C’s 7.",
             ..missed_delete().variant("no-tombstone").shows(17..27, ExpectedOutcome::Violates(STAYS_DELETED))
         },
     ]

@@ -1,48 +1,48 @@
-//! Steps of Dynamo’s object in words, for somebody who watches a run.
+//! The narration of Dynamo’s steps.
 
-use super::versions::TOMBSTONE;
+use super::versions::{TOMBSTONE, clock_value};
 use super::*;
-use crate::algorithms::words::{join_with_and, names, timer_duration};
+use crate::algorithms::words::{join_with_and, names};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Dynamo>) -> Option<String> {
+pub const READING: &str = "Ask the replicas";
+pub const AWAITING_REPLIES: &str = "Wait for R replies";
+pub const REPAIRING: &str = "Read repair";
+pub const WRITING: &str = "Write to the replicas";
+pub const AWAITING_ACKS: &str = "Wait for W acks";
+pub const HANDOFF: &str = "Hinted handoff";
+pub const COLLECTING: &str = "Drop tombstones";
+
+type Step<'a> = StepView<'a, Dynamo>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
-    let from = step.sender().unwrap_or(me);
-    if let Some(sentence) = tell_delete(step) {
-        return Some(sentence);
-    }
-    if let Some(reason) = step.ignore_reason() {
-        step.sender()?;
-        return match reason {
-            reason::OPERATION_OVER => Some(format!("{from}’s answer comes late: nobody waits for it any more.")),
-            reason::CLIENT_NOT_WAITING => Some(format!("{from}’s answer comes late: {me} no longer waits for it.")),
-            _ => None,
-        };
-    }
-    Some(match &step.cause {
-        StepCause::Recovery => format!("{me} is back with the versions that were on its disk."),
-        StepCause::Timer { timer, .. } => tell_timer(step, *timer)?,
-        _ if step.ran_line(label::PUT) => tell_put(step)?,
-        _ if step.ran_line(label::GET) && step.ran_line(label::REPLY) => {
-            format!("One copy is enough here: {me} reads {} from its own.", result_text(step)?)
+    let narration = match &step.cause {
+        StepCause::Start => Narration::new(
+            format!("{me} starts with no versions of the key."),
+            "The first N nodes in the key’s preference list are its replicas. There is no leader, so any replica can be the coordinator of a read or a write.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and reloads its data from disk."),
+            format!(
+                "Versions and hints on disk survive a crash, but {me} doesn’t know about any write that it missed while it was down."
+            ),
+        ),
+        StepCause::Timer { timer, .. } => timeout(step, *timer)?,
+        _ if step.ran_line(label::PUT) => put(step)?,
+        _ if step.ran_line(label::GET) => get(step),
+        StepCause::Request(request) => forward(step, *request)?,
+        StepCause::Message { from, message } if step.ignore_reason().is_some() => {
+            let name = match message {
+                Message::Ack { .. } => "ACK",
+                Message::Versions { .. } => "VERSIONS",
+                Message::Failure { .. } => "FAILURE",
+                _ => "REPLY",
+            };
+            Narration::routine(format!("{me} receives {from}’s {name}, but it isn’t waiting for one."))
         }
-        _ if step.ran_line(label::GET) && from == me => {
-            format!("{me} wants to read: {me} asks the other copies for their versions.")
-        }
-        _ if step.ran_line(label::GET) => {
-            format!("{from} wants to read: {me} asks the other copies for their versions.")
-        }
-        StepCause::Request(request) => {
-            let to = step.sent().next()?.0;
-            match request {
-                Request::Delete => format!("{me} wants to delete what it has read, but has no copy: {me} asks {to}."),
-                Request::Read => format!("{me} wants to read, but has no copy: {me} asks {to}."),
-                Request::Write(value) => format!("{me} wants to write {value}, but has no copy: {me} asks {to}."),
-            }
-        }
-        StepCause::Message { message, .. } => tell_message(step, from, message)?,
-        StepCause::Start => return None,
-    })
+        StepCause::Message { from, message } => receive(step, *from, message)?,
+    };
+    Some(with_outcome(step, narration))
 }
 
 /// A version’s value inside a sentence.
@@ -50,233 +50,373 @@ pub(super) fn value_text(value: u32) -> String {
     if value == TOMBSTONE { "a tombstone".to_owned() } else { value.to_string() }
 }
 
-/// Sentence for a step in which a tombstone is made, stored, read or dropped; none for other steps.
-fn tell_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
-    let (me, store_before, store_after) = (step.me, &step.before?.stable.store, &step.after.stable.store);
-    let (old_values, remaining) = (store_before.values(), store_after.without_tombstones());
-    let stores = step.ran_line(label::PUT) || step.ran_line(label::STORE);
-    Some(match &step.cause {
-        StepCause::Timer { timer: Timer::GraceOver, .. } if step.ran_line(label::COLLECT) => {
-            format!("The grace period is over: {me} drops the tombstone, and knows of no delete any more.")
-        }
-        StepCause::Timer { timer: Timer::GraceOver, .. } => {
-            format!("The grace period is over, but a write has replaced {me}’s tombstone already.")
-        }
-        _ if stores && (step.ran_line(label::TOMBSTONE) || step.ran_line(label::COLLECT)) => match remaining.is_empty()
-        {
-            false => {
-                format!("A delete removes only what its client had read: {me} still keeps {}.", remaining.values())
-            }
-            true if store_before.without_tombstones().is_empty() => {
-                format!("{me} takes the delete, but has no value to remove.")
-            }
-            true if step.ran_line(label::COLLECT) => {
-                format!("{me} deletes {old_values}, and keeps nothing that tells of the delete.")
-            }
-            true if step.ran_line(label::PUT)
-                && !step.sent().any(|(_, message)| matches!(message, Message::Write { .. })) =>
-            {
-                format!("{me} stores a tombstone (×) for {old_values}, and one copy is enough here.")
-            }
-            true if step.ran_line(label::PUT) => {
-                format!("To delete {old_values}, {me} stores a tombstone (×) and sends it to the other copies.")
-            }
-            true => format!("The tombstone is newer than {old_values}: {me} keeps it instead, and confirms."),
-        },
-        _ => {
-            return step.indications().find_map(|indication| match indication {
-                Indication::Written { version, .. } if version.is_tombstone() => {
-                    Some(format!("Enough copies have confirmed: {me}’s delete is done."))
-                }
-                Indication::Returns { versions, .. } if !versions.tombstones().is_empty() => Some(format!(
-                    "The answers have a tombstone, which hides what was deleted: {me} reads {}.",
-                    versions.values()
-                )),
-                _ => None,
-            });
-        }
-    })
+fn values_text<'a>(versions: impl IntoIterator<Item = &'a Version>) -> String {
+    let values: Vec<String> = versions.into_iter().map(|version| value_text(version.value)).collect();
+    match values.len() {
+        0 => "nothing".to_owned(),
+        count @ 4.. => format!("{count} versions"),
+        _ => join_with_and(&values),
+    }
 }
 
-/// Values that the process’s own client has read or written, now that its request has ended.
-fn result_text(step: &StepView<'_, Dynamo>) -> Option<String> {
-    step.indications().find_map(|indication| match indication {
-        Indication::Returns { versions, .. } => Some(versions.values()),
-        Indication::Written { version, .. } => Some(version.value.to_string()),
+fn receivers(step: &Step<'_>) -> String {
+    names(step.sent().map(|(to, _)| to))
+}
+
+/// Marks the step in which a client’s operation ends.
+fn with_outcome(step: &Step<'_>, narration: Narration) -> Narration {
+    let outcome = step.indications().find_map(|indication| match indication {
+        Indication::Returns { versions, .. } => {
+            let values = versions.without_tombstones();
+            let caption = match values.iter().len() {
+                2.. => "reads siblings".to_owned(),
+                _ => format!("reads {}", values.values()),
+            };
+            Some((format!("{} {caption}", step.me), caption))
+        }
+        Indication::Written { version, .. } if version.is_tombstone() => Some(("Deleted".into(), "deleted".into())),
+        Indication::Written { version, .. } => Some((format!("{} written", version.value), "written".into())),
+        Indication::Fails => Some(("No quorum".into(), "fails".into())),
         _ => None,
-    })
+    });
+    match outcome {
+        Some((key, caption)) => narration.key(key).caption(caption),
+        None => narration,
+    }
 }
 
-/// Sentence for a write at its coordinator: which versions it replaces, and which stay as siblings.
-fn tell_put(step: &StepView<'_, Dynamo>) -> Option<String> {
+fn scope(client: ProcessId, request: Request) -> String {
+    match request {
+        Request::Read => format!("{client}’s read"),
+        Request::Write(_) => format!("{client}’s write"),
+        Request::Delete => format!("{client}’s delete"),
+    }
+}
+
+impl Version {
+    fn request(&self) -> Request {
+        if self.is_tombstone() { Request::Delete } else { Request::Write(self.value) }
+    }
+}
+
+impl Operation {
+    /// Places a step in this operation, at the phase in which the coordinator waits.
+    fn waiting(&self, narration: Narration) -> Narration {
+        match &self.task {
+            Task::Get => narration.phase(AWAITING_REPLIES).scope(scope(self.client, Request::Read)),
+            Task::Put(version) => narration.phase(AWAITING_ACKS).scope(scope(self.client, version.request())),
+        }
+    }
+}
+
+fn forward(step: &Step<'_>, request: Request) -> Option<Narration> {
+    let (me, to) = (step.me, step.sent().next()?.0);
+    let headline = match request {
+        Request::Read => format!("{me} sends GET to {to} to read the key."),
+        Request::Write(value) => format!("{me} sends PUT to {to} to write {value}."),
+        Request::Delete => format!("{me} sends PUT with a tombstone to {to} to delete the key."),
+    };
+    let mut reason =
+        format!("{me} isn’t a replica, so it uses the first node in the preference list as its coordinator.");
+    if request != Request::Read {
+        reason += " The PUT carries a context, the vector clock of the client’s last read.";
+    }
+    Some(Narration::new(headline, reason).scope(scope(me, request)))
+}
+
+fn get(step: &Step<'_>) -> Narration {
+    let (me, client) = (step.me, step.sender().unwrap_or(step.me));
+    let answers_alone =
+        step.ran_line(label::REPLY) || step.sent().any(|(_, sent)| matches!(sent, Message::Reply { .. }));
+    let narration = if answers_alone {
+        Narration::new(
+            format!("{me} reads {} from its own store.", step.after.stable.store.values()),
+            "With R = 1, the coordinator’s own store is a read quorum, so it answers without waiting for any other replica.",
+        )
+    } else {
+        let cause = if client == me { "starts a read".to_owned() } else { format!("receives {client}’s GET") };
+        Narration::new(
+            format!("{me} {cause} and sends READ to {}.", receivers(step)),
+            "The coordinator asks every replica for its versions, but it answers as soon as it has R replies, counting its own.",
+        )
+    };
+    narration.phase(READING).scope(scope(client, Request::Read))
+}
+
+/// A write at its coordinator: which versions it replaces, and which remain as siblings.
+fn put(step: &Step<'_>) -> Option<Narration> {
     let (me, after, before) = (step.me, &step.after.stable.store, &step.before?.stable.store);
     let (client, new) = step.indications().find_map(|indication| match indication {
         Indication::Creates { client, version } => Some((*client, version)),
         _ => None,
     })?;
-    let value = new.value;
-    if step.ran_line(label::REPLY) {
-        return Some(format!("{me} stores {value}, and one copy is enough here: the write is done at once."));
-    }
     let (kept, replaced): (Vec<&Version>, Vec<&Version>) =
         before.iter().partition(|old| after.iter().any(|version| version.dot == old.dot));
-    let had_read = |old: &&&Version| old.dot.number <= new.context.of(old.dot.replica);
-    let values = |versions: &[&Version]| {
-        join_with_and(&versions.iter().map(|version| value_text(version.value)).collect::<Vec<_>>())
+    let unread: Vec<&Version> =
+        replaced.iter().copied().filter(|old| old.dot.number > new.context.of(old.dot.replica)).collect();
+    let (value, old, clock) = (value_text(new.value), values_text(replaced.clone()), clock_value(&new.clock()));
+    let action = if step.ran_line(label::COLLECT) { format!("erases {old}") } else { format!("stores {value}") };
+    let writes = step.sent().filter(|(_, message)| matches!(message, Message::Write { .. }));
+    let headline = match names(writes.map(|(to, _)| to)) {
+        to if to.is_empty() => format!("{me}, the only replica, {action}."),
+        to => format!("{me} {action} and sends WRITE to {to}."),
     };
-    let (kept_text, replaced_text) = (values(&kept), values(&replaced));
-    Some(match (&kept[..], &replaced[..]) {
-        ([_], _) => format!("{client} had not read {kept_text}, so {value} does not replace it: {me} keeps both."),
-        ([_, ..], _) => format!("{client} had not read {kept_text}: {me} keeps them beside {value}."),
-        (_, [_, ..]) if !replaced.iter().all(|old| had_read(&old)) => {
-            format!("{value} replaces {replaced_text}, although {client} had not read all of that.")
-        }
-        (_, [_, ..]) => {
-            format!(
-                "{client} had read {replaced_text}: now {value} replaces {replaced_text}, and {me} sends it to all copies."
-            )
-        }
-        _ => format!("{client} wants to write {value}: {me} stores it and sends it to the other copies."),
-    })
+    let reason = if step.ran_line(label::COLLECT) {
+        format!("Tombstones are disabled, so {me} keeps no record of the delete.")
+    } else if !unread.is_empty() {
+        let unread = values_text(unread);
+        format!(
+            "In this run, any higher vector clock wins, so {clock} overwrites {unread} even though {client}’s context doesn’t cover it."
+        )
+    } else if !kept.is_empty() {
+        let kept = values_text(kept);
+        format!(
+            "{client} hadn’t read {kept}, so the write can’t replace it. {me} keeps the concurrent versions as siblings."
+        )
+    } else if new.is_tombstone() {
+        format!(
+            "Deleting writes a tombstone, a version without a value. It replaces {old} because {client}’s context covers it."
+        )
+    } else if !replaced.is_empty() {
+        format!("The new version, {clock}, replaces {old} because the context of {client}’s last read covers {old}.")
+    } else if step.ran_line(label::REPLY) {
+        "With W = 1, the coordinator’s own store is a write quorum, so the write succeeds before any other replica has it.".to_owned()
+    } else {
+        format!(
+            "The coordinator gives the new version the vector clock {clock}. The write succeeds once W nodes have stored it, counting {me}."
+        )
+    };
+    Some(Narration::new(headline, reason).phase(WRITING).scope(scope(client, new.request())))
 }
 
-fn tell_message(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message) -> Option<String> {
+fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
     let (me, before) = (step.me, step.before?);
-    let (store_before, store_after) = (&before.stable.store, &step.after.stable.store);
-    let request = before.pending_request.as_ref().map(|pending| pending.request);
     Some(match message {
-        Message::Read { .. } => format!("{me} tells {from} which versions {me} has."),
-        Message::Handoff { .. } => {
-            format!("{from} hands over what {from} has kept for {me}: {me} stores it.")
-        }
-        Message::Write { versions, hint: Some(replica), .. } => {
-            let value = versions.contents_text();
-            format!("{replica} does not answer: {me} keeps {value} for {replica} until {replica} is back.")
-        }
-        Message::Write { .. } if store_before == store_after => {
-            format!("{me} has what {from} sends already, and confirms it.")
-        }
-        Message::Write { .. } if store_after.iter().len() > 1 => match store_after.tombstones().is_empty() {
-            true => {
-                format!("{} were written without knowledge of each other: {me} keeps them all.", store_after.values())
-            }
-            false => format!("{me} keeps {}: none of these replaces another.", store_after.contents_text()),
-        },
-        Message::Write { .. } => format!("{from} sends a new version: {me} stores it and confirms."),
-        Message::Ack { .. } if step.ran_line(label::DELETE_HINT) => {
-            format!("{from} has its version now: {me} need not keep it any longer.")
-        }
+        Message::Read { .. } => Narration::new(
+            match values_text(step.after.stable.versions()) {
+                held if held == "nothing" => format!("{me} has nothing stored, so it replies with an empty VERSIONS."),
+                held => format!("{me} replies to {from}’s READ with VERSIONS containing {held}."),
+            },
+            "Each node returns the versions it has, with their vector clocks. It can’t tell whether they are the latest.",
+        ),
+        Message::Handoff { versions, .. } => Narration::new(
+            format!("Hinted handoff: {me} receives {} in {from}’s HANDOFF.", values_text(versions.iter())),
+            format!("{from} kept this write while {me} was unreachable. {me} merges it into its store and replies with ACK, so it catches up without any read."),
+        )
+        .key("Hinted handoff")
+        .caption("caught up"),
+        Message::Write { versions, hint: Some(replica), .. } => Narration::new(
+            format!("{me} keeps {} as a hint for {replica} and replies with ACK.", values_text(versions.iter())),
+            format!("In a sloppy quorum, a fallback node’s ACK counts toward W. {me} will try to deliver the write to {replica} later."),
+        )
+        .phase(AWAITING_ACKS)
+        .key("Hint stored")
+        .caption("hint"),
+        Message::Write { operation, versions, .. } => store(step, from, *operation, versions)?,
+        Message::Ack { .. } if step.ran_line(label::DELETE_HINT) => Narration::new(
+            format!("{me} receives {from}’s ACK and deletes the hint."),
+            format!("The write is now on {from}’s disk, so the hinted handoff is complete."),
+        )
+        .phase(HANDOFF),
         Message::Ack { operation } | Message::Versions { operation, .. } => {
-            tell_answer(step, from, before.operations.get(operation)?)?
+            count_reply(step, from, before.operations.get(operation)?)
         }
-        Message::Reply { versions, .. } => match (request?, versions.iter().count()) {
-            (Request::Write(value), _) => format!("{from} has answered: {me}’s write of {value} is done."),
-            (Request::Delete, _) => return None,
-            (Request::Read, 0 | 1) => format!("{from} has answered: {me} reads {}.", versions.values()),
-            (Request::Read, _) => {
-                let values = versions.values();
-                format!("{from} has answered: {me} reads {values}, because no version replaces another.")
-            }
-        },
-        Message::Failure { .. } => format!("{from} says that too few copies have answered: {me} gives up."),
+        Message::Reply { versions, .. } => {
+            let request = before.pending_request.as_ref()?.request;
+            let narration = match request {
+                Request::Read => Narration::new(
+                    format!("{me} receives {from}’s REPLY and reads {}.", values_text(versions.without_tombstones().iter())),
+                    read_rule(versions),
+                )
+                .phase(AWAITING_REPLIES),
+                _ => Narration::new(
+                    format!("{me} learns from {from}’s REPLY that its write succeeded."),
+                    "Success means that at least W nodes have stored the version. Other replicas may not have it yet.",
+                )
+                .phase(AWAITING_ACKS),
+            };
+            narration.scope(scope(me, request))
+        }
+        Message::Failure { .. } => Narration::new(
+            format!("{me} receives FAILURE from {from}."),
+            "The coordinator didn’t reach a quorum in time. Nothing is rolled back, so a failed write can still show up in later reads.",
+        ),
         Message::Get { .. } | Message::Put { .. } => return None,
     })
 }
 
-/// Sentence for a replica's answer to the coordinator.
-fn tell_answer(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation) -> Option<String> {
-    let (me, client, quorum_size) = (step.me, operation.client, operation.quorum_size);
-    let answer_count = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
-    let (is_read, has_quorum) = (operation.task == Task::Get, answer_count >= usize::from(quorum_size));
-    let repaired = step.indications().find_map(|indication| match indication {
-        Indication::Repairs { replicas } => Some(names(replicas)),
+fn read_rule(versions: &Siblings) -> &'static str {
+    match versions.iter().len() {
+        0 => "None of the nodes in this read quorum had a version of the key.",
+        _ if !versions.tombstones().is_empty() => {
+            "The read found a tombstone. It hides the versions that the deleting client had read, and no others."
+        }
+        1 => {
+            "The client gets the latest version in the read quorum, and keeps its vector clock as the context for its next write."
+        }
+        _ => {
+            "These versions are concurrent, so the read returns all of them as siblings. The client reconciles them with its next write."
+        }
+    }
+}
+
+/// A WRITE at a replica, which belongs either to a client’s write or to a read repair.
+fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) -> Option<Narration> {
+    let (me, before, after) = (step.me, &step.before?.stable.store, &step.after.stable.store);
+    let (sent, old) = (values_text(versions.iter()), values_text(before.iter()));
+    if before == after {
+        return Some(Narration::routine(format!("{from}’s WRITE changes nothing at {me}, which replies with ACK.")));
+    }
+    if step.after.answered_reads.get(&from) == Some(&operation) {
+        let reason = format!(
+            "{me} returned {old} for the read. The coordinator, {from}, merged the replies, saw that {me} was missing a version, and sent it the result."
+        );
+        let narration = Narration::new(format!("Read repair: {from}’s WRITE gives {me} {sent}."), reason);
+        return Some(narration.phase(REPAIRING).key("Read repair").caption("repaired"));
+    }
+    let narration = if step.ran_line(label::COLLECT) {
+        Narration::new(
+            format!("{me} applies the delete in {from}’s WRITE and replies with ACK."),
+            format!("Tombstones are disabled, so {me} keeps no record of the delete."),
+        )
+    } else {
+        let reason = match after.iter().len() {
+            2.. => format!(
+                "{me} now has {}. They were written concurrently, so it keeps them as siblings.",
+                values_text(after.iter())
+            ),
+            _ if before.is_empty() => "Each replica writes the version to disk before it acknowledges it.".to_owned(),
+            _ => format!("The new version’s vector clock covers {old}, so {me} discards {old}."),
+        };
+        Narration::new(format!("{me} stores {sent} from {from}’s WRITE and replies with ACK."), reason)
+    };
+    Some(if after.iter().len() > 1 { narration.key("Siblings").caption("siblings") } else { narration }.phase(WRITING))
+}
+
+/// An ACK or VERSIONS at the coordinator.
+fn count_reply(step: &Step<'_>, from: ProcessId, operation: &Operation) -> Narration {
+    let (me, client, needed) = (step.me, operation.client, operation.quorum_size);
+    let count = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
+    let (name, quorum) = if operation.task == Task::Get { ("VERSIONS", "R") } else { ("ACK", "W") };
+    if operation.has_replied {
+        let late = Narration::routine(format!("{me} receives {from}’s {name} after it already has a quorum."));
+        return repair(step, operation).unwrap_or(late);
+    }
+    if count < usize::from(needed) {
+        return operation.waiting(Narration::new(
+            format!("{me} receives {from}’s {name}, which makes {count} of the {needed} replies it needs."),
+            format!("The coordinator can’t answer the client until it has {quorum} replies."),
+        ));
+    }
+    let result = step.indications().find_map(|indication| match indication {
+        Indication::Returns { versions, .. } => Some(versions),
         _ => None,
     });
-    let is_delete = matches!(&operation.task, Task::Put(version) if version.is_tombstone());
-    Some(match (is_read, repaired) {
-        _ if is_delete && operation.has_replied => format!("{from} confirms too: the delete is done already."),
-        _ if is_delete && has_quorum => {
-            format!("{answer_count} copies have confirmed, enough: {me} tells {client} that the delete is done.")
-        }
-        (false, _) if step.ran_line(label::REPLY) => {
-            format!(
-                "{answer_count} copies have the new version, enough: {me}’s write of {} is done.",
-                result_text(step)?
-            )
-        }
-        (true, _) if step.ran_line(label::REPLY) => match result_text(step)? {
-            values if values.contains(" and ") => {
-                format!("{answer_count} copies have answered, and no version replaces another: {me} reads {values}.")
-            }
-            values => format!("{answer_count} copies have answered, enough: {me} reads {values}."),
+    let outcome = match result {
+        Some(versions) => format!("{me} reads {}", values_text(versions.without_tombstones().iter())),
+        None if client == me => "the write succeeds".to_owned(),
+        None => format!("{me} sends REPLY to {client}"),
+    };
+    let mut reason = match result {
+        Some(versions) => read_rule(versions).to_owned(),
+        None => format!(
+            "The coordinator needs only {quorum} = {needed} replies, counting its own, so a slow or crashed replica doesn’t block the client."
+        ),
+    };
+    if step.ran_line(label::REPAIR) {
+        reason += " The replies differ, so read repair starts.";
+    }
+    operation.waiting(Narration::new(format!("{from}’s {name} completes the quorum, so {outcome}."), reason))
+}
+
+fn repair(step: &Step<'_>, operation: &Operation) -> Option<Narration> {
+    let me = step.me;
+    let stale = step.indications().find_map(|indication| match indication {
+        Indication::Repairs { replicas } => Some(replicas),
+        _ => None,
+    })?;
+    let narration = Narration::new(
+        match step.sent().next() {
+            Some(_) => format!("{me} sees that the replies differ and sends WRITE to {}.", receivers(step)),
+            None => format!("{me} sees that its own store is stale and repairs it."),
         },
-        (_, Some(stale)) => format!("Something is missing at {stale}: {me} brings all copies up to date."),
-        (false, _) if operation.has_replied => {
-            format!("{from} has stored the version too: the write is done already.")
-        }
-        (true, _) if operation.has_replied => format!("{from} answers as well and has missed nothing."),
-        (false, _) if has_quorum => {
-            format!("{answer_count} copies have the new version, enough: {me} tells {client} that the write is done.")
-        }
-        (true, _) if has_quorum => {
-            format!("{answer_count} copies have answered, enough: {me} tells {client} the newest versions.")
-        }
-        (false, _) => {
-            format!(
-                "{from} has stored the version: that makes {answer_count} of the {quorum_size} copies that are needed."
-            )
-        }
-        (true, _) => {
-            format!("{from} has answered: that makes {answer_count} of the {quorum_size} copies that are needed.")
+        format!(
+            "After it answers the client, the coordinator compares all the replies. Read repair gives the merged versions to {}, whose data differed from them.",
+            names(stale)
+        ),
+    );
+    let narration = stale.iter().fold(narration, |narration, replica| narration.compares(*replica, "store", None));
+    let narration = if stale.contains(&me) { narration.key("Read repair").caption("repaired") } else { narration };
+    Some(operation.waiting(narration).phase(REPAIRING))
+}
+
+fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
+    let (me, before, to) = (step.me, step.before?, receivers(step));
+    Some(match timer {
+        Timer::AnswersDue(number) => stop_waiting(step, before.operations.get(&number)?),
+        Timer::HandoffDue if step.after.stable.hints.is_empty() => Narration::new(
+            format!("{me} sends HANDOFF to {to} and deletes the hint right away."),
+            format!("In this run, {me} doesn’t wait for an ACK, so it can’t retry if the HANDOFF is lost."),
+        )
+        .key("Hint deleted"),
+        Timer::HandoffDue => Narration::new(
+            format!("{me} tries to deliver its hint by sending HANDOFF to {to}."),
+            "The fallback node keeps the hint and retries periodically until the replica acknowledges it.",
+        ),
+        Timer::GraceOver if step.ran_line(label::COLLECT) => Narration::new(
+            format!("{me}’s grace period expires, so it drops the tombstone."),
+            format!("This frees space, but {me} now has no record of the delete. That is safe only if every replica has received the tombstone."),
+        )
+        .phase(COLLECTING)
+        .key("Tombstone dropped"),
+        Timer::GraceOver => Narration::routine(format!("{me}’s grace period expires, but it has no tombstone left to drop.")),
+        Timer::ReplyDue => {
+            let PendingRequest { request, coordinator, .. } = *before.pending_request.as_ref()?;
+            let name = if request == Request::Read { "GET" } else { "PUT" };
+            let narration = match step.ran_line(label::NEXT_REPLICA) {
+                true => Narration::new(
+                    format!("{me} times out waiting for {coordinator} and sends its {name} to {to}."),
+                    "Any replica can be the coordinator, so the client tries the next node in the preference list.",
+                )
+                .key(format!("Retry at {to}")),
+                false => Narration::new(
+                    format!("{me} times out waiting for {coordinator} and gives up on its {name}."),
+                    format!("{me} has tried all N replicas as its coordinator, and none of them replied in time."),
+                ),
+            };
+            narration.scope(scope(me, request))
         }
     })
 }
 
-/// Sentence for a timeout, or for a stand-in's hinted handoff.
-fn tell_timer(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
-    let (me, state_before, waited) = (step.me, step.before?, timer_duration(step));
-    let to: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
-    let Timer::AnswersDue(number) = timer else {
-        return Some(match timer {
-            Timer::HandoffDue => {
-                format!("{me} still keeps a version for {}: {me} tries to hand it over.", names(to))
-            }
-            _ if step.ran_line(label::NEXT_REPLICA) => {
-                let old_coordinator = state_before.pending_request.as_ref()?.coordinator;
-                format!("No answer from {old_coordinator} for {waited}: {me} asks {} instead.", names(to))
-            }
-            _ => format!("{me} has asked all copies, one after the other, without an answer: {me} gives up."),
-        });
-    };
-    let operation = state_before.operations.get(&number)?;
-    let silent = ProcessId::all(operation.replica_count).filter(|replica| !operation.answers.contains_key(replica));
-    Some(match operation.client {
-        _ if step.ran_line(label::STAND_IN) => {
-            let silent = names(silent.take(to.len()));
-            let to = names(to);
-            match operation.task {
-                Task::Get => {
-                    format!("No answer from {silent} for {waited}: {me} asks {to} for what is kept for {silent}.")
-                }
-                Task::Put(_) => {
-                    format!("No answer from {silent} for {waited}: {me} asks {to} to keep the version for {silent}.")
-                }
-            }
-        }
-        client if step.ran_line(label::FAIL) => match client == me {
-            true => format!("Too few copies have answered after {waited}: {me} gives up. What is stored stays."),
-            false => format!("Too few copies have answered after {waited}: {me} tells {client} so."),
-        },
-        _ if step.ran_line(label::LEAVE) && matches!(&operation.task, Task::Put(version) if version.is_tombstone()) => {
-            format!("No answer from {}, but enough have: {me} does not send the delete again.", names(silent))
-        }
-        _ if step.ran_line(label::LEAVE) => {
-            let silent = names(silent);
-            format!("No answer from {silent}, but enough have: {silent} will get the version later.")
-        }
-        _ if step.ran_line(label::REPAIR) => {
-            format!("Something is missing at {}: {me} brings all copies up to date.", names(to))
-        }
-        _ => format!("Not all copies have answered, but enough have: {me} waits no longer."),
-    })
+/// The coordinator’s timeout, while some replicas still haven’t replied.
+fn stop_waiting(step: &Step<'_>, operation: &Operation) -> Narration {
+    let me = step.me;
+    let silent = names(ProcessId::all(operation.replica_count).filter(|node| !operation.answers.contains_key(node)));
+    let (name, kind) = if operation.task == Task::Get { ("READ", "read") } else { ("WRITE", "write") };
+    if step.ran_line(label::STAND_IN) {
+        operation.waiting(Narration::new(
+            format!("{me} times out waiting for {silent} and sends {name} to {}.", receivers(step)),
+            "With a sloppy quorum, the next nodes in the preference list act as fallbacks for replicas that don’t reply.",
+        ))
+    } else if step.ran_line(label::FAIL) {
+        let (count, needed) = (operation.answers.len(), operation.quorum_size);
+        let rollback = if operation.task == Task::Get {
+            ""
+        } else {
+            " It doesn’t roll anything back, so later reads may still return this write."
+        };
+        operation.waiting(Narration::new(
+            format!("{me} times out waiting for {silent}, so the {kind} fails."),
+            format!("{me} has only {count} of the {needed} replies it needs.{rollback}"),
+        ))
+    } else if step.ran_line(label::LEAVE) {
+        operation.waiting(Narration::new(
+            format!("{me} stops waiting for an ACK from {silent}."),
+            format!("The write already has its quorum, so {me} doesn’t retry. Any replica that missed it stays stale until it is repaired."),
+        ))
+    } else {
+        repair(step, operation)
+            .unwrap_or_else(|| Narration::routine(format!("{me} stops waiting for VERSIONS from {silent}.")))
+    }
 }
