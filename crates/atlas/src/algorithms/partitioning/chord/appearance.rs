@@ -3,9 +3,40 @@
 use super::*;
 
 impl Appearance for Chord {
-    const TAKEAWAY: &'static str =
-        "If each node knows a few others at growing distances, a few questions find any key.";
+    const TAKEAWAY: &'static str = "Finger tables let any node find the owner of a key in O(log N) hops.";
     const NEXT: &'static str = "dynamo-quorum";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("successors").short("succ.").note("nearest first"),
+            StateColumn::new("predecessor").short("pred."),
+            StateColumn::new("fingers").note("+1, +2, +4, …").optional(),
+            StateColumn::new("Lookup").optional(),
+        ])
+        .messages(&[
+            MessageLabel::new("FIND", "key {key} · for {for}"),
+            MessageLabel::new("FOUND", "key {key} · at {owner}").reply().like("FIND"),
+            MessageLabel::new("NEIGHBOURS?", "").shown_as("GET-NEIGHBORS").phase(words::STABILIZING),
+            MessageLabel::new("NEIGHBOURS", "predecessor {predecessor} · successors {successors}")
+                .shown_as("NEIGHBORS")
+                .phase(words::STABILIZING)
+                .reply(),
+            MessageLabel::new("NOTIFY", "").phase(words::STABILIZING),
+        ])
+        .phases(&[&[words::ROUTING, words::ANSWERING], &[words::JOINING, words::STABILIZING, words::FIXING]])
+        .meanings(&[
+            ("successors", "the next nodes clockwise"),
+            ("predecessor", "the previous node on the ring"),
+            ("fingers", "the owners of the IDs 1, 2, 4, … ahead"),
+            ("looks for", "the key of the lookup in progress"),
+            ("found", "the result of the last lookup"),
+            ("key", "the ID to look up"),
+            ("for", "the node that started the lookup"),
+            ("owner", "the node responsible for the key"),
+        ])
+        .scenarios(&[
+            ScenarioView::of(&["ten-nodes", "key-to-next"]).columns(&["fingers", "successors", "Lookup"]),
+            ScenarioView::of(&["a-successor-crashes"]).columns(&["successors", "predecessor", "Lookup"]),
+        ]);
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver, IndicationKind::Learn];
 
     fn role(&self) -> Role {
@@ -16,8 +47,23 @@ impl Appearance for Chord {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
+        let id = options.ring.place(env.me);
+        if !self.is_member {
+            let row =
+                StateRow::new(format!("node {id}")).note(if self.join_attempts > 0 { "joining" } else { "not joined" });
+            return row.cell("successors", None).cell("predecessor", None).cell("fingers", None);
+        }
+        let fingers = self.fingers.iter().map(|finger| finger.map_or("–".to_owned(), |node| node.to_string()));
+        let result = self.last_result.map(|(key, owner)| StateCell::value(format!("{key} at {owner}")));
+        StateRow::new(format!("node {id}"))
+            .cell("predecessor", StateCell::or_none(self.predecessor))
+            .cell("fingers", StateCell::value(fingers.collect::<Vec<_>>().join(" ")))
+            .cell("Lookup", self.lookup_key.map(|key| StateCell::value(format!("key {key}"))).or(result))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     /// The ring with its nodes and the keys being looked up. Fingers and owners are those known to the node that acted

@@ -48,6 +48,8 @@ pub struct Chord {
     last_result: Option<(u32, ProcessId)>,
     /// Number of attempts to join.
     join_attempts: u32,
+    /// A copy of the option for the narration, which can't read the options.
+    ring: Unhashed<Option<Ring>>,
 }
 
 #[derive(Clone, Copy, Debug, Options)]
@@ -87,7 +89,7 @@ impl Algorithm for Chord {
         let Options { ring, members, .. } = *ctx.options();
         let member_count = members.min(ctx.count());
         if ctx.me().0 >= member_count {
-            return Chord::default();
+            return Self::on_recover((), ctx);
         }
         ctx.set_timer(Timer::StabiliseDue, ctx.options().period);
         ctx.set_timer(Timer::PredecessorSilent, 3 * ctx.options().period);
@@ -99,12 +101,12 @@ impl Algorithm for Chord {
             successors: clockwise.into_iter().take(ctx.options().successors as usize).collect(),
             fingers: ring.finger_starts(ctx.me()).map(owner).collect(),
             last_finger_found: true,
-            ..Chord::default()
+            ..Self::on_recover((), ctx)
         }
     }
 
-    fn on_recover((): (), _: &mut Ctx<'_>) -> Self {
-        Chord::default()
+    fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
+        Chord { ring: Unhashed(Some(ctx.options().ring)), ..Chord::default() }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {

@@ -53,28 +53,29 @@ pub fn all() -> &'static [Property<Chord>] {
         &[
             Property::always(
                 "one ring",
-                "From each node the successors lead once around the same ring, and to all who are on it.",
+                "Following the successors from any node leads to the same cycle, which goes around the ring exactly \
+                 once.",
                 one_ring,
             )
-            .with_label("all stand on one ring"),
+            .with_label("the nodes form a single ring"),
             Property::always(
                 "the owner is found",
-                "While the ring is in order, a lookup finds the first node at the key's place or after it.",
+                "While all successors are correct, a lookup returns the first node at or after the key.",
                 owner_found,
             )
-            .with_label("the right node is found")
+            .with_label("lookups find the right owner")
             .with_evidence(|view| {
                 Evidence::between(view.ghost().wrong_answer.map(|(_, _, owner, true_owner)| (owner, true_owner)))
             }),
-            Property::eventually("every lookup ends", "Whoever looks for a key gets an answer.", lookup_ends)
-                .with_label("everybody gets an answer")
+            Property::eventually("every lookup ends", "Every lookup eventually gets a reply.", lookup_ends)
+                .with_label("every lookup finishes")
                 .within(stabilisation_bound),
             Property::eventually(
                 "the ring is in order",
-                "Once nobody joins or crashes any more, each node knows the one that follows it.",
+                "Once nodes stop joining and crashing, every node eventually has the correct successor.",
                 ring_in_order,
             )
-            .with_label("each knows who comes next")
+            .with_label("every successor is correct")
             .within(stabilisation_bound),
         ]
     }
@@ -125,7 +126,7 @@ fn one_ring(view: &Global<'_>) -> Option<Violation> {
     }
     let violation = |id: ProcessId, sentence: String| Violation { process: Some(id), variable: "successors", sentence };
     if let Some((id, _)) = members(view).find(|(id, _)| !cycle.contains(&walk_to_cycle(*id))) {
-        let sentence = format!("{id} and {first} are on two rings, which know nothing of each other");
+        let sentence = format!("{id} and {first} are on two separate rings");
         return Some(violation(id, sentence));
     }
     let id_ring = view.options().ring;
@@ -136,20 +137,20 @@ fn one_ring(view: &Global<'_>) -> Option<Violation> {
 
 fn owner_found(view: &Global<'_>) -> Option<Violation> {
     let (id, key, owner, true_owner) = view.ghost().wrong_answer?;
-    let sentence = format!("{id} was told that key {key} is at {owner}, and it is at {true_owner}");
+    let sentence = format!("{id} was told that key {key} is at {owner}, but it belongs to {true_owner}");
     Some(Violation { process: Some(id), variable: "found", sentence })
 }
 
 fn lookup_ends(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, node)| node.lookup_key.is_some()) {
         None => LivenessProgress::Reached,
-        Some((id, _)) => LivenessProgress::NotYet(format!("{id} still looks for a key")),
+        Some((id, _)) => LivenessProgress::NotYet(format!("{id} is still waiting for its lookup")),
     }
 }
 
 fn ring_in_order(view: &Global<'_>) -> LivenessProgress {
     match wrong_successor(view) {
         None => LivenessProgress::Reached,
-        Some((id, next)) => LivenessProgress::NotYet(format!("{id} does not know that {next} follows it")),
+        Some((id, next)) => LivenessProgress::NotYet(format!("{id} doesn't know yet that {next} is its successor")),
     }
 }

@@ -10,25 +10,28 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "ten-nodes",
-            title: "Looking for key 54",
-            headline: "B at place 8 looks for key 54 among ten nodes: how many will it have to ask?",
-            look: "Two: G at 42 and I at 51, which knows that J at 56 comes next. Each step goes as far as a finger reaches without going \
-                   too far, so it at least halves the way.",
+            title: "Lookup with finger tables",
+            headline: "Ten nodes form a ring with 64 IDs. B, at ID 8, looks up key 54. How many hops does the lookup \
+                   take?",
+            look: "B forwards the lookup to G (42), and G forwards it to I (51), whose successor J (56) owns the key. \
+                   Each hop follows the longest finger that doesn’t overshoot, so a lookup takes O(log N) hops.",
             ..Plan::new(&CARD).processes(10).at(0).request(B, LookUp(54)).shows(1..5, IN_ORDER)
         },
         BuiltinScenario {
             id: "a-node-joins",
-            title: "A node joins",
-            headline: "F joins between E and A, and nobody else knows: how does E find out?",
-            look: "It asks its successor A now and then who stands before it. A has heard of F, so E takes F for its successor.",
+            title: "Join and stabilization",
+            headline: "F joins the ring between E and A, but E still has A as its successor. How does E learn about \
+                   F?",
+            look: "F notifies only its successor, A. E periodically asks A for its predecessor, which is now F, so E \
+                   adopts F as its successor.",
             ..Plan::new(&CARD).set("members", 5).set("period", 200).at(ms(10)).request(F, Join).shows(8..32, IN_ORDER)
         },
         BuiltinScenario {
             id: "a-successor-crashes",
-            title: "A node crashes on the way",
-            headline: "A looks for key 20, and asks C, which has just crashed: who finds the key?",
-            look: "At first nobody. In the meantime B notices that C is silent, and takes D for its successor, which it knew as the next \
-                   one. A tries again over B, and learns that the key is at D.",
+            title: "Lookup through a crashed node",
+            headline: "A looks up key 20 and sends FIND to C, which has just crashed. Does the lookup still succeed?",
+            look: "The first FIND is lost. Meanwhile, B times out on C and falls back on D, the next node in its \
+                   successor list. A retries through B and learns that D now owns the key.",
             ..Plan::new(&CARD)
                 .set("period", 200)
                 .at(ms(10))
@@ -39,19 +42,21 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "rules-of-2001",
-            title: "The rules of the first paper",
-            headline: "C and D have joined A and B, and both crash: do A and B still know each other?",
-            look: "No, and they never will. When they had taken C and D for their successors, they had forgotten each other. With the rule \
-                   on, they take over the whole lists, in which the other one still stands. A ring of two is smaller than Chord assumes, but \
-                   those rules survive this run all the same.",
+            title: "The 2001 rules break the ring",
+            headline: "Under the original rules, a node overwrites its successor with the newcomer. C and D join A \
+                   and B, and then both crash. Are A and B still connected?",
+            look: "When A and B adopted C and D as successors, they forgot each other, so stabilization can never \
+                   reconnect them. The corrected rules copy the whole successor list and survive this run, even \
+                   though a ring of two nodes is smaller than Chord assumes.",
             ..two_join(Plan::new(&CARD).variant("rules-of-2001")).shows(26..50, ExpectedOutcome::Violates("one ring"))
         },
         BuiltinScenario {
             id: "key-to-next",
-            title: "A key at a node's own place",
-            headline: "F stands at place 38, and B looks for key 38: who has it?",
-            look: "B is told that A has it, the node after F. With the rule on, a node has the keys up to its place, that one included. \
-                   Whether an end of an interval belongs to it is where such programs go wrong most easily.",
+            title: "Off-by-one at a node’s own ID",
+            headline: "In this run, a node’s interval excludes its own ID. F has ID 38, and B looks up key 38. Which \
+                   node does the lookup return?",
+            look: "Each node should own the keys after its predecessor, up to and including its own ID. Getting the \
+                   ends of this interval wrong is a common bug in Chord implementations.",
             ..Plan::new(&CARD)
                 .variant("key-to-next")
                 .at(0)

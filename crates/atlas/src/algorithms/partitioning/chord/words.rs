@@ -1,172 +1,245 @@
-//! Steps of Chord in words, for somebody who watches a run.
+//! The narration of Chord’s steps.
 
 use super::*;
-use crate::algorithms::words::timer_duration;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Chord>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let to = step.sent().next().map(|(to, _)| to);
-    Some(match &step.cause {
-        StepCause::Timer { timer, .. } => tell_timer(step, *timer, to)?,
-        StepCause::Request(Request::Join) if step.ran_line(label::JOIN) => {
-            let place = sought_key(step)?;
-            format!("{me} wants to join at place {place}: {me} asks {} which nodes stand around that place.", to?)
-        }
-        StepCause::Request(Request::LookUp(_)) if step.ran_line(label::FOUND) => {
-            let (key, owner) = after.last_result?;
-            tell_owner(step, key, owner, "")?
-        }
-        StepCause::Request(Request::LookUp(_)) if step.ran_line(label::FORWARD) => {
-            let (key, next) = (after.lookup_key?, to?);
-            format!(
-                "{me} looks for key {key}: {next} is the last node before {key} that {me} knows, so {me} asks {next}."
-            )
-        }
-        StepCause::Message { from, message } => match step.ignore_reason() {
-            Some(reason) if !step.ran_line(label::ENTER) => return tell_ignored(me, *from, reason),
-            _ => tell_message(step, *from, message, to)?,
-        },
-        _ => return None,
-    })
-}
+pub const ROUTING: &str = "Route the lookup";
+pub const ANSWERING: &str = "Return the owner";
+pub const JOINING: &str = "Join";
+pub const STABILIZING: &str = "Stabilize";
+pub const FIXING: &str = "Fix fingers";
 
-/// Key of the FIND that the step sends.
-fn sought_key(step: &StepView<'_, Chord>) -> Option<u32> {
-    step.sent().find_map(|(_, message)| match message {
-        Message::Find { key, .. } => Some(*key),
-        _ => None,
-    })
-}
+type Step<'a> = StepView<'a, Chord>;
 
-/// Why a key belongs to this node.
-fn tell_owner(step: &StepView<'_, Chord>, key: u32, owner: ProcessId, asker: &str) -> Option<String> {
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
-    let next = *step.after.successors.first()?;
-    Some(match (owner == next, asker) {
-        (false, _) => format!("Key {key} is at {next}’s own place, but here the node after {next} gets it: {owner}."),
-        (true, "") => format!("Key {key} lies after {me} and not after the next node, {owner}: {owner} has it."),
-        (true, asker) => format!("Key {key} comes after {me}, and {owner} is the next node: {me} tells {asker} so."),
+    Some(match &step.cause {
+        StepCause::Start => Narration::new(
+            format!("{me} starts {} the ring.", if step.after.is_member { "on" } else { "outside" }),
+            "Chord is a distributed hash table (DHT). Nodes and keys have IDs on the same ring, and each key belongs to its successor, the first node at or after it.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers, but it is no longer on the ring."),
+            "Chord keeps its routing state only in memory, so a recovered node has to join again.",
+        ),
+        StepCause::Timer { timer, .. } => timeout(step, *timer)?,
+        StepCause::Request(Request::Join) => join(step, "sends")?,
+        StepCause::Request(Request::LookUp(_)) => look_up(step)?,
+        StepCause::Message { from, message } => match step.ignore_reason() {
+            Some(reason) if !step.ran_line(label::ENTER) => ignored(step, *from, reason)?,
+            _ => receive(step, *from, message)?,
+        },
     })
 }
 
-fn tell_message(
-    step: &StepView<'_, Chord>,
-    from: ProcessId,
-    message: &Message,
-    to: Option<ProcessId>,
-) -> Option<String> {
-    let (me, after, state_before) = (step.me, step.after, step.before?);
-    let next = after.successors.first().copied();
+/// A node with its ID, as in “G (42)”.
+fn with_id(step: &Step<'_>, node: ProcessId) -> String {
+    step.after.ring.map_or(node.to_string(), |ring| format!("{node} ({})", ring.place(node)))
+}
+
+fn join(step: &Step<'_>, verb: &str) -> Option<Narration> {
+    let (to, _) = step.sent().next()?;
+    let narration = Narration::new(
+        format!("{} wants to join, so it {verb} FIND to {to}.", with_id(step, step.me)),
+        "The joining node asks any member to look up its own ID. The owner of that ID will be its successor.",
+    );
+    Some(narration.phase(JOINING))
+}
+
+/// The first step of a lookup, or of another attempt at it.
+fn look_up(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    if step.ran_line(label::FOUND) {
+        let (key, owner) = step.after.last_result?;
+        let narration = Narration::new(
+            format!("{me} resolves key {key} to {owner} without sending FIND."),
+            owner_rule(step, key, owner),
+        );
+        return Some(narration.phase(ANSWERING).key(format!("Key {key} at {owner}")));
+    }
+    let (key, next) = (step.after.lookup_key?, with_id(step, step.sent().next()?.0));
+    let narration = match step.cause {
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me}’s lookup of key {key} times out, so it sends FIND to {next}."),
+            "Some node on the path may have crashed, so the retry starts with a different hop if there is one.",
+        )
+        .key("Lookup retried"),
+        _ => Narration::new(
+            format!("{} looks up key {key} and sends FIND to {next}.", with_id(step, me)),
+            forwarding_rule(me, key),
+        ),
+    };
+    Some(narration.phase(ROUTING).compares(me, "fingers", None))
+}
+
+fn forwarding_rule(me: ProcessId, key: u32) -> String {
+    format!(
+        "Of the nodes in {me}’s finger table and successor list, this one most closely precedes {key}. With accurate fingers, each hop at least halves the remaining distance."
+    )
+}
+
+fn owner_rule(step: &Step<'_>, key: u32, owner: ProcessId) -> String {
+    let successor = step.after.successors.first().copied().unwrap_or(step.me);
+    let (me, next) = (with_id(step, step.me), with_id(step, successor));
+    match owner == successor {
+        true => format!(
+            "ID {key} falls after {me} and no later than its successor, {next}, so the successor is responsible for it."
+        ),
+        false => format!(
+            "The key equals the ID of {next}, which should own it. But in this run the interval excludes its end, so the lookup skips to {owner}."
+        ),
+    }
+}
+
+fn find(step: &Step<'_>, key: u32, asker: ProcessId, purpose: Purpose) -> Option<Narration> {
+    let me = step.me;
+    let Some((to, sent)) = step.sent().next() else {
+        return Some(Narration::routine(format!("{me} receives its own FIND for ID {key} and resolves it.")));
+    };
+    let narration = match (sent, purpose) {
+        (Message::Found { owner, .. }, Purpose::Finger(_)) => {
+            return Some(Narration::routine(format!(
+                "{me} sends FOUND to {asker}, naming {owner} for its finger at {key}."
+            )));
+        }
+        (_, Purpose::Finger(_)) => {
+            return Some(Narration::routine(format!("{me} forwards the FIND for one of {asker}’s fingers to {to}.")));
+        }
+        (Message::Found { owner, .. }, _) => Narration::new(
+            format!("{me} sends FOUND to {asker}, naming {} as the owner of {key}.", with_id(step, *owner)),
+            owner_rule(step, key, *owner),
+        )
+        .phase(ANSWERING)
+        .compares(me, "successors", None),
+        _ => Narration::new(
+            format!("{me} forwards {asker}’s FIND for {key} to {}.", with_id(step, to)),
+            forwarding_rule(me, key),
+        )
+        .phase(ROUTING)
+        .compares(me, "fingers", None),
+    };
+    Some(match purpose {
+        Purpose::Join => narration.phase(JOINING),
+        _ if step.ran_line(label::FORWARD) => narration.key(format!("Hop via {me}")),
+        _ => narration,
+    })
+}
+
+fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?, step.after);
+    let successor = after.successors.first().copied();
     Some(match message {
-        Message::Find { key, asker, purpose } => match (purpose, to?) {
-            (Purpose::Lookup(_), next) if step.ran_line(label::FORWARD) => {
-                format!("{next} is the last node before {key} that {me} knows: {me} passes the question on to {next}.")
-            }
-            (Purpose::Join, next) if step.ran_line(label::FORWARD) => {
-                format!("{next} is the last node before place {key} that {me} knows: {me} sends {asker}’s question on.")
-            }
-            (Purpose::Finger(_), _) if step.ran_line(label::FORWARD) => {
-                format!("{me} passes on {asker}’s question who comes next after place {key}.")
-            }
-            (purpose, _) => {
-                let owner = step.sent().find_map(|(_, message)| match message {
-                    Message::Found { owner, .. } => Some(*owner),
-                    _ => None,
-                })?;
-                match purpose {
-                    Purpose::Lookup(_) => tell_owner(step, *key, owner, &asker.to_string())?,
-                    Purpose::Join => {
-                        format!("{owner} is the next node after place {key}: {me} tells {asker} to join there.")
-                    }
-                    Purpose::Finger(_) => format!("{me} tells {asker} that {owner} comes next after place {key}."),
-                }
-            }
-        },
-        Message::Found { key, owner, .. } => match next {
-            _ if step.ran_line(label::FOUND) => {
-                format!("{from} tells {me} that {owner} has key {key}: the search is over.")
-            }
-            Some(next) if step.ran_line(label::ENTER) => {
-                format!("{me} has learned its place from {from}: {me} joins between {from} and {next}.")
-            }
-            _ => {
-                format!("{from} tells {me} that {owner} comes next after place {key}: {me} can use that as a shortcut.")
-            }
-        },
-        Message::Neighbours => match after.predecessor {
-            Some(predecessor) => format!("{from} asks who stands before {me}: {me} answers that {predecessor} does."),
-            None => format!("{from} asks who stands before {me}: {me} knows nobody there."),
-        },
+        Message::Find { key, asker, purpose } => find(step, *key, *asker, *purpose)?,
+        Message::Found { key, owner, .. } if step.ran_line(label::FOUND) => Narration::new(
+            format!("{from}’s FOUND tells {me} that key {key} is at {}.", with_id(step, *owner)),
+            "The last node before the key replies directly to the node that started the lookup. With accurate finger tables, a lookup takes O(log N) hops.",
+        )
+        .phase(ANSWERING)
+        .key(format!("Key {key} at {owner}"))
+        .caption("found"),
+        Message::Found { .. } if step.ran_line(label::ENTER) => Narration::new(
+            format!("{me} receives FOUND and joins the ring between {from} and {}.", successor?),
+            format!("{me} now knows its successor, but the other nodes will only learn about {me} through stabilization."),
+        )
+        .phase(JOINING)
+        .key(format!("{me} joins"))
+        .caption("joins"),
+        Message::Found { key, owner, .. } if before.fingers == after.fingers => {
+            Narration::routine(format!("{from}’s FOUND confirms that {me}’s finger for {key} is {owner}."))
+        }
+        Message::Found { key, owner, .. } => Narration::new(
+            format!("{me} receives FOUND and points its finger for {key} at {owner}."),
+            "Each node periodically looks up one entry of its finger table, so that its shortcuts follow joins and crashes.",
+        )
+        .phase(FIXING),
+        Message::Neighbours => Narration::routine(match after.predecessor {
+            Some(predecessor) => format!("{me} sends NEIGHBORS to {from}, naming {predecessor} as its predecessor."),
+            None => format!("{me} sends NEIGHBORS to {from}, but it has no predecessor to report."),
+        }),
         Message::Known { .. } if step.ran_line(label::NEARER) => {
-            let nearer = after.asked_node?;
-            format!("{from} names {nearer}, which stands between {me} and {from}: {me} asks {nearer} too.")
+            let closer = after.asked_node?;
+            Narration::new(
+                format!("{from}’s NEIGHBORS names {closer}, so {me} sends GET-NEIGHBORS to {closer}."),
+                format!("{from}’s predecessor, {closer}, lies between {me} and {from}. {me} will adopt it as its successor only if it replies."),
+            )
+            .key(format!("{me} checks {closer}"))
+            .compares(from, "predecessor", None)
         }
-        Message::Known { .. } if next != Some(from) => {
-            let next = next?;
-            format!("{from} names {next}, which is nearer: {next} is {me}’s next node now, and {me} forgets {from}.")
+        Message::Known { .. } if successor != Some(from) => Narration::new(
+            format!("{from}’s NEIGHBORS names {0}, so {me} replaces its successor with {0}.", successor?),
+            format!("Under the 2001 rules, {me} overwrites its first successor without copying the new node’s successor list, so it forgets {from}."),
+        )
+        .key(format!("{me} forgets {from}")),
+        Message::Known { .. } if before.successors.first() != Some(&from) => Narration::new(
+            format!("{me} adopts {from} as its successor and sends it NOTIFY."),
+            format!("{from}’s NEIGHBORS reply shows that it is alive. {me} also copies {from}’s successor list, so it has backups if {from} crashes."),
+        )
+        .key(format!("{me} adopts {from}"))
+        .caption("new successor"),
+        Message::Known { .. } if before.successors != after.successors => Narration::new(
+            format!("{me} updates its successor list from {from}’s NEIGHBORS and sends NOTIFY."),
+            format!("{from} is still {me}’s successor. The rest of {me}’s list is a copy of the beginning of {from}’s."),
+        ),
+        Message::Known { .. } => Narration::routine(format!("{from}’s NEIGHBORS shows no closer successor, so {me} sends it NOTIFY.")),
+        Message::Notify if before.predecessor == Some(from) => {
+            Narration::routine(format!("{from}’s NOTIFY confirms that it is still {me}’s predecessor."))
         }
-        Message::Known { .. } if state_before.successors.first() != Some(&from) => {
-            format!("{from} has answered: {from} is {me}’s next node now, and {me} tells {from} so.")
-        }
-        Message::Known { .. } => {
-            format!("Nobody stands between {me} and {from}: {me} tells {from} that {me} is the one before it.")
-        }
-        Message::Notify if state_before.predecessor == Some(from) => {
-            format!("{from} tells {me} again that {from} stands before {me}: nothing changes.")
-        }
-        Message::Notify => format!("{from} tells {me} that {from} stands before {me}: {me} notes that."),
+        Message::Notify => Narration::new(
+            format!("{me} receives NOTIFY and makes {from} its predecessor."),
+            match before.predecessor {
+                Some(old) => format!("{from} lies between {me} and its old predecessor, {old}. {old} will find out when it next asks {me} for its neighbors."),
+                None => format!("{me} had no predecessor, so it accepts the first node that notifies it."),
+            },
+        )
+        .key(format!("{from} precedes {me}")),
     })
 }
 
-fn tell_timer(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Option<String> {
-    let (me, after, state_before, waited) = (step.me, step.after, step.before?, timer_duration(step));
-    let next = after.successors.first();
+fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?, step.after);
+    let successor = after.successors.first();
     Some(match timer {
-        Timer::StabiliseDue if step.ran_line(label::STABILISE) => {
-            let next = next?;
-            format!("{waited} are over: {me} asks its next node, {next}, who stands before {next}.")
-        }
-        Timer::StabiliseDue => match after.asked_node {
-            Some(asked) => {
-                format!("{asked} has not answered yet: meanwhile {me} looks for a shortcut on the ring.")
-            }
-            None => format!("{me} knows no other node any more: {me} can ask nobody."),
-        },
+        Timer::StabiliseDue => Narration::routine(match after.asked_node {
+            Some(asked) if step.ran_line(label::STABILISE) => format!("{me} stabilizes by sending GET-NEIGHBORS to its successor, {asked}."),
+            Some(asked) => format!("{me} refreshes a finger while it waits for NEIGHBORS from {asked}."),
+            None => format!("{me} can’t stabilize because it has no successor."),
+        }),
         Timer::AnswerDue if step.ran_line(label::DROP) => {
-            let silent = state_before.asked_node?;
-            let silence = format!("{silent} does not answer {me} within {waited}");
-            match next {
-                Some(next) => format!("{silence}: {next} is {me}’s next node now."),
-                None => format!("{silence}, and {me} knows no other node after it."),
-            }
+            let silent = before.asked_node?;
+            let reason = match successor {
+                Some(next) => format!("{me} assumes that {silent} has crashed and falls back on {next}, the next node in its successor list."),
+                None => format!("{me}’s successor list is now empty, so it has no node left to stabilize with."),
+            };
+            Narration::new(format!("{me} gets no NEIGHBORS from {silent} and drops it as its successor."), reason)
+                .phase(STABILIZING)
+                .key(format!("{me} drops {silent}"))
         }
-        Timer::AnswerDue => format!("The nearer node does not answer {me}: {} stays {me}’s next node.", next?),
-        Timer::PredecessorSilent => {
-            let predecessor = state_before.predecessor?;
-            format!("{me} has heard nothing from {predecessor} for {waited}: {me} forgets who stands before it.")
-        }
-        Timer::RetryDue if step.ran_line(label::JOIN) => {
-            format!("{me} has no answer and is not on the ring yet: {me} asks {} instead.", to?)
-        }
-        Timer::RetryDue => match (after.lookup_key?, after.avoided_hop, to?) {
-            (key, Some(avoided), next) if avoided != next => {
-                format!("{me} has no answer about key {key}: {me} leaves out {avoided} and asks {next}.")
-            }
-            (key, _, next) => format!("{me} has no answer about key {key}: {me} asks {next} again."),
-        },
+        Timer::AnswerDue => Narration::new(
+            format!("{me} gets no NEIGHBORS from {} and keeps {} as its successor.", before.asked_node?, successor?),
+            "The closer node may have crashed, so it isn’t safe to adopt it.",
+        ),
+        Timer::PredecessorSilent => Narration::new(
+            format!("{me} hasn’t had a NOTIFY from {} lately, so it clears its predecessor.", before.predecessor?),
+            format!("The predecessor may have crashed. Clearing the pointer lets {me} accept a NOTIFY from a node that is farther away."),
+        )
+        .phase(STABILIZING),
+        Timer::RetryDue if step.ran_line(label::JOIN) => join(step, "resends")?,
+        Timer::RetryDue => look_up(step)?,
     })
 }
 
-fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
+fn ignored(step: &Step<'_>, from: ProcessId, reason: &str) -> Option<Narration> {
+    let me = step.me;
     Some(match reason {
-        reason::KNOWS_NEARER => {
-            format!("{from} tells {me} that {from} stands before {me}, but {me} knows a nearer node.")
+        reason::KNOWS_NEARER => Narration::new(
+            format!("{me} ignores {from}’s NOTIFY and keeps {} as its predecessor.", step.after.predecessor?),
+            format!(
+                "Its current predecessor is closer than {from}, and {me} has no reason yet to suspect that it has crashed."
+            ),
+        ),
+        reason::NOT_ON_RING => {
+            Narration::routine(format!("{me} ignores {from}’s message because it isn’t on the ring."))
         }
-        reason::NOT_ON_RING => format!("{me} is not on the ring: {me} cannot answer {from}."),
-        reason::NOT_REQUESTED | reason::NOT_AWAITED => {
-            format!("{me} does not wait for {from}’s answer any more: nothing changes.")
-        }
-        _ => return None,
+        reason::NOT_REQUESTED => Narration::routine(format!("{me} ignores a late NEIGHBORS from {from}.")),
+        _ => Narration::routine(format!("{me} ignores a late FOUND from {from}.")),
     })
 }
