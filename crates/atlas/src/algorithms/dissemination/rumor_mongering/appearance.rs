@@ -3,8 +3,35 @@
 use super::*;
 
 impl Appearance for RumorMongering {
-    const TAKEAWAY: &'static str = "News told to random others spreads fast, but a few may never hear it.";
+    const TAKEAWAY: &'static str =
+        "Gossip reaches most processes in O(log N) rounds, but it can leave a small residue.";
     const NEXT: &'static str = "plumtree";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("known").note("rumors"),
+            StateColumn::new("infective").shown_as("spreading"),
+            StateColumn::new("cnt").shown_as("counter").note("stops at k"),
+            StateColumn::new("quiet rounds").short("quiet").note("without news"),
+            StateColumn::new("fixed partners").short("partners"),
+        ])
+        .messages(&[
+            MessageLabel::new("PUSH", "{rumours}"),
+            MessageLabel::new("FRESH", "{rumours}").reply(),
+            MessageLabel::new("STALE", "{rumours}").reply(),
+            MessageLabel::new("PULL-REQ", "knows {knows}"),
+            MessageLabel::new("PULL-RESP", "{news}").reply(),
+        ])
+        .phases(&[&[words::GOSSIPING]])
+        .parameters(&[("fan-out", "fanout"), ("k", "k")])
+        .meanings(&[
+            ("known", "the rumors it has received; † marks a death certificate"),
+            ("infective", "the rumors it is still spreading"),
+            ("cnt", "contacts that count toward losing interest"),
+            ("quiet rounds", "consecutive pull rounds without a new rumor"),
+            ("rumours", "the rumors in question"),
+            ("knows", "the rumors that the sender already has"),
+            ("news", "the rumors that the requester is missing"),
+        ]);
 
     fn role(&self) -> Role {
         match self.known.values().any(|state| state.is_infective) {
@@ -14,23 +41,35 @@ impl Appearance for RumorMongering {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+        let counts: Vec<u32> =
+            self.known.values().filter(|state| state.is_infective).map(|state| state.count).collect();
+        StateRow::new(self.role().name)
+            .cell("cnt", (!counts.is_empty()).then(|| StateCell::list(counts)))
+            .cell("quiet rounds", options.pulls.then(|| StateCell::value(self.quiet_rounds)))
+            .cell("fixed partners", (!self.fixed_partners.is_empty()).then(|| StateCell::list(&self.fixed_partners)))
     }
 
-    fn group_role(&self) -> Role {
-        match self.known.is_empty() {
-            true => Role { name: "without it", style: RoleStyle::Plain },
-            false => Role { name: "with the rumour", style: RoleStyle::Informed },
-        }
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let shown = |(name, value): (&'static str, Value)| match value {
+            Value::List(items) => (name, Value::text(StateCell::list(items).to_string())),
+            value => (name, value),
+        };
+        crate::sim::Message::fields(message).into_iter().map(shown).collect()
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(match self.known.values().next() {
-            None => Holdings::default(),
-            Some(state) if state.is_infective => Holdings::state("tells others"),
-            Some(_) => Holdings::settled("is silent"),
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        let k = settings.number("k");
+        let contact = if settings.number("feedback") == 1 { "wasted contact" } else { "round" };
+        Some(match settings.number("coin") {
+            _ if settings.variant("too-early") => "Each process pushes only once.".to_owned(),
+            1 => format!("Each {contact} ends spreading with probability 1/{k}."),
+            _ => format!("Spreading stops after {k} {contact}{}.", if k == 1 { "" } else { "s in a row" }),
         })
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -45,7 +84,7 @@ impl Appearance for RumorMongering {
 
 impl Variables for RumorMongering {
     fn variables(&self) -> Vec<Variable> {
-        let Self { known, quiet_rounds, is_timer_armed, round_offset: _, fixed_partners: partners } = self;
+        let Self { known, quiet_rounds, is_timer_armed, round_offset: _, fixed_partners: partners, options: _ } = self;
         let counts = known.iter().filter(|(_, state)| state.is_infective).map(|(_, state)| state.count.into());
         vec![
             Variable::durable("known", self.known_items().to_value()),

@@ -41,6 +41,8 @@ pub struct RumorMongering {
     round_offset: u64,
     /// The partners of every round, under the variant `fixed-peer`.
     fixed_partners: Vec<ProcessId>,
+    /// A copy of the options for the narration, which can't read them.
+    options: Unhashed<Options>,
 }
 
 /// State of one rumour at one process.
@@ -95,7 +97,7 @@ pub enum Timer {
 }
 
 /// The parameters and switches of the card.
-#[derive(Clone)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Options {
     pushes: bool,
     pulls: bool,
@@ -151,8 +153,14 @@ impl Algorithm for RumorMongering {
             )
         };
         let known = stable.into_iter().map(removed).collect();
-        let mut process =
-            RumorMongering { known, quiet_rounds: 0, is_timer_armed: false, round_offset, fixed_partners: Vec::new() };
+        let mut process = RumorMongering {
+            known,
+            quiet_rounds: 0,
+            is_timer_armed: false,
+            round_offset,
+            fixed_partners: Vec::new(),
+            options: Unhashed(ctx.options().clone()),
+        };
         process.arm_round_timer(ctx);
         process
     }

@@ -55,24 +55,28 @@ type Global<'a> = GlobalState<'a, RumorMongering>;
 pub(super) fn properties() -> &'static [Property<RumorMongering>] {
     const {
         &[
-            Property::always("no duplication", "No process delivers a rumour that it has already.", no_duplication)
-                .with_label("a known rumour is not news again"),
-            Property::always("no creation", "A delivered rumour was really learned by some process.", no_creation)
-                .with_label("no rumour is made up"),
-            Property::always("knowledge only grows", "What a process knows it knows for ever.", knowledge_only_grows)
-                .with_label("nobody forgets a rumour"),
+            Property::always("no duplication", "No process delivers a rumor that it already has.", no_duplication)
+                .with_label("no rumor is delivered twice"),
+            Property::always("no creation", "Every delivered rumor came from a client.", no_creation)
+                .with_label("no rumor is made up"),
+            Property::always(
+                "knowledge only grows",
+                "A process never forgets a rumor, unless the rumor is deleted.",
+                knowledge_only_grows,
+            )
+            .with_label("no process forgets a rumor"),
             Property::always(
                 "no resurrection",
-                "A process that deleted a rumour, or heard of its deletion, never delivers it again.",
+                "A process that has deleted a rumor, or learned of its deletion, never delivers it again.",
                 no_resurrection,
             )
-            .with_label("what is deleted stays deleted"),
+            .with_label("deleted rumors stay deleted"),
             Property::eventually(
                 "everyone knows",
-                "Every process that is up comes to know every rumour, but for a residue that chance alone may leave.",
+                "Every live process eventually gets every rumor, except for a small random residue.",
                 everyone_knows,
             )
-            .with_label("everybody hears the news"),
+            .with_label("every process gets the rumor"),
         ]
     }
 }
@@ -83,18 +87,18 @@ fn violation(found: Option<(ProcessId, u32)>, sentence: fn(ProcessId, u32) -> St
 }
 
 fn no_duplication(view: &Global<'_>) -> Option<Violation> {
-    violation(view.ghost().first_duplicate, |process, rumor| format!("{process} delivers rumour {rumor} a second time"))
+    violation(view.ghost().first_duplicate, |process, rumor| format!("{process} delivers rumor {rumor} a second time"))
 }
 
 fn no_creation(view: &Global<'_>) -> Option<Violation> {
     violation(view.ghost().first_invented, |process, rumor| {
-        format!("{process} delivers rumour {rumor}, which nobody ever learned")
+        format!("{process} delivers rumor {rumor}, which no client ever submitted")
     })
 }
 
 fn no_resurrection(view: &Global<'_>) -> Option<Violation> {
     violation(view.ghost().first_revived, |process, rumor| {
-        format!("rumour {rumor} was deleted at {process}, and an old copy has brought it back")
+        format!("rumor {rumor} was deleted at {process}, but an old copy has brought it back")
     })
 }
 
@@ -102,7 +106,7 @@ fn knowledge_only_grows(view: &Global<'_>) -> Option<Violation> {
     let (process, state) = view.touched()?;
     let mut heard = view.ghost().heard.range((process, 0)..=(process, u32::MAX));
     let forgotten = heard.find(|(_, rumor)| !state.known.contains_key(rumor));
-    violation(forgotten.copied(), |process, rumor| format!("{process} has forgotten rumour {rumor}"))
+    violation(forgotten.copied(), |process, rumor| format!("{process} has forgotten rumor {rumor}"))
 }
 
 /// Every rumour that somebody up knows should be known to everybody up, its certificate where there is one.
@@ -113,7 +117,7 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     let Some((item, susceptible)) =
         newest.map(|item| (item, count_susceptible(item))).max_by_key(|(_, lacking)| *lacking)
     else {
-        return LivenessProgress::Blocked("nobody who is up has learned a rumour yet".to_owned());
+        return LivenessProgress::Blocked("no live process has a rumor yet".to_owned());
     };
     if susceptible == 0 {
         return LivenessProgress::Reached;
@@ -126,22 +130,18 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     }
     let percent = 100 * susceptible / live_count;
     if view.live().any(|(_, process)| !process.fixed_partners.is_empty()) {
-        return LivenessProgress::NotYet(format!(
-            "{state} ({percent} %) and never will: nobody who knows it has a new partner"
-        ));
+        return LivenessProgress::NotYet(format!("{state} ({percent} %) and never will: the partners never change"));
     }
     if view
         .ghost()
         .fewest_unnecessary_contacts
         .is_some_and(|contacts| contacts < fewest_unnecessary_contacts(view.options()))
     {
-        return LivenessProgress::NotYet(format!(
-            "{state} ({percent} %): the others lost interest before it was old news"
-        ));
+        return LivenessProgress::NotYet(format!("{state} ({percent} %): the others lost interest too early"));
     }
     let activity = if view.options().pushes { "spreads it" } else { "asks" };
     LivenessProgress::Blocked(format!(
-        "{state}, and nobody {activity} any more: a residue of {percent} %, left by chance"
+        "{state}, and no process {activity} anymore, which leaves a residue of {percent} %"
     ))
 }
 

@@ -48,84 +48,90 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "one-rumour",
-            title: "One rumour, eight processes",
-            headline: "A tells one random process a round; how many rounds until all eight know?",
-            look: "The infective ring spreads from A. The answer STALE tells a process that its partner knew already; \
-                   after two of them in a row it loses interest, and its ring is dotted.",
+            title: "Gossip among eight processes",
+            headline: "A starts a rumor. In each round, every infective process pushes it to one random partner. How \
+                   soon do all eight processes have it?",
+            look: "Watch each process go from susceptible to infective to removed. STALE tells a process that its \
+                   partner already had the rumor, and after two of these replies in a row it loses interest.",
             ..rumor(8, 6, PUSH).shows(14..2_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "fan-out",
-            title: "Gossip with three partners a round",
-            headline: "Three partners a round: is it three times as fast?",
-            look: "Every round sends three rays at once. Set the fan-out to 1 and to 2 and compare the number of rounds, \
-                   and of messages that told nobody anything.",
+            title: "Gossip with a fanout of three",
+            headline: "There are 24 processes, and each infective one pushes the rumor to three random partners per \
+                   round. How many pushes does that take?",
+            look: "With a higher fanout, the rumor needs fewer rounds, but each round costs more messages. Set the \
+                   fanout to 1 and to 2, and compare the numbers of rounds and of wasted pushes.",
             ..rumor(24, 6, PUSH).set("fan-out", 3).shows(12..4_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "push-tail",
             title: "Push gossip",
-            headline: "Whoever knows the rumour tells one random process a round: what takes longer, the first half or \
-                       the last few?",
-            look: "The number of those who know doubles at first. At the end nearly every push meets somebody who \
-                   knows: each round a susceptible process is missed with probability 1/e.",
+            headline: "There are 32 processes, and each infective one pushes the rumor to one random partner per \
+                   round. How many of the pushes are wasted?",
+            look: "Early on, the number of infected processes roughly doubles in each round. Near the end, almost \
+                   every push is wasted, and each susceptible process is missed with probability 1/e per round.",
             ..rumor(32, 1, PUSH).set("phase", 0).set("k", 8).shows(40..8_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "pull-tail",
             title: "Pull gossip",
-            headline: "Each round everybody asks one random process, and only one knows the rumour: when does it \
-                       spread fastest?",
-            look: "At first nearly every request meets somebody who knows nothing either. Once half know, the \
-                   susceptible share is squared with every round.",
+            headline: "Each of 32 processes pulls from one random partner per round. Initially, only A has the rumor. \
+                   When does the rumor spread fastest?",
+            look: "Early on, almost every request goes to another susceptible process. Once about half of the \
+                   processes have the rumor, the susceptible fraction is squared in each round.",
             ..rumor(32, 2, PULL).set("phase", 0).set("rounds", 16).shows(70..8_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "loss-and-crashes",
-            title: "Gossip under loss and crashes",
-            headline: "Thirty per cent loss and thirteen crashes: does every living process hear it?",
-            look: "Nothing is repeated and nobody is waited for; the rumour simply takes another way. Compare the \
-                   number of rounds with a run without faults.",
+            title: "Gossip with message loss and crashes",
+            headline: "There are 64 processes. The network loses 30% of the messages, and 12 processes crash. Does \
+                   every live process get the rumor?",
+            look: "No process retransmits a message or waits for a reply. The rumor simply arrives by another path. \
+                   Compare the number of rounds with a run that has no faults.",
             ..with_crashes(rumor(64, 1, PUSH_PULL).network(lossy(300)).set("k", 6)).shows(300..20_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "two-hundred",
-            title: "Gossip among two hundred",
-            headline: "Twenty-five times as many processes as in the first picture: how many more rounds?",
-            look: "Push starts the epidemic and pull ends it. The number of rounds grows with the logarithm of the \
-                   number of processes, the number of messages hardly faster than that number.",
+            title: "Push-pull among 200 processes",
+            headline: "Push gossip reached eight processes in 162 ms. Now 200 processes use push-pull gossip. How \
+                   long does it take to reach all 200?",
+            look: "Push is effective at the start of the epidemic, and pull is effective at the end. The number of \
+                   rounds grows only logarithmically with the number of processes.",
             ..rumor(200, 1, PUSH_PULL).set("rounds", 6).set("k", 4).shows(900..30_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "residue",
-            title: "When gossip stops",
-            headline: "Each process stops telling as soon as it meets one that knew already: will everybody hear the \
-                       rumour?",
-            look: "The rumour dies out while some rings are still empty: with k = 1 about one in five. Raise k to 2 and \
-                   to 3, and watch the residue against the number of messages.",
+            title: "Residue: gossip dies out",
+            headline: "There are 64 processes. With k = 1, each one stops spreading the rumor after its first STALE \
+                   reply. Does every process get the rumor?",
+            look: "The residue is the fraction of processes that are still susceptible when the epidemic ends. With k \
+                   = 1, it is about one in five. Raise k to 2 and to 3 to trade more messages for a smaller residue.",
             ..rumor(64, 6, PUSH).set("k", 1).shows(150..8_000, ExpectedOutcome::Blocks("everyone knows"))
         },
         BuiltinScenario {
             id: "blind",
             title: "Gossip without feedback",
-            headline: "No STALE comes back: each process just tells it four times and stops. Does everybody hear it?",
-            look: "Nobody learns whether a push was news, so everybody loses interest after k rounds, needed or not. Set \
-                   feedback to 1 and compare the number of messages, and of those who never hear it.",
+            headline: "Each of 16 processes pushes the rumor four times and then stops, without getting any replies. \
+                   Does every process get the rumor?",
+            look: "Without feedback, each process loses interest after k rounds, whether or not its pushes were \
+                   useful. Set feedback to 1, and compare the number of messages and the residue.",
             ..rumor(16, 1, PUSH).set("feedback", 0).set("k", 4).shows(14..1_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "death-certificate",
-            title: "Deleting a rumour",
-            headline: "A deletes the rumour while the others still spread it. Does it come back?",
-            look: "The certificate †r1 spreads as a rumour does, and outranks every old copy that it meets.",
+            title: "Death certificates",
+            headline: "A deletes the rumor while other processes are still spreading it. Does the rumor come back?",
+            look: "The death certificate †r1 spreads like any other rumor, and it overrides every old copy of r1.",
             ..deletion().shows(30..4_000, ALL_KNOW)
         },
         BuiltinScenario {
             id: "fixed-peer",
             title: "Gossip with fixed partners",
-            headline: "Every process keeps the partner of its first round: will everybody hear the rumour?",
-            look: "The partners form a few fixed paths. A process that is nobody's partner is never called on, however \
-                   long the others go on.",
+            headline: "In this run, each of the 12 processes always pushes to the same partner. Does every process \
+                   get the rumor?",
+            look: "Fixed partners form a few fixed paths. If no infective process has picked a process as its \
+                   partner, that process stays susceptible no matter how long the others gossip.",
             ..rumor(12, 1, PUSH)
                 .set("k", 6)
                 .variant("fixed-peer")
@@ -133,10 +139,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "too-early",
-            title: "Telling only one partner",
-            headline: "Everybody tells it once and turns away. How far does the rumour get?",
-            look: "Each infective process brings forth at most one other, and a process that calls on one who knows \
-                   brings forth none: the chain breaks soon.",
+            title: "Pushing only once",
+            headline: "In this run, each of the 24 processes pushes the rumor once and then stops. How many processes \
+                   get the rumor?",
+            look: "Each infective process infects at most one other, so the rumor travels along a single chain. The \
+                   first wasted push ends the epidemic.",
             ..rumor(24, 3, PUSH)
                 .set("k", 6)
                 .variant("too-early")
@@ -144,9 +151,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "resurrect",
-            title: "Deleting without a trace",
-            headline: "A deletes the rumour and keeps nothing. What does the next push to A bring?",
-            look: "To A the old copy is news: it delivers the rumour again and spreads it.",
+            title: "Deleting without a death certificate",
+            headline: "In this run, a delete leaves no record. A deletes the rumor while others are still spreading \
+                   it. Does the rumor come back?",
+            look: "Without a death certificate, A can’t distinguish an old copy from a new rumor, so it accepts the \
+                   rumor and spreads it again.",
             ..deletion().variant("resurrect").shows(30..4_000, ExpectedOutcome::Violates("no resurrection"))
         },
     ]

@@ -1,154 +1,205 @@
-//! Steps of rumour mongering in words, for somebody who watches a run.
+//! The narration of rumor mongering’s steps.
 
 use super::*;
 use crate::algorithms::words::{join_with_and, names};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, RumorMongering>) -> Option<String> {
+pub const GOSSIPING: &str = "Gossip";
+
+type Step<'a> = StepView<'a, RumorMongering>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
-    Some(match &step.cause {
-        StepCause::Timer { .. } => tell_round(step)?,
-        StepCause::Message { from, message } => tell_message(step, *from, message)?,
-        StepCause::Request(Request::Learn(rumor)) => {
-            format!("{me} hears r{rumor} from its client: {me} keeps r{rumor}, and wants others to know it too.")
+    let narration = match &step.cause {
+        StepCause::Start => {
+            return Some(Narration::new(
+                format!("{me} starts out susceptible."),
+                "Gossip spreads like an epidemic. Each process is susceptible until it gets the rumor, infective while it spreads it, and removed once it stops.",
+            ));
         }
-        StepCause::Request(Request::Delete(rumor)) => match step.after.known.get(rumor) {
-            Some(_) => format!("{me} deletes r{rumor}: from now on {me} spreads that r{rumor} is deleted."),
-            None => format!("{me} deletes r{rumor} and keeps nothing: to {me}, r{rumor} would be new again."),
-        },
-        StepCause::Start | StepCause::Recovery => return None,
-    })
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and reloads its rumors from disk."),
+            "It remembers the rumors that it had received, but it doesn’t resume spreading them.",
+        ),
+        StepCause::Timer { .. } => round(step),
+        StepCause::Message { from, message } => receive(step, *from, message)?,
+        StepCause::Request(Request::Learn(rumor)) => Narration::new(
+            format!("{me} gets the rumor r{rumor} from a client and becomes infective."),
+            "An infective process gossips with other processes in every round until it loses interest in the rumor.",
+        ),
+        StepCause::Request(Request::Delete(rumor)) if step.after.known.contains_key(rumor) => Narration::new(
+            format!("{me} replaces r{rumor} with the death certificate †r{rumor}."),
+            "The certificate spreads like any other rumor, and it overrides every old copy of the deleted one.",
+        ),
+        StepCause::Request(Request::Delete(rumor)) => Narration::new(
+            format!("{me} deletes r{rumor} without keeping a death certificate."),
+            format!(
+                "In this run, a delete leaves no record, so {me} is back in the state it had before it received r{rumor}."
+            ),
+        ),
+    };
+    // Aligned rounds begin at the end of the first period, and the others at some moment within it.
+    let Options { period, aligned_rounds, .. } = *step.after.options;
+    let round = (step.time().0 / period + u64::from(!aligned_rounds)).max(1);
+    Some(narration.phase(GOSSIPING).scope(format!("Round {round}")))
 }
 
-/// “r1 and r2”; where they are many, “4 rumours”.
+/// “r1 and r2”, or “4 rumors” if there are many.
 fn items_text(items: &[Item]) -> String {
     if items.len() > 3 {
-        return format!("{} rumours", items.len());
+        return format!("{} rumors", items.len());
     }
     join_with_and(&items.iter().map(Item::to_string).collect::<Vec<_>>())
 }
 
-/// Rumours that the process stops spreading in this step.
-fn dropped_items(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
-    let known = &step.after.known;
+/// The rumors that the process stops spreading in this step.
+fn dropped_items(step: &Step<'_>) -> Vec<Item> {
     let dropped = step.indications().filter_map(|indication| match indication {
-        Indication::LoseInterest(rumor) => Some(known.get(rumor)?.item(*rumor)),
+        Indication::LoseInterest(rumor) => Some(step.after.known.get(rumor)?.item(*rumor)),
         _ => None,
     });
     dropped.collect()
 }
 
-/// Sentence for the start of a round: the process evaluates the last one, pushes and pulls.
-fn tell_round(step: &StepView<'_, RumorMongering>) -> Option<String> {
-    let (me, before) = (step.me, step.before?);
-    let (has_pushed, has_pulled) = (step.ran_line(label::PUSH), step.ran_line(label::PULL));
-    let receivers: Set<ProcessId> = step.sent().map(|(to, _)| to).collect();
-    let partner = match step.after.fixed_partners.is_empty() {
-        true => format!("{}, chosen at random", names(&receivers)),
-        false => format!("{}, as always", names(&receivers)),
-    };
-    let news = step.sent().find_map(|(_, message)| match message {
+fn stopping_rule(options: &Options) -> String {
+    let k = options.k;
+    match (options.feedback, options.coin) {
+        (true, false) if k == 1 => {
+            "With k = 1, a process loses interest the first time that it contacts a partner who already has the rumor."
+                .to_owned()
+        }
+        (true, false) => format!(
+            "Each process loses interest after k = {k} contacts in a row with partners that already have the rumor."
+        ),
+        (true, true) => format!(
+            "After each contact with a partner that already has the rumor, a process loses interest with probability 1/{k}."
+        ),
+        (false, false) => format!(
+            "Without feedback, a process loses interest after k = {k} rounds, whether or not its partners needed the rumor."
+        ),
+        (false, true) => format!("Without feedback, a process loses interest with probability 1/{k} after each round."),
+    }
+}
+
+fn losing_interest(headline: String, reason: impl Into<String>) -> Narration {
+    Narration::new(headline, reason).key("Losing interest").caption("stops")
+}
+
+fn round(step: &Step<'_>) -> Narration {
+    let (me, options) = (step.me, &*step.after.options);
+    let partners: Set<ProcessId> = step.sent().map(|(to, _)| to).collect();
+    let to = names(&partners);
+    let pushed = step.sent().find_map(|(_, message)| match message {
         Message::Push(items) => Some(items_text(items)),
         _ => None,
     });
-    let (dropped, to) = (dropped_items(step), names(&receivers));
-    let round_flags = |rumor: &u32| before.known.get(rumor).map(|state| *state.this_round);
-    Some(match news {
-        Some(news) if !dropped.is_empty() && !step.ran_line(label::REMOVE) => {
-            format!("{me} tells {to} of {news}, and stops at once, whatever comes of it.")
+    let dropped = items_text(&dropped_items(step));
+    let choice = match options.fan_out {
+        _ if options.fixed_peer => {
+            "In this run, a process keeps the partners that it picked in its first round.".to_owned()
         }
-        Some(_) if step.ran_line(label::REMOVE) && step.ran_line(label::BLIND) => {
-            format!("{me} tells {to} of {}, for the last time: {me} stops telling others.", items_text(&dropped))
+        1 => "It picks a random partner in each round.".to_owned(),
+        fanout => format!("The fanout is {fanout}, so it picks up to {fanout} random partners in each round."),
+    };
+    match pushed {
+        Some(items) if options.too_early => losing_interest(
+            format!("{me} sends PUSH with {items} to {to} and stops spreading."),
+            "In this run, a process pushes a rumor only once, without waiting to learn whether its partner needed it.",
+        ),
+        Some(_) if !dropped.is_empty() && step.ran_line(label::BLIND) => {
+            losing_interest(format!("{me} sends its last PUSH with {dropped} to {to}."), stopping_rule(options))
         }
-        _ if step.ran_line(label::REMOVE) => {
-            let needed = dropped.iter().any(|item| round_flags(&item.rumor).is_some_and(|round| round.needed));
-            let dropped = items_text(&dropped);
-            match needed {
-                true => format!("{me} has been asked for {dropped} often enough: {me} stops giving it out."),
-                false => format!("All who asked {me} knew of {dropped} already: {me} stops giving it out."),
-            }
+        _ if !dropped.is_empty() => losing_interest(
+            format!("{me} loses interest in {dropped} after this round’s requests."),
+            stopping_rule(options),
+        ),
+        Some(items) if step.ran_line(label::PULL) => Narration::new(
+            format!("{me} sends PUSH with {items} and a PULL-REQ to {to}."),
+            format!("In push-pull gossip, a process both offers its rumors and asks for new ones. {choice}"),
+        ),
+        Some(items) => Narration::new(
+            format!("{me} sends PUSH with {items} to {to}."),
+            format!("An infective process pushes the rumor without knowing who already has it. {choice}"),
+        ),
+        None if step.ran_line(label::PULL) => Narration::new(
+            format!("{me} sends PULL-REQ to {to} to ask for new rumors."),
+            format!("In pull gossip, a process lists the rumors that it has and asks for any others. {choice}"),
+        ),
+        None => Narration::routine(format!("{me} has nothing to send in this round.")),
+    }
+}
+
+fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, before, options) = (step.me, step.before?, &*step.after.options);
+    Some(match message {
+        Message::Push(items) | Message::PullResponse(items) if items.iter().any(|item| before.is_news(*item)) => {
+            let name = if matches!(message, Message::Push(_)) { "PUSH" } else { "PULL-RESP" };
+            let news: Vec<Item> = items.iter().copied().filter(|item| before.is_news(*item)).collect();
+            infection(step, &format!("{from}’s {name}"), &news)
         }
-        Some(news) if has_pushed && has_pulled => {
-            format!("The next round begins: {me} tells {partner}, of {news}, and asks for news.")
+        Message::Push(items) if !options.feedback => {
+            Narration::routine(format!("{me} ignores {from}’s PUSH because it already has {}.", items_text(items)))
         }
-        Some(news) if step.ran_line(label::BLIND) => {
-            format!("The next round begins: {me} tells {partner}, of {news}. Nobody answers here.")
+        Message::Push(items) if step.ran_line(label::STALE) => Narration::new(
+            format!("{me} replies to {from}’s PUSH of {} with STALE.", items_text(items)),
+            format!(
+                "The push brought {me} nothing new. Wasted pushes become more common as fewer processes remain susceptible."
+            ),
+        ),
+        Message::Push(items) => Narration::new(
+            format!("{me} already has {}, but it still replies to {from}’s PUSH with FRESH.", items_text(items)),
+            format!("{me} didn’t have the rumor when its current round began, so the push still counts as useful."),
+        ),
+        Message::Fresh(items) if before.infective_items().any(|item| items.contains(&item)) => Narration::new(
+            format!("{me} receives FRESH from {from} and keeps spreading {}.", items_text(items)),
+            "The push was useful, so there may be more susceptible processes to reach.",
+        ),
+        Message::Fresh(_) => {
+            Narration::routine(format!("{me} receives FRESH from {from}, but it has stopped spreading that rumor."))
         }
-        Some(news) => format!("The next round begins: {me} tells {partner}, of {news}."),
-        None if has_pulled => format!("The next round begins: {me} asks {partner}, for news."),
-        None => format!("{me} has nothing to tell any more."),
+        Message::Stale(_) if step.ignore_reason().is_some() => {
+            Narration::routine(format!("{me} receives STALE from {from}, but it has stopped spreading that rumor."))
+        }
+        Message::Stale(_) if step.ran_line(label::REMOVE) => losing_interest(
+            format!("{me} receives STALE from {from} and stops spreading {}.", items_text(&dropped_items(step))),
+            stopping_rule(options),
+        ),
+        Message::Stale(_) => Narration::new(
+            format!("{me} receives STALE from {from} and increments its counter."),
+            stopping_rule(options),
+        ),
+        Message::PullResponse(_) => Narration::routine(format!("{from}’s PULL-RESP has nothing new for {me}.")),
+        Message::PullRequest(_) => match step.sent().next()? {
+            (_, Message::PullResponse(items)) if !items.is_empty() => Narration::new(
+                format!("{me} answers {from}’s PULL-REQ with a PULL-RESP containing {}.", items_text(items)),
+                "Pulling works best late in the epidemic, when a random partner is likely to have the rumor.",
+            ),
+            _ if step.ran_line(label::WAKE) => Narration::new(
+                format!("{me} sees from {from}’s PULL-REQ that it is missing a rumor."),
+                format!(
+                    "The request only lists what {from} has. {me} sends an empty PULL-RESP and keeps pulling in later rounds."
+                ),
+            ),
+            _ => Narration::routine(format!("{me} answers {from}’s PULL-REQ with an empty PULL-RESP.")),
+        },
     })
 }
 
-fn tell_message(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &Message) -> Option<String> {
-    let (me, before) = (step.me, step.before?);
-    let (Message::Push(items)
-    | Message::Fresh(items)
-    | Message::Stale(items)
-    | Message::PullRequest(items)
-    | Message::PullResponse(items)) = message;
-    let item_names = items_text(items);
-    match step.ignore_reason() {
-        Some(reason::HEARD_BEFORE) => {
-            return Some(format!("{me} knows of {item_names} already, but does not tell {from} so: nothing changes."));
-        }
-        Some(reason::LOST_INTEREST) => {
-            return Some(format!(
-                "{from} knew of {item_names} already, but {me} has stopped telling others: nothing changes."
-            ));
-        }
-        Some(reason::NOTHING_NEW) => return Some(format!("{from} has nothing new for {me}.")),
-        _ => {}
+fn infection(step: &Step<'_>, source: &str, news: &[Item]) -> Narration {
+    let (me, items) = (step.me, items_text(news));
+    if news.iter().all(|item| item.dead) {
+        let narration = Narration::new(
+            format!("{me} receives the death certificate {items} in {source}."),
+            format!(
+                "The death certificate overrides the rumor. {me} stores it, spreads it, and will reject any old copy that arrives later."
+            ),
+        );
+        return narration.key("Deletion spreads").caption("deleted");
     }
-    let sent_items_text = |items_of: fn(&Message) -> Option<&Vec<Item>>| {
-        let items = step.sent().find_map(|(_, message)| items_of(message));
-        items.map_or(String::new(), |items| items_text(items))
-    };
-    let new_items: Vec<Item> = items.iter().copied().filter(|item| before.is_news(*item)).collect();
-    let deleted_rumor = new_items.iter().find(|item| item.dead).map(|item| item.rumor);
-    Some(match message {
-        Message::PullRequest(_) if step.ran_line(label::WAKE) => {
-            format!("{from} asks {me} for news, but knows more than {me} itself: {me} goes on asking others.")
-        }
-        Message::PullRequest(_) => {
-            let news = sent_items_text(|message| match message {
-                Message::PullResponse(items) => Some(items),
-                _ => None,
-            });
-            match news.is_empty() {
-                true => format!("{from} asks {me} for news, but {me} has none for {from}."),
-                false => format!("{from} asks {me} for news: {me} tells {from} of {news}."),
-            }
-        }
-        Message::Fresh(_) if before.infective_items().any(|item| items.contains(&item)) => {
-            format!("{from} did not know of {item_names} yet: {me} goes on telling others.")
-        }
-        Message::Fresh(_) => {
-            format!("{from} did not know of {item_names} yet, but {me} has stopped telling others: nothing changes.")
-        }
-        Message::Stale(_) if step.ran_line(label::REMOVE) => {
-            format!("{from} knew of {} already: {me} stops telling others.", items_text(&dropped_items(step)))
-        }
-        Message::Stale(_) => {
-            format!("{from} knew of {item_names} already. {me} does not stop yet, and goes on telling others.")
-        }
-        Message::Push(_) | Message::PullResponse(_) => match deleted_rumor {
-            _ if new_items.iter().any(|item| !item.dead) => {
-                format!(
-                    "{from} has news for {me}: {me} keeps {}, and from now on tells others too.",
-                    items_text(&new_items)
-                )
-            }
-            Some(rumor) if before.known.contains_key(&rumor) => {
-                format!("{me} hears that r{rumor} is deleted: {me} deletes r{rumor} too, and spreads the news.")
-            }
-            Some(rumor) => {
-                format!("{me} hears that r{rumor} is deleted: {me} will take no old copy, and spreads the news.")
-            }
-            None if step.ran_line(label::AGAIN) => {
-                format!("{me} has only just heard of {item_names}: {me} still tells {from} that it was news.")
-            }
-            None => format!("{me} knew of {item_names} already: {me} tells {from} so."),
-        },
-    })
+    let feedback =
+        if step.sent().next().is_some() { " It replies with FRESH to report that the push was useful." } else { "" };
+    let narration = Narration::new(
+        format!("{me} learns {items} from {source} and becomes infective."),
+        format!("{me} was susceptible to this rumor, and it will now spread it too.{feedback}"),
+    );
+    narration.key("Rumor spreads").caption("infected")
 }
