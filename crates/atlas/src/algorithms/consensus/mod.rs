@@ -7,6 +7,7 @@ pub mod epaxos;
 pub mod floodset;
 pub mod hotstuff;
 pub mod multi_paxos;
+mod narration;
 pub mod paxos;
 pub mod pbft;
 mod properties;

@@ -1,8 +1,8 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const ALREADY_PROPOSING: &str = "it proposes already";
-pub const BALLOT_ABANDONED: &str = "it has given that ballot up already";
-pub const KNOWS_CHOSEN: &str = "it knows already what is chosen";
-pub const PROMISE_NOT_AWAITED: &str = "no promise is missing, or it is for an earlier ballot";
-pub const PROPOSING_OR_CHOSEN: &str = "it proposes already, or knows what is chosen";
-pub const VOTED_OR_PROMISED: &str = "it has voted already, or promised a higher ballot";
+pub const ALREADY_PROPOSING: &str = "it is already proposing a value";
+pub const BALLOT_ABANDONED: &str = "it has already left that ballot";
+pub const KNOWS_CHOSEN: &str = "it already knows the chosen value";
+pub const PROMISE_NOT_AWAITED: &str = "it is no longer in phase 1 of that ballot";
+pub const PROPOSING_OR_CHOSEN: &str = "it is already proposing or knows the chosen value";
+pub const VOTED_OR_PROMISED: &str = "it has already voted or made a promise";

@@ -2,6 +2,7 @@
 
 use super::view::{ACCEPTING, LEARNING, PREPARING};
 use super::*;
+use crate::algorithms::consensus::narration::{ignored, message_name};
 
 pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
     let narration = fast_words::narrate(step).or_else(|| classic(step))?;
@@ -25,8 +26,8 @@ pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
 
 fn classic(step: &StepView<'_, Paxos>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    if let Some(reason) = step.ignore_reason() {
-        return ignored(step, reason);
+    if step.ignore_reason().is_some() {
+        return ignored(step);
     }
     Some(match step.cause {
         StepCause::Start => Narration::new(
@@ -78,7 +79,7 @@ fn received(step: &StepView<'_, Paxos>, from: ProcessId, message: &Message) -> O
     Some(match *message {
         Message::Prepare(ballot) | Message::Accept(Vote { ballot, .. }) if step.ran_line(label::REFUSE) => {
             Narration::new(
-                format!("{me} rejects {from}’s {} and replies with NACK.", name(message)),
+                format!("{me} rejects {from}’s {} and replies with NACK.", message_name(message)),
                 format!(
                     "{me} has promised ballot {}, so it won’t take part in the lower ballot {ballot}.",
                     after.stable.promised?
@@ -162,7 +163,7 @@ fn chosen(step: &StepView<'_, Paxos>) -> Option<Narration> {
             format!("{from}’s ACCEPTED tells {me} that {value} is chosen.")
         }
         StepCause::Message { from, message } => {
-            format!("After {from}’s {}, {me} accepts {value} and learns that it is chosen.", name(message))
+            format!("After {from}’s {}, {me} accepts {value} and learns that it is chosen.", message_name(message))
         }
         _ => format!("{me} accepts {value} and learns that it is chosen."),
     };
@@ -219,26 +220,4 @@ fn pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<Narration> {
         ))
         .key(format!("{me} keeps {value}")),
     })
-}
-
-fn ignored(step: &StepView<'_, Paxos>, reason: &str) -> Option<Narration> {
-    let me = step.me;
-    let StepCause::Message { from, message } = step.cause else {
-        return Some(Narration::new(
-            format!("{me} rejects the request."),
-            "It is already proposing a value, or it already knows which value is chosen.",
-        ));
-    };
-    let why = match reason {
-        reason::PROMISE_NOT_AWAITED => "it is no longer in phase 1 of that ballot",
-        reason::KNOWS_CHOSEN => "it already knows the chosen value",
-        reason::BALLOT_ABANDONED => "it has already left that ballot",
-        reason::VOTED_OR_PROMISED => "it has already voted or made a promise",
-        _ => return None,
-    };
-    Some(Narration::routine(format!("{me} ignores {from}’s {} because {why}.", name(message))))
-}
-
-fn name(message: &Message) -> &'static str {
-    <Message as crate::sim::Message>::KINDS[usize::from(crate::sim::Message::kind(message))].name
 }

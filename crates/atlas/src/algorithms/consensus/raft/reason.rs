@@ -1,14 +1,14 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const FIXED_MEMBERS: &str = "the servers are fixed while “members” is 0";
-pub const NOT_CANDIDATE: &str = "not a candidate";
-pub const NO_LONGER_ASKING: &str = "it does not ask for that any more";
-pub const NO_LONGER_LEADER: &str = "leads no more";
-pub const NO_SESSIONS: &str = "no client repeats a write while “sessions” is 0";
-pub const OLD_QUESTION: &str = "answers an older question";
-pub const OLD_TERM: &str = "answers an earlier term";
-pub const ONLY_LEADER_READS: &str = "only a leader answers reads";
-pub const ONLY_LEADER_RECONFIGURES: &str = "only a leader lets servers join or leave";
-pub const ONLY_LEADER_WRITES: &str = "only a leader takes writes";
-pub const RECONFIGURATION_IN_PROGRESS: &str = "the last change of servers has not ended";
-pub const REFUSAL_NOT_COUNTED: &str = "a refusal is not counted";
+pub const FIXED_MEMBERS: &str = "membership is fixed while “members” is 0";
+pub const NOT_CANDIDATE: &str = "it is no longer a candidate";
+pub const NO_LONGER_ASKING: &str = "that pre-vote has ended";
+pub const NO_LONGER_LEADER: &str = "it is no longer the leader";
+pub const NO_SESSIONS: &str = "clients don’t retry writes while “sessions” is 0";
+pub const OLD_QUESTION: &str = "it answers an older request";
+pub const OLD_TERM: &str = "it is from an earlier term";
+pub const ONLY_LEADER_READS: &str = "only the leader serves reads";
+pub const ONLY_LEADER_RECONFIGURES: &str = "only the leader can change the membership";
+pub const ONLY_LEADER_WRITES: &str = "only the leader accepts writes";
+pub const RECONFIGURATION_IN_PROGRESS: &str = "a membership change is still in progress";
+pub const REFUSAL_NOT_COUNTED: &str = "a denied vote doesn’t count";

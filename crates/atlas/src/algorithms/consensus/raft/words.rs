@@ -87,7 +87,7 @@ fn request(step: &Step<'_>) -> Narration {
 fn ignored(step: &Step<'_>, reason: &str) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
     let StepCause::Message { from, message } = step.cause else {
-        return Some(Narration::new(format!("{me} rejects the request."), format!("The reason is that {reason}.")));
+        return Some(Narration::new(format!("{me} rejects the request because {reason}."), ""));
     };
     let name = message_name(message);
     let why = match reason {
@@ -98,12 +98,7 @@ fn ignored(step: &Step<'_>, reason: &str) -> Option<Narration> {
             ));
         }
         reason::REFUSAL_NOT_COUNTED => "it is already the leader",
-        reason::OLD_QUESTION => "it answers an older request",
-        reason::OLD_TERM => "it is from an earlier term",
-        reason::NO_LONGER_ASKING => "that pre-vote has ended",
-        reason::NOT_CANDIDATE => "it is no longer a candidate",
-        reason::NO_LONGER_LEADER => "it is no longer the leader",
-        _ => return None,
+        other => other,
     };
     Some(Narration::routine(format!("{me} ignores {from}’s {name} because {why}.")))
 }
