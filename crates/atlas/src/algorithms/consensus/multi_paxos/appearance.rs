@@ -3,7 +3,9 @@
 use super::*;
 
 impl Appearance for MultiPaxos {
-    const TAKEAWAY: &'static str = "A leader asks for promises once: from then on, each command needs only one round.";
+    const TAKEAWAY: &'static str =
+        "The leader runs phase 1 once, and after that each command needs only one round trip.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "raft";
     const HAS_LEADER: bool = true;
     const CHARTED: &'static [&'static str] = &["committed"];
@@ -18,16 +20,20 @@ impl Appearance for MultiPaxos {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn badge(&self) -> Option<Badge> {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

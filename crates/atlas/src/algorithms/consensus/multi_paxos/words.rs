@@ -1,182 +1,254 @@
-//! Steps of Multi-Paxos in words, for somebody who watches a run.
+//! The narration of the steps of Multi-Paxos.
 
+use super::view::{ACCEPTING, COMMITTING, PREPARING};
 use super::*;
-use crate::algorithms::replication::words::command_text;
-use crate::algorithms::words::{possessives, timer_duration};
+use crate::algorithms::consensus::narration::{entry_phrase, ignored, message_name};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
-    let (me, after, process_count) = (step.me, step.after, step.process_count);
-    let before = step.before.unwrap_or(after);
-    let from = step.sender().unwrap_or(me);
-    let last_place = after.stable.log.keys().next_back().copied().unwrap_or(0);
-    let promises = match &before.leadership {
-        Leading::Preparing { promises, .. } => promises.len() + usize::from(!promises.contains_key(&from)),
-        _ => 0,
+type Step<'a> = StepView<'a, MultiPaxos>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let narration = match step.cause {
+        _ if step.ran_line(label::LEAD) => leads(step)?,
+        StepCause::Message { from, message } => ignored(step).or_else(|| received(step, from, message))?,
+        _ => local(step)?,
     };
-    let promises_text = format!("{me} has {promises} of {process_count} promises");
-    Some(match &step.cause {
-        StepCause::Recovery => format!("{me} is back with its promises and its list, which were on its disk."),
-        _ if step.ran_line(label::LEAD) && step.ran_line(label::FILL) => {
-            let place = step.sent().find_map(|(_, message)| match message {
-                Message::Accept { place, command: None, .. } => Some(*place),
-                _ => None,
-            })?;
-            format!("{me} leads. Nobody who promised has anything for place {place}: it stays empty.")
-        }
-        _ if step.ran_line(label::PREPARE) && step.ran_line(label::LEAD) => {
-            format!("{me} wants to lead and asks nobody for a promise: {me} leads at once.")
-        }
-        _ if step.ran_line(label::LEAD) && step.ran_line(label::COMPLETE) => {
-            format!("{promises_text} and leads: {me} first finishes what others have begun.")
-        }
-        _ if step.ran_line(label::LEAD) => format!("{promises_text}, a majority: {me} leads."),
-        _ if step.ran_line(label::PROMISED) => match &after.leadership {
-            Leading::Preparing { promises, .. } => format!("{promises_text}: {}.", possessives(me, promises.keys())),
-            _ => return None,
-        },
-        StepCause::Request(request) if step.ran_line(label::ASK) => {
-            let request_text = format!("{me}’s client wants to {}", request.text());
-            match after.leader {
-                Some(leader) if leader == me => {
-                    format!("{request_text}: {me} leads and gives this command place {last_place}.")
-                }
-                Some(leader) => format!("{request_text}: {me} sends the command to the leader, {leader}."),
-                None => format!("{request_text}, but {me} knows no leader yet: the client waits."),
-            }
-        }
-        StepCause::Start if step.ran_line(label::PREPARE) => {
-            format!("Nobody leads yet: {me} wants to lead and asks all for a promise.")
-        }
-        StepCause::Timer { is_early: true, .. } if step.ran_line(label::PREPARE) => {
-            format!("{me} waits no longer: {me} wants to lead and asks all for a promise.")
-        }
-        _ if step.ran_line(label::PREPARE) => {
-            format!(
-                "No word from a leader for {}: {me} wants to lead and asks all for a promise.",
-                timer_duration(step)
-            )
-        }
-        _ if step.ran_line(label::PROMISE) => {
-            format!("{from} wants to lead: {me} promises to refuse all before {from} and sends its list.")
-        }
-        _ if step.ran_line(label::REFUSE) => match after.stable.promised?.proposer {
-            leader if leader == me => format!("{me} itself wanted to lead later than {from}: {me} refuses {from}."),
-            leader => format!("{me} has promised {leader} to refuse earlier leaders: {me} refuses {from}."),
-        },
-        StepCause::Message { message: Message::Accepted { place, .. }, .. } if step.ran_line(label::VOTE) => {
-            tell_vote(step, from, *place)?
-        }
-        StepCause::Message { message: Message::Commit { .. }, .. } if step.ran_line(label::LEARN) => {
-            tell_commit(step, from, before)?
-        }
-        StepCause::Message { message: Message::Accept { place, committed, .. }, .. } => {
-            match after.committed - before.committed {
-                0 => format!(
-                    "{me} has promised nobody later than {from}: {me} accepts what {from} wants at place {place}."
-                ),
-                _ if place <= committed => {
-                    format!("{from} sends what {me} had missed: {me} accepts it and carries it out.")
-                }
-                _ => format!(
-                    "{from} says that place {} is chosen, and {me} accepts what {from} wants at place {place}.",
-                    after.committed
-                ),
-            }
-        }
-        _ if step.ran_line(label::PROPOSE) => {
-            format!("{from}’s command reaches the leader: {me} gives it place {last_place} and asks all to accept.")
-        }
-        _ if step.ran_line(label::ASK_AGAIN) => format!("Some have not accepted everything yet: {me} asks them again."),
-        _ if step.ran_line(label::COMMIT) => {
-            format!("The next sign is due: {me} tells all that {me} leads, and what is chosen.")
-        }
-        _ if step.ran_line(label::REPEAT) => {
-            format!("{from} has missed something: {me} sends what is chosen once more.")
-        }
-        _ if step.ran_line(label::OVERTAKEN) && matches!(before.leadership, Leading::Yes { .. }) => {
-            format!("{from} has promised a later leader: {me} stops leading.")
-        }
-        _ if step.ran_line(label::OVERTAKEN) => format!("{from} has promised a later leader: {me} gives up."),
-        StepCause::Timer { timer: Timer::ResendDue, .. } => match after.leader {
-            Some(leader) if leader == me => {
-                format!("{me}’s client still waits: its command has a place, but is not chosen yet.")
-            }
-            Some(_) => format!("{me}’s client still waits: {me} sends the command to the leader again."),
-            None => format!("{me}’s client still waits, because {me} knows no leader yet."),
-        },
-        _ => return tell_ignored(step),
+    Some(match step.after.stable.promised {
+        Some(ballot) => narration.scope(format!("Ballot {ballot}")),
+        None => narration,
     })
 }
 
-/// Sentence for a leader that hears that a process has accepted the entry at this place (log index).
-fn tell_vote(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
-    let (me, after, process_count) = (step.me, step.after, step.process_count);
-    let Leading::Yes { votes, .. } = &step.before?.leadership else { return None };
-    let voters = votes.get(&place)?;
-    let vote_count = voters.len() + usize::from(!voters.contains(&from));
-    Some(match after.stable.log.get(&place)?.command {
-        _ if !step.ran_line(label::CHOSEN) => {
-            format!("{from} has accepted place {place}: {me} knows of {vote_count} of {process_count} who have.")
-        }
-        None => {
-            format!(
-                "{vote_count} of {process_count} have accepted that place {place} stays empty: {me} goes on to the next."
-            )
-        }
-        Some(command) if step.ran_line(label::EXECUTE) => {
-            let command = command_text(&command);
-            format!(
-                "{vote_count} of {process_count} have accepted place {place}, a majority: {me} carries out {command}."
-            )
-        }
-        Some(_) => {
-            format!(
-                "{vote_count} of {process_count} have accepted place {place}, but {me} has carried out that command before."
-            )
-        }
-    })
-}
-
-/// Sentence for a process that hears from its leader what is chosen.
-fn tell_commit(step: &StepView<'_, MultiPaxos>, from: ProcessId, before: &MultiPaxos) -> Option<String> {
+/// A step that no message caused.
+fn local(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let place = after.committed;
-    let command = after.stable.log.get(&place).and_then(|slot| slot.command);
-    Some(match (place - before.committed, command) {
-        _ if step.ran_line(label::ASK_FOR) => {
-            format!("{from} says that more places are chosen than {me} has: {me} asks {from} for them.")
+    Some(match &step.cause {
+        StepCause::Start => Narration::new(
+            format!("{A} sends PREPARE to become the first leader."),
+            "Multi-Paxos builds a replicated log by running Paxos for each slot. One round of phase 1 covers all the \
+             slots, so a leader runs it only once.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} restarts and reloads its promise and its log from disk."),
+            "It no longer knows which slots are chosen, so it waits to hear that from a leader.",
+        ),
+        StepCause::Request(_) if !step.ran_line(label::ASK) => return ignored(step),
+        StepCause::Request(_) if step.ran_line(label::PROPOSE) => proposes(step)?,
+        StepCause::Request(request) => Narration::new(
+            match after.leader {
+                Some(leader) => {
+                    format!("{me} sends its client’s REQUEST to {} to the leader, {leader}.", request.text())
+                }
+                None => format!("{me}’s client wants to {}, but {me} doesn’t know of a leader yet.", request.text()),
+            },
+            "Only the leader assigns commands to slots. The request is retried until the command has been executed.",
+        ),
+        StepCause::Timer { timer: Timer::LeaderDue, .. } => Narration::new(
+            format!("{me} times out and sends PREPARE with ballot {}.", after.stable.promised?),
+            format!(
+                "{me} suspects that there is no working leader. It runs phase 1 once for every slot from {} onward, \
+                 to find out what might be chosen.",
+                after.committed + 1
+            ),
+        )
+        .caption("timeout"),
+        StepCause::Timer { timer: Timer::HeartbeatDue, .. } => {
+            Narration::routine(match step.sent().any(|(_, message)| matches!(message, Message::Accept { .. })) {
+                true => format!("{me} resends ACCEPT to the acceptors that haven’t replied."),
+                false => format!("{me} sends COMMIT as a heartbeat."),
+            })
         }
-        (0, _) => format!("{from} leads: {me} starts to wait again."),
-        (1, None) => format!("{from} says that place {place} stays empty: {me} goes on to the next."),
-        (1, Some(command)) if step.ran_line(label::EXECUTE) => {
-            format!("{from} says that place {place} is chosen: {me} carries out {}.", command_text(&command))
-        }
-        (1, Some(_)) => format!("{from} says that place {place} is chosen: {me} has carried that out before."),
-        _ => format!("{from} says what is chosen up to place {place}: {me} carries it out."),
+        _ if step.ran_line(label::PROPOSE) => proposes(step)?,
+        _ => match step.sent().next() {
+            Some((leader, _)) => Narration::new(
+                format!("{me} times out and sends the same REQUEST to {leader} again."),
+                format!(
+                    "{me} hasn’t seen its command executed, and it can’t tell whether the request was lost or the \
+                     reply is slow."
+                ),
+            )
+            .caption("retries"),
+            None => Narration::routine(format!("{me}’s client is still waiting for its command to be executed.")),
+        },
     })
 }
 
-fn tell_ignored(step: &StepView<'_, MultiPaxos>) -> Option<String> {
+/// The slots and commands of the ACCEPT messages that were sent.
+fn accepts<'a>(step: &'a Step<'_>) -> impl Iterator<Item = (u32, Option<Command>)> + 'a {
+    step.sent().filter_map(|(_, message)| match *message {
+        Message::Accept { place, command, .. } => Some((place, command)),
+        _ => None,
+    })
+}
+
+fn proposes(step: &Step<'_>) -> Option<Narration> {
+    let (me, (slot, command)) = (step.me, accepts(step).next()?);
+    let is_repeated = step.before?.stable.log.values().any(|known| known.command == command);
+    Some(Narration::new(
+        format!("{me} assigns {} to slot {slot} and sends ACCEPT.", entry_phrase(command)),
+        match is_repeated {
+            true => {
+                "This command already has a slot, but duplicate detection is disabled, so the leader treats it as new."
+            }
+            false => "The leader’s ballot already covers every slot, so each new command only needs phase 2.",
+        },
+    ))
+}
+
+fn leads(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
-    let StepCause::Message { from, message } = step.cause else { return None };
-    Some(match (step.ignore_reason()?, message) {
-        (reason::PROMISE_NOT_AWAITED, _) => {
-            format!("{from}’s promise comes too late: {me} no longer needs it.")
+    let narration = match step.sender() {
+        None => Narration::new(
+            format!("{me} declares itself the leader without sending PREPARE."),
+            format!("Phase 1 is disabled, so {me} doesn’t find out what the other acceptors have accepted."),
+        ),
+        Some(from) => Narration::new(
+            format!("{from}’s PROMISE gives {me} a majority, so {me} becomes the leader."),
+            match accepts(step).find(|(_, command)| command.is_none()) {
+                Some((slot, _)) if step.ran_line(label::FILL) => format!(
+                    "No promise reports a command for slot {slot}, so {me} fills that gap with a no-op. It proposes \
+                     the reported commands again in its own ballot."
+                ),
+                _ if step.ran_line(label::COMPLETE) => format!(
+                    "The promises report commands that might already be chosen. For each of those slots, {me} sends \
+                     ACCEPT with the command from the highest ballot."
+                ),
+                _ => format!(
+                    "No promise reports an unfinished slot. From now on, {me} can skip phase 1 and commit each \
+                     command in one round trip."
+                ),
+            },
+        ),
+    };
+    Some(narration.phase(PREPARING).key(format!("{me} elected")).caption("elected"))
+}
+
+fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let majority = step.process_count / 2 + 1;
+    Some(match *message {
+        _ if step.ran_line(label::REFUSE) => Narration::new(
+            format!("{me} rejects {from}’s {} and replies with NACK.", message_name(message)),
+            format!("{me} has promised ballot {}, which is higher than {from}’s.", after.stable.promised?),
+        ),
+        Message::Request(_) => proposes(step)?,
+        Message::Prepare { ballot, from: first } => Narration::new(
+            format!("{me} answers {from}’s PREPARE with a PROMISE for ballot {ballot}."),
+            match after.accepted_from(first).is_empty() {
+                true => format!(
+                    "{me} promises to reject lower ballots in every slot. It hasn’t accepted anything from slot \
+                     {first} onward."
+                ),
+                false => format!(
+                    "{me} promises to reject lower ballots in every slot, and reports what it has accepted from slot \
+                     {first} onward."
+                ),
+            },
+        ),
+        Message::Promise { .. } => {
+            let Leading::Preparing { promises, .. } = &after.leadership else { return None };
+            Narration::new(
+                format!(
+                    "{me} receives {from}’s PROMISE and has {} of the {majority} promises it needs.",
+                    promises.len()
+                ),
+                "Only a majority is sure to include an acceptor that knows about every chosen command.",
+            )
         }
-        (reason::SLOT_CHOSEN, Message::Accepted { place, .. }) => {
-            format!("{from} has accepted place {place} too: it is chosen already.")
+        Message::Accept { place, command, committed, .. } => Narration::new(
+            format!("{me} accepts {} for slot {place} from {from}’s ACCEPT.", entry_phrase(command)),
+            match before.stable.log.get(&place).filter(|old| old.command != command) {
+                Some(old) => format!(
+                    "The new ballot is higher, so this replaces {}, which {me} had accepted in ballot {}.",
+                    entry_phrase(old.command),
+                    old.ballot
+                ),
+                None if place <= committed => format!("The slot is already chosen, and {me} is catching up."),
+                None => {
+                    format!("{me} hasn’t promised a higher ballot, so it stores the entry and replies with ACCEPTED.")
+                }
+            },
+        )
+        .phase(if place <= committed { COMMITTING } else { ACCEPTING }),
+        Message::Accepted { place, .. } => voted(step, from, place)?,
+        Message::Nack { promised } => Narration::new(
+            format!("{me} receives {from}’s NACK and gives up its ballot."),
+            format!("{from} has promised the higher ballot {promised}, so {me} goes back to being an acceptor."),
+        )
+        .key(format!("{me} steps down"))
+        .caption("steps down"),
+        Message::Commit { ballot, committed } => commit(step, from, ballot, committed)?,
+        Message::Missing { place } => Narration::new(
+            format!("{me} answers {from}’s MISSING by resending ACCEPT from slot {place} onward."),
+            "The leader brings a lagging replica up to date by sending it the chosen commands again.",
+        )
+        .phase(COMMITTING),
+    })
+}
+
+/// What the process did with the newly chosen slots, as a sentence.
+fn execution(step: &Step<'_>) -> Option<String> {
+    let (me, after) = (step.me, step.after);
+    Some(match after.executed.0.get(step.before?.executed.0.len()..)? {
+        [] => format!("There is no new command in it, so {me} just moves on to the next slot."),
+        [command] => format!("{me} executes {}.", entry_phrase(Some(*command))),
+        commands => format!("{me} executes {} commands in slot order.", commands.len()),
+    })
+}
+
+fn voted(step: &Step<'_>, from: ProcessId, slot: u32) -> Option<Narration> {
+    let (me, after, total) = (step.me, step.after, step.process_count);
+    if step.ran_line(label::CHOSEN) {
+        let narration = Narration::new(
+            format!("{from}’s ACCEPTED tells {me} that slot {slot} is chosen, so {me} sends COMMIT."),
+            format!("The slot has been accepted by a majority, {} of {total}. {}", total / 2 + 1, execution(step)?),
+        );
+        return Some(narration.phase(COMMITTING).key(format!("Slot {slot} chosen")).caption("chosen"));
+    }
+    let Leading::Yes { votes, .. } = &after.leadership else { return None };
+    let count = votes.get(&slot)?.len();
+    Some(Narration::new(
+        format!("{me} receives {from}’s ACCEPTED for slot {slot}, which makes {count} of {total}."),
+        match 2 * count > usize::from(total) {
+            true => format!(
+                "That is a majority, but commands are executed in slot order, and {me} doesn’t know of a chosen \
+                 command for slot {}.",
+                after.committed + 1
+            ),
+            false => "The command is chosen only when a majority has accepted it.".to_owned(),
+        },
+    ))
+}
+
+fn commit(step: &Step<'_>, from: ProcessId, ballot: Ballot, committed: u32) -> Option<Narration> {
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let learned = format!("{me} learns from {from}’s COMMIT that slot {} is chosen.", after.committed);
+    let stale = (before.committed + 1..=after.committed)
+        .find_map(|slot| Some((slot, after.stable.log.get(&slot).filter(|entry| entry.ballot != ballot)?)));
+    Some(match stale {
+        Some((slot, entry)) => Narration::new(
+            learned,
+            format!(
+                "{me}’s entry in slot {slot} is from the old ballot {}, but the ballot check is disabled. {}",
+                entry.ballot,
+                execution(step)?
+            ),
+        )
+        .phase(COMMITTING)
+        .compares(me, "log", slot)
+        .compares(from, "log", slot),
+        None if step.ran_line(label::ASK_FOR) => Narration::new(
+            format!("{from}’s COMMIT shows that {me} is behind, so {me} replies with MISSING."),
+            format!(
+                "The log is chosen up to slot {committed}, but {me} has no entry from {from}’s ballot in slot {}. An \
+                 entry from an older ballot might not be the chosen one.",
+                after.committed + 1
+            ),
+        )
+        .phase(COMMITTING),
+        None if after.committed > before.committed => Narration::new(learned, execution(step)?).phase(COMMITTING),
+        None if before.leader != Some(from) => {
+            Narration::routine(format!("{me} learns from a COMMIT that {from} is the leader."))
         }
-        (reason::COMMAND_HAS_SLOT, _) => {
-            format!("{from} sends a command that has its place already: {me} gives it no second one.")
-        }
-        (reason::BALLOT_ALREADY_SEEN, _) => {
-            format!("{from} speaks of a later leader: {me} knows that already.")
-        }
-        (reason::NO_LONGER_LEADING_BALLOT, _) => {
-            format!("{from}’s message comes too late: {me} no longer leads.")
-        }
-        (reason::NOT_LEADER, _) => format!("{me} does not lead: {from}’s message changes nothing."),
-        _ => return None,
+        None => Narration::routine(format!("{me} receives {from}’s COMMIT as a heartbeat and resets its timer.")),
     })
 }

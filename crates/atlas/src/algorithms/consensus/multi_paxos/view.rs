@@ -1,0 +1,90 @@
+//! The roles, columns, message labels, and phases of Multi-Paxos in the run view.
+
+use super::*;
+use crate::algorithms::consensus::narration::{entry_text, fields_with};
+
+pub(super) const PREPARING: &str = "Phase 1: Prepare";
+pub(super) const ACCEPTING: &str = "Phase 2: Accept";
+pub(super) const COMMITTING: &str = "Commit";
+
+pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("promised").note("highest ballot"),
+        StateColumn::new("log").log(),
+        StateColumn::new("committed").short("commit").note("up to slot"),
+        StateColumn::new("executed").queue().optional(),
+        StateColumn::new("Quorum").counts(&["PROMISE", "ACCEPTED"]),
+        StateColumn::new("Timer").note("for the leader").timer(&["missing leader", "heartbeat"]).optional(),
+    ])
+    .messages(&[
+        MessageLabel::new("REQUEST", "{command}"),
+        MessageLabel::new("PREPARE", "{b} · from slot {from}").phase(PREPARING),
+        MessageLabel::new("PROMISE", "{b} · accepted {accepted}").phase(PREPARING).reply(),
+        MessageLabel::new("ACCEPT", "slot {place} · {command} · {b}").phase(ACCEPTING),
+        MessageLabel::new("ACCEPTED", "slot {place} · {b}").phase(ACCEPTING).reply(),
+        MessageLabel::new("NACK", "promised {promised}").reply(),
+        MessageLabel::new("COMMIT", "up to slot {committed} · {b}").heartbeat(),
+        MessageLabel::new("MISSING", "from slot {place}"),
+    ])
+    .phases(&[&[PREPARING, ACCEPTING, COMMITTING]])
+    .meanings(&[
+        ("b", "the leader’s ballot"),
+        ("promised", "it rejects ballots below this"),
+        ("log", "command and ballot of each slot"),
+        ("committed", "all slots up to here are chosen"),
+        ("executed", "commands applied, in order"),
+        ("leader", "who it thinks is the leader"),
+        ("operation", "its client’s open request"),
+        ("place", "the slot, or log index"),
+        ("from", "first slot to report on"),
+        ("accepted", "what it accepted in each slot"),
+        ("command", "the client’s command"),
+        ("number", "the client’s request number"),
+    ])
+    .scenarios(&[
+        ScenarioView::of(&["leader-crashes"]).columns(&["promised", "log", "committed", "Quorum", "Timer"]),
+        ScenarioView::of(&["asked-twice", "no-client-table", "no-fill", "commit-by-index"]).columns(&[
+            "promised",
+            "log",
+            "executed",
+            "committed",
+        ]),
+    ]);
+
+pub(super) fn state_row(process: &MultiPaxos, env: &LocalEnv, _: &Options) -> StateRow {
+    let majority = (env.process_count / 2 + 1, env.process_count);
+    let (role, quorum) = match &process.leadership {
+        Leading::No => ("acceptor", None),
+        Leading::Preparing { promises, .. } => {
+            ("candidate", Some(StateCell::quorum(promises.keys(), majority, "promises")))
+        }
+        Leading::Yes { votes, .. } => {
+            let first = votes.iter().next();
+            ("leader", first.map(|(slot, voters)| StateCell::quorum(voters.iter(), majority, format!("slot {slot}"))))
+        }
+    };
+    let log = &process.stable.log;
+    let entry = |index: u32| match log.get(&index) {
+        Some(slot) => CellItem::new(entry_text(slot.command)).note(slot.ballot.to_string()).tint(slot.ballot.round),
+        None => CellItem::new("gap").pending(true),
+    };
+    let last = log.keys().next_back().copied().unwrap_or(0);
+    let executed = process.executed.0.iter().map(|command| CellItem::new(command.what.text()));
+    StateRow::new(role)
+        .cell("log", StateCell::log((1..=last).map(entry), process.committed))
+        .cell("executed", StateCell::queue(executed))
+        .cell("Quorum", quorum)
+}
+
+pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    match message {
+        Message::Accept { command, .. } => fields_with(message, "command", Value::text(entry_text(*command))),
+        Message::Promise { accepted, .. } if accepted.is_empty() => fields_with(message, "accepted", Value::Nothing),
+        Message::Promise { accepted, .. } => {
+            let slots =
+                accepted.iter().map(|(index, slot)| Value::text(format!("{index}: {}", entry_text(slot.command))));
+            fields_with(message, "accepted", Value::List(slots.collect()))
+        }
+        _ => crate::sim::Message::fields(message),
+    }
+}
