@@ -4,7 +4,8 @@ use super::*;
 
 impl Appearance for Zab {
     const TAKEAWAY: &'static str =
-        "A new leader first takes over every change that may have been done, and then adds its own.";
+        "Each new leader synchronizes a quorum with its history before it proposes anything new.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "viewstamped-replication";
     const HAS_LEADER: bool = true;
     const CHARTED: &'static [&'static str] = &["delivered"];
@@ -22,16 +23,20 @@ impl Appearance for Zab {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn badge(&self) -> Option<Badge> {
         (self.stable.current_epoch > 0).then_some(Badge { letter: 'E', number: self.stable.current_epoch })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

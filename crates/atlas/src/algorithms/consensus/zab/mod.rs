@@ -16,6 +16,7 @@ mod messages;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use messages::{Indication, Message, Timer};

@@ -1,203 +1,255 @@
-//! Steps of Zab in words, for somebody who watches a run.
+//! The narration of Zab's steps.
 
+use super::view::{BROADCAST, DISCOVERY, SYNCHRONIZATION};
 use super::*;
+use crate::algorithms::consensus::narration::{ignored, message_name};
 use crate::algorithms::replication::words::command_text;
-use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let before = step.before.unwrap_or(after);
-    let from = step.sender().unwrap_or(me);
-    let leader = match after.phase {
-        Phase::Following { leader, .. } => Some(leader),
-        _ => None,
+type Step<'a> = StepView<'a, Zab>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let narration = match step.cause {
+        StepCause::Message { from, .. } if step.ran_line(label::ESTABLISH) => established(step, from),
+        StepCause::Message { from, message } => {
+            ignored(step).or_else(|| discovery(step, from, message)).or_else(|| broadcast(step, from, message))?
+        }
+        _ => local(step)?,
     };
+    // The number of the next epoch isn't known until a quorum has sent CEPOCH.
+    let is_between_epochs = step.ran_line(label::INVITE)
+        || step.ran_line(label::JOIN)
+        || matches!(step.after.phase, Phase::Discovering { epoch: None, .. });
+    Some(match step.after.stable.accepted_epoch.0 {
+        _ if is_between_epochs => narration.scope("New epoch"),
+        0 => narration,
+        epoch => narration.scope(format!("Epoch {epoch}")),
+    })
+}
+
+/// A step that no message caused.
+fn local(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
     Some(match &step.cause {
-        StepCause::Recovery => {
-            format!("{me} is back with its history, which was on its disk: {me} waits for a leader.")
-        }
-        StepCause::Request(request) if step.ran_line(label::ASK) => {
-            let request_text = format!("{me}’s client wants to {}", request.text());
-            match leader {
-                _ if step.ran_line(label::PROPOSE) => {
-                    format!("{request_text}: {me} leads, stores this change and sends it to all.")
+        StepCause::Start => Narration::new(
+            format!("{A} sends INVITE to become the first leader."),
+            "Zab leaves leader election to another protocol, and INVITE takes its place here. The prospective leader \
+             must then complete discovery and synchronization.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} restarts and reloads its epochs and its history from disk."),
+            "It has to synchronize with a leader before it can acknowledge or deliver anything.",
+        ),
+        _ if step.ran_line(label::PROPOSE) => proposes(step)?,
+        StepCause::Request(request) if step.ran_line(label::ASK) => Narration::new(
+            match step.sent().next() {
+                Some((leader, _)) => {
+                    format!("{me} sends its client’s REQUEST to {} to the leader, {leader}.", request.text())
                 }
-                Some(leader) => format!("{request_text}: {me} sends this to the leader, {leader}."),
-                None => format!("{request_text}, but {me} knows no leader yet: the client waits."),
-            }
-        }
-        StepCause::Start if step.ran_line(label::INVITE) => {
-            format!("Nobody leads yet: {me} wants to lead and asks who will follow.")
-        }
-        StepCause::Timer { is_early: true, .. } if step.ran_line(label::INVITE) => {
-            format!("{me} waits no longer: {me} wants to lead and asks who will follow.")
-        }
-        StepCause::Timer { .. } if step.ran_line(label::INVITE) => {
-            let timeout = timer_duration(step);
-            format!("No word from a leader for {timeout}: {me} wants to lead and asks who will follow.")
-        }
-        StepCause::Timer { timer: Timer::HeartbeatDue, .. } if step.ran_line(label::PING) => {
-            format!("The next sign is due: {me} tells all that {me} leads.")
-        }
-        StepCause::Timer { timer: Timer::ResendDue, .. } => match (leader, &after.phase) {
-            (Some(_), _) => format!("{me}’s client still waits: {me} sends the request to the leader again."),
-            (None, Phase::Leading { .. }) => {
-                format!("{me}’s client still waits: no majority has stored the change yet.")
-            }
-            _ => format!("{me}’s client still waits, because {me} knows no leader yet."),
-        },
-        StepCause::Timer { .. } if step.ran_line(label::GIVE_UP) => {
-            format!("Too few have answered {me} for a majority: {me} stops leading, and waits for a leader.")
-        }
-        StepCause::Timer { .. } if step.ran_line(label::HAS_MAJORITY) => {
-            format!("Enough have answered {me} for a majority: {me} goes on leading.")
-        }
-        StepCause::Message { message, .. } => tell_leader(step, from, before, message)
-            .or_else(|| tell_follower(step, from, before, message))
-            .or_else(|| tell_ignored(step))?,
-        _ => return None,
-    })
-}
-
-/// Sentence for a message at a process that leads, or wants to.
-fn tell_leader(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
-    let (me, after, process_count) = (step.me, step.after, step.process_count);
-    let epoch = after.stable.accepted_epoch.0.max(after.stable.current_epoch);
-    // Number of processes that have stored the history up to this index, the leader included.
-    let count_copies = |index: u32| match &after.phase {
-        Phase::Leading { acked, .. } => acked.values().flatten().filter(|length| **length >= index).count() + 1,
-        _ => 0,
-    };
-    Some(match message {
-        Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line(label::ESTABLISH) => {
-            let reply_count = count_copies(before.history_len());
-            format!("{reply_count} of {process_count} have the same history, a majority: {me} leads epoch {epoch}.")
-        }
-        Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line(label::DELIVER) => {
-            let index = after.delivered;
-            let command = command_text(&after.stable.history.get(index as usize - 1)?.command);
+                None => format!("{me}’s client wants to {}, but there is no established leader yet.", request.text()),
+            },
+            "Only the leader puts transactions in order. The request is retried until it has been delivered.",
+        ),
+        _ if step.ran_line(label::INVITE) => Narration::new(
+            format!("{me} times out and sends INVITE to become the leader."),
             format!(
-                "{} of {process_count} have stored the change, a majority: {me} carries out {command}.",
-                count_copies(index)
-            )
+                "{me} suspects that there is no working leader. It needs a quorum of followers to start a new epoch."
+            ),
+        )
+        .caption("timeout"),
+        _ if step.ran_line(label::GIVE_UP) => Narration::new(
+            format!("{me} steps down because it hasn’t heard from a quorum."),
+            "Once its PING messages stop, its remaining followers will time out and be free to follow another leader.",
+        )
+        .key(format!("{me} steps down"))
+        .caption("steps down"),
+        _ if step.ran_line(label::HAS_MAJORITY) => {
+            Narration::routine(format!("{me} has heard from a quorum recently, so it remains the leader."))
         }
-        Message::AckLeader { .. } if step.ran_line(label::ACK) => {
-            format!("{from} has taken over {me}’s history and follows {me}.")
+        _ if step.ran_line(label::PING) => Narration::routine(format!("{me} sends PING as a heartbeat.")),
+        StepCause::Timer { timer: Timer::ResendDue, .. } => Narration::routine(match step.sent().next() {
+            Some((leader, _)) => format!("{me} sends its client’s REQUEST to {leader} again."),
+            None => format!("{me}’s client is still waiting for its transaction to be delivered."),
+        }),
+        _ => return ignored(step),
+    })
+}
+
+/// A step of discovery or synchronization.
+fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let (epoch, quorum) = (after.stable.accepted_epoch.0, step.process_count / 2 + 1);
+    let counted = |count: usize, reason: &str| {
+        let name = message_name(message);
+        Narration::new(format!("{me} receives {from}’s {name} and has {count} of the {quorum} it needs."), reason)
+    };
+    Some(match (message, &after.phase) {
+        (Message::Invite, _) => Narration::new(
+            format!("{me} answers {from}’s INVITE with CEPOCH."),
+            format!(
+                "{me} agrees to follow {from} and reports the latest epoch it has accepted, {epoch}, so that {from} \
+                 can pick a higher one."
+            ),
+        ),
+        (Message::FollowerEpoch { epoch: newer }, Phase::Looking) => Narration::new(
+            format!("{me} sees epoch {newer} in {from}’s CEPOCH and steps down."),
+            format!("{from} has moved on to a newer epoch, so it won’t acknowledge anything else from {me}."),
+        )
+        .key(format!("{me} steps down"))
+        .caption("steps down"),
+        (Message::FollowerEpoch { .. }, _) if step.ran_line(label::LATE_FOLLOWER) => {
+            Narration::routine(format!("{me} answers {from}’s late CEPOCH with NEWEPOCH for epoch {epoch}."))
         }
-        Message::Ack { length, .. } if step.ran_line(label::ACK) && has_acked(before, from, *length) => {
-            format!("{from} has answered: {from} still follows {me}.")
+        (Message::FollowerEpoch { .. }, Phase::Discovering { epoch: None, epochs, .. }) => {
+            counted(epochs.len(), "The new epoch must be higher than any epoch that a quorum has accepted.")
         }
-        Message::Ack { length, .. } if step.ran_line(label::ACK) => match *length <= before.delivered {
-            true => format!("{from} has stored the change too: {me} has carried it out already."),
-            false => format!("{from} has stored the change: that makes {} of {process_count}.", count_copies(*length)),
+        (Message::FollowerEpoch { .. }, _) => Narration::new(
+            format!("{from}’s CEPOCH completes a quorum, so {me} sends NEWEPOCH for epoch {epoch}."),
+            "The prospective leader picks an epoch that is one higher than the highest epoch in the quorum.",
+        ),
+        (Message::NewEpoch { .. }, _) => Narration::new(
+            format!("{me} accepts {from}’s NEWEPOCH and replies with its history in ACK-E."),
+            format!(
+                "{me} promises to reject leaders of epochs before {epoch}. It also reports its currentEpoch, {}, \
+                 which shows how recent its history is.",
+                after.stable.current_epoch
+            ),
+        ),
+        (Message::AckEpoch { .. }, Phase::Discovering { histories, .. }) => {
+            counted(histories.len(), "Only a quorum of histories is sure to include every committed transaction.")
+        }
+        (Message::AckEpoch { current, history, .. }, _) => match &before.phase {
+            Phase::Discovering { histories, .. } => {
+                let reported =
+                    histories.values().map(|(epoch, history)| (*epoch, history)).chain([(*current, history)]);
+                let (_, newest) = reported.max_by_key(|(epoch, history)| (*epoch, history.len()))?;
+                Narration::new(
+                    format!("{from}’s ACK-E completes a quorum, so {me} sends its history in NEWLEADER."),
+                    match *newest == after.stable.history {
+                        true => format!(
+                            "{me} adopts the most recent history in the quorum, which is the one with the highest \
+                             currentEpoch and then the highest zxid."
+                        ),
+                        false => format!(
+                            "In this run, {me} adopts the longest history, although a shorter one comes from a later \
+                             epoch."
+                        ),
+                    },
+                )
+                .phase(SYNCHRONIZATION)
+            }
+            _ => Narration::routine(format!("{me} answers {from}’s late ACK-E by sending its history in NEWLEADER.")),
         },
-        Message::AckEpoch { current, history, .. } if step.ran_line(label::COUNT_HISTORIES) => {
-            let Phase::Discovering { histories, .. } = &before.phase else { return None };
-            let reply_count = histories.len() + usize::from(!histories.contains_key(&from));
-            let others = histories.values().map(|(current, history)| (*current, history.len()));
-            let newest = others.chain([(*current, history.len())]).max()?;
-            match step.ran_line(label::SYNCHRONISE) {
-                true if after.history_len() as usize == newest.1 => {
-                    format!(
-                        "{me} has {reply_count} of {process_count} histories, a majority: {me} takes the newest and sends it to all."
-                    )
-                }
-                true => {
-                    format!(
-                        "{me} has {reply_count} of {process_count} histories: {me} takes the longest, even if another is newer."
-                    )
-                }
-                false => format!("{from} has sent its history: {me} has {reply_count} of {process_count}."),
+        (Message::NewLeader { history, .. }, _) => {
+            let narration = |reason: String| {
+                Narration::new(format!("{me} adopts the history in {from}’s NEWLEADER for epoch {epoch}."), reason)
+            };
+            match before.stable.history.iter().find(|old| !history.contains(old)) {
+                Some(lost) => narration(format!(
+                    "{me} discards {} (zxid {}) because it isn’t in the leader’s history.",
+                    command_text(&lost.command),
+                    lost.zxid()
+                ))
+                .key("History replaced")
+                .caption("discards"),
+                None => narration(
+                    "Before it replies with ACK-LD, a follower must write both the new currentEpoch and the leader’s \
+                     history to disk."
+                        .to_owned(),
+                ),
             }
         }
-        _ if step.ran_line(label::SYNCHRONISE) => format!("{from} comes late: {me} sends {from} its history too."),
-        _ if step.ran_line(label::COUNT_EPOCHS) => {
-            let Phase::Discovering { epochs, epoch: new_epoch, .. } = &after.phase else { return None };
-            match new_epoch {
-                Some(new_epoch) => {
-                    format!(
-                        "{} of {process_count} follow {me}, a majority: {me} opens the new epoch {new_epoch}.",
-                        epochs.len()
-                    )
-                }
-                None => format!("{from} will follow {me}: that makes {} of {process_count}.", epochs.len()),
-            }
+        (Message::AckLeader { .. }, Phase::Leading { established: false, .. }) => Narration::new(
+            format!("{me} receives {from}’s ACK-LD, but doesn’t have a quorum yet."),
+            "The leader can’t propose anything until a quorum has stored its history.",
+        ),
+        (Message::AckLeader { .. }, _) if after.delivered == before.delivered => {
+            Narration::routine(format!("{me} receives {from}’s ACK-LD and replies with COMMIT."))
         }
-        _ if step.ran_line(label::LATE_FOLLOWER) => {
-            format!("{from} comes late: {me} tells {from} too which epoch begins.")
-        }
-        _ if step.ran_line(label::STEP_DOWN) => format!("{from} knows a newer epoch: {me} stops leading."),
-        Message::Request(command) if step.ran_line(label::PROPOSE) => {
-            format!("{}’s request reaches the leader: {me} stores this change and sends it to all.", command.client)
-        }
+        (Message::Ping { epoch: old, .. }, _) if step.ran_line(label::NEWER_EPOCH) => Narration::new(
+            format!("{me} answers {from}’s PING from epoch {old} with CEPOCH."),
+            format!("{me} has already accepted epoch {epoch}, so its reply tells {from} that it is out of date."),
+        ),
+        (Message::Ping { .. } | Message::Propose { .. }, _) if step.ran_line(label::REJOIN) => Narration::new(
+            format!("{from}’s {} shows that {me} is out of sync, so {me} sends CEPOCH.", message_name(message)),
+            "Followers never skip a transaction. One that has missed something rejoins the leader and receives the \
+             whole history.",
+        )
+        .phase(DISCOVERY),
         _ => return None,
     })
 }
 
-/// Whether the leader knew already that the follower has stored `length` transactions.
-fn has_acked(leader: &Zab, follower: ProcessId, length: u32) -> bool {
-    let Phase::Leading { acked, .. } = &leader.phase else { return false };
-    acked.get(&follower).copied().flatten().is_some_and(|known| known >= length)
+fn established(step: &Step<'_>, from: ProcessId) -> Narration {
+    let (me, epoch) = (step.me, step.after.stable.current_epoch);
+    Narration::new(
+        format!("{from}’s ACK-LD makes {me} the established leader of epoch {epoch}."),
+        format!(
+            "Now that a quorum has stored {me}’s history, all of it is committed. New transactions can only come \
+             after it, which preserves primary order."
+        ),
+    )
+    .phase(SYNCHRONIZATION)
+    .key(format!("{me} established"))
+    .caption("established")
 }
 
-/// Sentence for a message at a follower.
-fn tell_follower(step: &StepView<'_, Zab>, from: ProcessId, before: &Zab, message: &Message) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    Some(match message {
-        _ if step.ran_line(label::JOIN) => {
-            format!("{me} has no leader: {me} follows {from} and says which epoch was the last.")
-        }
-        _ if step.ran_line(label::AGREE) => format!("{me} agrees to the new epoch and sends {from} its history."),
-        _ if step.ran_line(label::TAKE_OVER) => {
-            format!("{from} has the newest history of a majority: {me} takes it over.")
-        }
-        Message::Propose { place, .. } if step.ran_line(label::STORE) => match *place == before.history_len() + 1 {
-            true => format!("The change comes right after {me}’s last one: {me} stores it and tells {from}."),
-            false => format!("{me} has missed a change, but stores this one in its place anyway."),
-        },
-        _ if step.ran_line(label::DELIVER) => match after.delivered - before.delivered {
-            1 => {
-                let command = command_text(&after.stable.history.get(before.delivered as usize)?.command);
-                format!("{from} says that a majority has this change: {me} carries out {command}.")
-            }
-            _ => format!("{from} says that a majority has these changes: {me} carries them out."),
-        },
-        _ if step.ran_line(label::HEARD) => format!("{from} leads, and nothing is missing: {me} starts to wait again."),
-        _ if step.ran_line(label::NEWER_EPOCH) => {
-            format!("{from} still leads an old epoch: {me} tells {from} that there is a newer one.")
-        }
-        _ if step.ran_line(label::REJOIN) => {
-            format!("{from} leads, and {me} lacks something: {me} asks {from} for its history.")
-        }
-        Message::Commit { .. } if step.ignore_reason().is_none() => {
-            format!("{from} leads, and a majority has the same history: {me} starts to wait again.")
-        }
-        _ => return None,
-    })
+fn proposes(step: &Step<'_>) -> Option<Narration> {
+    let transaction = step.after.stable.history.last()?;
+    Some(Narration::new(
+        format!(
+            "{} gives {} zxid {} and sends PROPOSE.",
+            step.me,
+            command_text(&transaction.command),
+            transaction.zxid()
+        ),
+        "The zxid consists of the leader’s epoch and a counter. Every process delivers transactions in zxid order.",
+    ))
 }
 
-fn tell_ignored(step: &StepView<'_, Zab>) -> Option<String> {
-    let (me, from) = (step.me, step.sender()?);
-    Some(match step.ignore_reason()? {
-        reason::HAS_LEADER_OR_IS_CANDIDATE => {
-            format!("{from} wants to lead, but {me} has a leader or wants to lead itself.")
+fn broadcast(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let name = message_name(message);
+    let delivered = after.stable.history.get(before.delivered as usize..after.delivered as usize).unwrap_or_default();
+    let what = match delivered {
+        [transaction] => command_text(&transaction.command),
+        several => format!("{} transactions", several.len()),
+    };
+    Some(match (message, delivered.last()) {
+        (Message::Request(_), _) => proposes(step)?,
+        (Message::Propose { place, transaction }, _) => Narration::new(
+            format!("{me} appends zxid {} from {from}’s PROPOSE and replies with ACK.", transaction.zxid()),
+            match after.history_len() {
+                length if length == *place => "The follower writes the transaction to disk, but doesn’t deliver it \
+                                               until the leader has committed it."
+                    .to_owned(),
+                length => format!(
+                    "The transaction belongs at position {place}, but the gap check is disabled, so {me} stores it at \
+                     position {length}."
+                ),
+            },
+        ),
+        (Message::Ack { .. } | Message::AckLeader { .. }, Some(last)) => Narration::new(
+            format!("{from}’s {name} lets {me} commit and deliver {what}."),
+            format!(
+                "The history up to zxid {} is now stored on a quorum, so {me} sends COMMIT to its followers.",
+                last.zxid()
+            ),
+        )
+        .phase(BROADCAST)
+        .key(format!("{} committed", last.zxid()))
+        .caption("commit"),
+        (Message::Ack { length, .. }, None) if *length > after.delivered => Narration::new(
+            format!("{me} receives {from}’s ACK, but doesn’t have a quorum yet."),
+            "The leader commits a transaction once a majority, including itself, has stored it.",
+        ),
+        (_, Some(_)) => Narration::new(
+            format!("{me} receives {from}’s {name} and delivers {what}."),
+            "Followers deliver committed transactions in the order of their history.",
+        )
+        .phase(BROADCAST),
+        (Message::Ack { .. }, None) => {
+            Narration::routine(format!("{me} receives an ACK from {from} that commits nothing new."))
         }
-        reason::NOT_CANDIDATE => format!("{from} wants to follow {me}, but {me} no longer leads."),
-        reason::NOT_LEADER => format!("{me} does not lead: {from}’s message changes nothing."),
-        reason::COMMAND_IN_HISTORY => {
-            format!("{from} sends a request that {me} has stored already: {me} does not store it twice.")
-        }
-        reason::NOT_LEADER_YET => format!("{from} sends a request, but {me} does not lead: {me} drops it."),
-        reason::NOT_SYNCHRONIZED => {
-            format!("{from} sends something new, but {me} must first take over {from}’s history.")
-        }
-        reason::NOT_FOLLOWING | reason::EPOCH_NOT_AGREED => {
-            format!("{me} does not follow {from}: {me} ignores this.")
-        }
-        reason::EPOCH_ALREADY_AGREED | reason::OLD_EPOCH | reason::NOT_LEADING_EPOCH => {
-            format!("{from} speaks of an epoch that is over: {me} ignores this.")
-        }
-        _ => return None,
+        (_, None) => Narration::routine(format!("{me} receives {from}’s {name} and has nothing new to deliver.")),
     })
 }

@@ -1,0 +1,106 @@
+//! The roles, columns, message labels, and phases of Zab in the run view.
+
+use super::*;
+use crate::algorithms::consensus::narration::{entries_value, fields_with};
+
+pub(super) const DISCOVERY: &str = "Discovery";
+pub(super) const SYNCHRONIZATION: &str = "Synchronization";
+pub(super) const BROADCAST: &str = "Broadcast";
+
+pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("current epoch").shown_as("currentEpoch").short("epoch"),
+        StateColumn::new("history").log(),
+        StateColumn::new("accepted epoch").shown_as("acceptedEpoch").short("accepted"),
+        StateColumn::new("delivered"),
+        StateColumn::new("Quorum"),
+        StateColumn::new("Timer").note("for the leader").timer(&["missing leader", "missing majority"]).optional(),
+    ])
+    .messages(&[
+        MessageLabel::new("INVITE", "").phase(DISCOVERY),
+        MessageLabel::new("CEPOCH", "epoch {epoch}").phase(DISCOVERY).reply().like("INVITE"),
+        MessageLabel::new("NEWEPOCH", "epoch {epoch}").phase(DISCOVERY).like("INVITE"),
+        MessageLabel::new("ACK-E", "currentEpoch {current} · {history}").phase(DISCOVERY).reply(),
+        MessageLabel::new("NEWLEADER", "epoch {epoch} · {history}").phase(SYNCHRONIZATION),
+        MessageLabel::new("ACK-LD", "epoch {epoch}").phase(SYNCHRONIZATION).reply(),
+        MessageLabel::new("PROPOSE", "{transaction}").phase(BROADCAST),
+        MessageLabel::new("ACK", "length {length}").reply(),
+        MessageLabel::new("COMMIT", "up to {committed}").like("PROPOSE"),
+        MessageLabel::new("PING", "epoch {epoch}").heartbeat(),
+        MessageLabel::new("REQUEST", "{command}"),
+    ])
+    .phases(&[&[DISCOVERY, SYNCHRONIZATION, BROADCAST]])
+    .meanings(&[
+        ("accepted epoch", "latest epoch it has promised"),
+        ("current epoch", "epoch of its history"),
+        ("history", "transactions in zxid order"),
+        ("delivered", "transactions delivered so far"),
+        ("leader", "the leader it follows"),
+        ("operation", "its client’s open request"),
+        ("epoch", "one leader’s period in office"),
+        ("current", "epoch of the sender’s history"),
+        ("length", "length of the sender’s history"),
+        ("place", "position in the history"),
+        ("transaction", "command and zxid (epoch.counter)"),
+        ("committed", "transactions committed so far"),
+        ("command", "the client’s command"),
+        ("number", "the client’s request number"),
+    ])
+    .scenarios(&[ScenarioView::of(&["leader-crashes", "unheard-leader"]).columns(&[
+        "current epoch",
+        "history",
+        "accepted epoch",
+        "Quorum",
+        "Timer",
+    ])]);
+
+pub(super) fn state_row(process: &Zab, env: &LocalEnv, _: &Options) -> StateRow {
+    let majority = (env.process_count / 2 + 1, env.process_count);
+    let (row, quorum) = match &process.phase {
+        Phase::Looking => (StateRow::new("looking").note("for a leader"), None),
+        Phase::Following { synced, .. } => {
+            (StateRow::new("follower").note(if *synced { "" } else { "not synced" }), None)
+        }
+        Phase::Discovering { epoch, epochs, histories } => {
+            let quorum = match epoch {
+                None => StateCell::quorum(epochs.keys(), majority, "CEPOCH"),
+                Some(_) => StateCell::quorum(histories.keys(), majority, "ACK-E"),
+            };
+            (StateRow::new("leader").note("prospective"), Some(quorum))
+        }
+        Phase::Leading { acked, established, .. } => {
+            let length = Some(process.history_len());
+            let holders =
+                ProcessId::all(env.process_count).filter(|id| *id == env.me || acked.get(id) == Some(&length));
+            let subject = match process.stable.history.last() {
+                Some(last) if *established => format!("zxid {}", last.zxid()),
+                _ => "ACK-LD".to_owned(),
+            };
+            let row = StateRow::new("leader").note(if *established { "" } else { "prospective" });
+            (row, Some(StateCell::quorum(holders, majority, subject)))
+        }
+    };
+    let entry = |entry: &Transaction| CellItem::new(entry.command.what.text()).note(entry.zxid()).tint(entry.epoch);
+    row.cell("history", StateCell::log(process.stable.history.iter().map(entry), process.delivered))
+        .cell("Quorum", quorum)
+}
+
+pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    match message {
+        Message::AckEpoch { history, .. } | Message::NewLeader { history, .. } => {
+            fields_with(message, "history", entries_value(history.iter().map(|entry| Some(entry.command))))
+        }
+        Message::Propose { transaction, .. } => {
+            let text = format!("{}, zxid {}", transaction.command.what.text(), transaction.zxid());
+            fields_with(message, "transaction", Value::text(text))
+        }
+        _ => crate::sim::Message::fields(message),
+    }
+}
+
+impl Transaction {
+    /// The epoch and the counter, as in "2.1".
+    pub(super) fn zxid(&self) -> String {
+        format!("{}.{}", self.epoch, self.counter)
+    }
+}
