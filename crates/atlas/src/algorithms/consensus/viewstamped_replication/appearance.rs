@@ -3,7 +3,9 @@
 use super::*;
 
 impl Appearance for ViewstampedReplication {
-    const TAKEAWAY: &'static str = "The memory of a majority can replace a disk, if whoever has forgotten asks first.";
+    const TAKEAWAY: &'static str =
+        "Replicas need no disk if a restarted one recovers its state before it joins a quorum.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "epaxos";
     const HAS_LEADER: bool = true;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -22,24 +24,21 @@ impl Appearance for ViewstampedReplication {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn badge(&self) -> Option<Badge> {
         let Self::Replica(replica) = self else { return None };
         (replica.status != Status::Recovering).then_some(Badge { letter: 'V', number: replica.view })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let summary = self.summary(env.process_count);
-        Some(match self {
-            Self::Replica(Replica { status: Status::Normal, view, log, .. }) if summary.pips.is_empty() => {
-                let prefix = if log.is_empty() { "none, " } else { "" };
-                Holdings { label: format!("{prefix}in view {view}"), ..Holdings::from_summary(&summary) }
-            }
-            _ => Holdings::from_summary(&summary),
-        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

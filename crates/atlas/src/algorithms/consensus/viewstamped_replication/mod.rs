@@ -19,6 +19,7 @@ mod replica;
 mod scenarios;
 mod state_transfer;
 mod view_change;
+mod view;
 mod words;
 
 pub use messages::{Indication, Message, ReplicaState, Timer};

@@ -1,199 +1,298 @@
-//! Steps of Viewstamped Replication in words, for somebody who watches a run.
+//! The narration of the steps of Viewstamped Replication.
 
+use super::view::{COMMITTING, RECOVERY, STATE_TRANSFER, VIEW_CHANGE};
 use super::*;
-use crate::algorithms::{replication::words::command_text, words::timer_duration};
+use crate::algorithms::consensus::narration::{ignored, message_name};
+use crate::algorithms::replication::words::command_text;
 
-type VrStep<'a> = StepView<'a, ViewstampedReplication>;
+type Step<'a> = StepView<'a, ViewstampedReplication>;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &VrStep<'_>) -> Option<String> {
-    let me = step.me;
-    if matches!(step.cause, StepCause::Start) {
-        return Some("All begin in view 0, whose primary is A. No replica has a disk.".to_owned());
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    if let StepCause::Start = step.cause {
+        return Some(Narration::new(
+            format!("The replicas start in view 0, with {A} as the primary."),
+            "The view number determines which replica is the primary, and the others are backups. Replicas keep their \
+             state only in memory.",
+        ));
     }
-    let ViewstampedReplication::Replica(after) = step.after else { return tell_client(step) };
-    let Some(ViewstampedReplication::Replica(before)) = step.before else {
-        return Some(match after.status {
-            Status::Recovering => {
-                format!("{me} is back and has forgotten everything: it asks the others before it takes part.")
+    let (narration, view) = match (step.before, step.after) {
+        (_, ViewstampedReplication::Client { view, .. }) => (ignored(step).or_else(|| client(step))?, *view),
+        (before, ViewstampedReplication::Replica(after)) => {
+            let before = match before {
+                Some(ViewstampedReplication::Replica(before)) => before,
+                _ => after,
+            };
+            let narration = match step.cause {
+                _ if step.ignore_reason().is_some() => ignored(step),
+                StepCause::Message { from, message } => normal(step, from, message, (before, after))
+                    .or_else(|| view_change(step, from, message, (before, after)))
+                    .or_else(|| catch_up(step, from, message, (before, after))),
+                _ => Some(local(step, after)),
+            }?;
+            if after.status == Status::Recovering {
+                return Some(narration);
             }
-            _ => format!("{me} is back and has forgotten everything, but here it takes part at once."),
-        });
+            (narration, after.view)
+        }
     };
-    let (view, timeout) = (after.view, timer_duration(step));
-    Some(match step.cause {
-        StepCause::Timer { timer, is_early: early, .. } => match timer {
-            Timer::PrimarySilent if before.status == Status::ViewChange => {
-                format!("{me} has waited in vain for view {}: it calls for view {view}.", before.view)
-            }
-            Timer::PrimarySilent if early => {
-                format!("{me} loses patience with {}: it calls for view {view}.", before.primary())
-            }
-            Timer::PrimarySilent => format!("No word from the primary for {timeout}: {me} calls for view {view}."),
-            Timer::HeartbeatDue if after.commit < after.log.len() => {
-                format!("Operation {} still lacks a majority: {me} sends it again.", after.log.len())
-            }
-            Timer::HeartbeatDue => {
-                format!("No new request: {me} tells the backups that it is up, and what is committed.")
-            }
-            Timer::RetryDue => format!("{me} still lacks answers that it needs to recover: it asks again."),
-        },
-        StepCause::Message { from, message } => match step.ignore_reason() {
-            Some(reason) => tell_ignored(after, from, message, reason),
-            None => tell_message(step, before, after, from, message)?,
-        },
-        _ => return None,
-    })
+    Some(narration.scope(format!("View {view}")))
 }
 
-fn tell_client(step: &VrStep<'_>) -> Option<String> {
+fn client(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
-    Some(match (&step.cause, step.indications().next()) {
-        (StepCause::Request(request), _) => {
+    Some(match step.cause {
+        StepCause::Request(request) => Narration::new(
+            format!("{me} sends a REQUEST to {} to {}.", request.text(), step.sent().next()?.0),
+            "Clients number their requests and send each one to the replica that they believe is the primary.",
+        ),
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} times out and resends its REQUEST to every replica."),
+            "The primary may have changed. The request keeps its number, so it won’t be executed twice.",
+        )
+        .caption("retries"),
+        StepCause::Message { from, message: Message::Reply { answer, .. } } => Narration::new(
+            format!("{me} receives {from}’s REPLY with the value {}.", answer.value),
+            "The primary replies only after the operation is committed, which means that a majority has logged it.",
+        )
+        .caption("done"),
+        _ => Narration::new(format!("{me} restarts and remembers only its latest request number."), ""),
+    })
+}
+
+/// A replica's step that no message caused.
+fn local(step: &Step<'_>, after: &Replica) -> Narration {
+    let me = step.me;
+    match step.cause {
+        StepCause::Timer { timer: Timer::PrimarySilent, .. } => Narration::new(
+            format!("{me} times out and sends STARTVIEWCHANGE for view {}.", after.view),
             format!(
-                "{me} wants to {}: it asks {}, the primary as far as it knows.",
-                request.text(),
-                step.sent().next()?.0
+                "{me} suspects that the primary has failed, so it stops accepting messages from the old view. \
+                 Primaries take turns, and {} is next.",
+                after.primary()
+            ),
+        )
+        .caption("timeout"),
+        StepCause::Timer { timer: Timer::HeartbeatDue, .. } => {
+            Narration::routine(match after.commit < after.log.len() {
+                true => format!("{me} resends PREPARE for op {}, which isn’t committed yet.", after.log.len()),
+                false => format!("{me} is idle, so it sends its commit number in a COMMIT heartbeat."),
+            })
+        }
+        StepCause::Timer { .. } => Narration::routine(format!("{me} is still recovering, so it sends RECOVERY again.")),
+        _ if after.status == Status::Recovering => Narration::new(
+            format!("{me} restarts with an empty memory and sends RECOVERY."),
+            format!(
+                "{me} may have forgotten operations that it acknowledged, so it can’t join any quorum until it has \
+                 got its state back from the others."
+            ),
+        ),
+        _ => Narration::new(
+            format!("{me} restarts with an empty log and immediately rejoins in view 0."),
+            format!(
+                "The recovery protocol is disabled, so {me} counts toward quorums even though it has forgotten what \
+                 it acknowledged."
+            ),
+        )
+        .phase(RECOVERY),
+    }
+}
+
+/// The operations that were executed in this step.
+fn executed((before, after): (&Replica, &Replica)) -> Option<String> {
+    match after.log.0.get(before.commit as usize..after.commit as usize)? {
+        [] => None,
+        [command] => Some(command_text(command)),
+        commands => Some(format!("{} operations", commands.len())),
+    }
+}
+
+fn normal(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Replica, &Replica)) -> Option<Narration> {
+    let (me, (before, after)) = (step.me, states);
+    Some(match message {
+        _ if step.ran_line(label::GET_STATE) => return None,
+        Message::Request(_) if step.ran_line(label::REPLY_AGAIN) => Narration::new(
+            format!("{me} recognizes {from}’s REQUEST as a duplicate and resends the REPLY."),
+            "The client table records each client’s latest executed request, so the primary returns the saved result \
+             without executing it again.",
+        )
+        .phase(COMMITTING)
+        .key("Duplicate request"),
+        Message::Request(command) => Narration::new(
+            format!("{me} logs {} as op {} and sends PREPARE.", command_text(command), after.log.len()),
+            "The primary gives each request the next op number. It waits for a majority to log the operation before \
+             executing it.",
+        )
+        .phase(view::PREPARING),
+        Message::Prepare { op, .. } if after.log.len() == before.log.len() => {
+            Narration::routine(format!("{me} already has op {op}, so it just sends {from} another PREPAREOK."))
+        }
+        Message::Prepare { op, .. } => Narration::new(
+            format!("{me} logs op {op} from {from}’s PREPARE and replies with PREPAREOK."),
+            match executed(states) {
+                Some(what) => {
+                    format!("The PREPARE also carries the primary’s commit number, which lets {me} execute {what}.")
+                }
+                None => "Backups log operations strictly in order, so a PREPAREOK also covers all earlier operations."
+                    .to_owned(),
+            },
+        ),
+        Message::PrepareOk { op, .. } => match executed(states) {
+            Some(what) => Narration::new(
+                format!("{from}’s PREPAREOK lets {me} commit {what}."),
+                format!(
+                    "Op {} is now in the logs of a majority, so any view change will find it. {me} executes it and \
+                     sends the client a REPLY.",
+                    after.commit
+                ),
             )
-        }
-        (StepCause::Timer { .. }, _) => {
-            format!("{me} has no answer, and the primary may have changed: it asks all replicas.")
-        }
-        (_, Some(Indication::Returns(answer))) => format!("{me} has its answer: it reads {}.", answer.value),
-        (_, Some(Indication::Written(answer))) => {
-            format!("{me} has its answer: its write of {} is committed.", answer.value)
-        }
-        (StepCause::Message { from, .. }, _) => {
-            format!("{me} no longer waits for this answer: {from}’s reply changes nothing.")
-        }
+            .phase(COMMITTING)
+            .key(format!("Op {} committed", after.commit))
+            .caption("commit"),
+            None => Narration::new(
+                format!("{me} receives {from}’s PREPAREOK for op {op}."),
+                format!(
+                    "That makes {} of the {} replicas it needs, counting itself.",
+                    after.holders(*op).len(),
+                    after.group.majority()
+                ),
+            ),
+        },
+        Message::Commit { .. } => match executed(states) {
+            Some(what) => Narration::new(
+                format!("{me} receives {from}’s COMMIT and executes {what}."),
+                "Backups execute an operation only after they learn that the primary’s commit number has reached it.",
+            )
+            .phase(COMMITTING),
+            None => Narration::routine(format!("{me} receives {from}’s COMMIT heartbeat and resets its timer.")),
+        },
         _ => return None,
     })
 }
 
-fn tell_ignored(after: &Replica, from: ProcessId, message: &Message, reason: &str) -> String {
-    let (me, view) = (after.me, after.view);
-    let explanation = match (reason, message) {
-        (reason::RECOVERING, _) => format!("{me} does not know yet what it has forgotten"),
-        (reason::OLD_VIEW, _) => format!("{me} has gone on to view {view}"),
-        (reason::VIEW_STARTED, _) => format!("{me} works in view {view} already"),
-        (reason::NOT_NORMAL, _) => format!("{me} is between two views"),
-        (reason::NOT_PRIMARY, _) => format!("{me} is not the primary"),
-        (_, Message::Request(_)) => format!("{me} has this request already, or a later one"),
-        (_, Message::PrepareOk { op, .. }) => format!("Operation {op} has its majority at {me} already"),
-        (_, Message::StartViewChange { .. }) => format!("{me} knows already that a majority wants view {view}"),
-        (_, Message::RecoveryResponse { .. }) => format!("That recovery of {me} is over"),
-        _ => format!("{me}’s log has changed since it asked"),
+fn view_change(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Replica, &Replica)) -> Option<Narration> {
+    let (me, (before, after)) = (step.me, states);
+    let (view, primary, majority) = (after.view, after.primary(), after.group.majority());
+    let narration = match message {
+        Message::StartViewChange { .. } if step.ran_line(label::SEND_LOG) => Narration::new(
+            match primary == me {
+                true => format!("{me} receives {from}’s STARTVIEWCHANGE and starts collecting logs for view {view}."),
+                false => format!("{me} receives {from}’s STARTVIEWCHANGE and sends DOVIEWCHANGE to {primary}."),
+            },
+            format!(
+                "Counting itself, {me} has STARTVIEWCHANGE for view {view} from a majority. Each replica that gets \
+                 this far gives its log to the new primary."
+            ),
+        ),
+        Message::StartViewChange { .. } => Narration::new(
+            format!("{me} receives {from}’s STARTVIEWCHANGE for view {view}."),
+            match after.heard.contains(&from) {
+                true => format!(
+                    "{me} counts {} of the {majority} replicas that must leave the old view before it can hand over \
+                     its log.",
+                    after.heard.len()
+                ),
+                false => format!(
+                    "The crash vectors show that {from} has crashed since it sent this message, so {me} doesn’t count \
+                     it."
+                ),
+            },
+        ),
+        Message::DoViewChange { state, .. } if step.ran_line(label::START_VIEW) => {
+            let own = before.state();
+            let reported = before.states.values().chain([state, &own]);
+            let newest = reported.max_by_key(|state| (state.last_normal, state.log.len()))?;
+            Narration::new(
+                format!("{from}’s DOVIEWCHANGE makes {me} the primary of view {view}, so it sends STARTVIEW."),
+                match newest.log == after.log {
+                    true => format!(
+                        "{me} has logs from a majority. It adopts the one from the latest normal view, and uses the \
+                         highest op number to break ties."
+                    ),
+                    false => format!(
+                        "In this run, {me} adopts the longest log, although a shorter one comes from a later view."
+                    ),
+                },
+            )
+            .key(format!("View {view} starts"))
+            .caption("new primary")
+        }
+        Message::DoViewChange { .. } => Narration::new(
+            format!(
+                "{me} receives {from}’s DOVIEWCHANGE and has {} of the {majority} logs it needs.",
+                after.states.len()
+            ),
+            "Only the logs of a majority are sure to include every committed operation.",
+        ),
+        Message::StartView(_) => Narration::new(
+            format!("{me} adopts the log in {from}’s STARTVIEW and becomes a backup in view {view}."),
+            "Backups replace their logs with the new primary’s, and send PREPAREOK if it has uncommitted operations.",
+        ),
+        _ => return None,
     };
-    format!("{explanation}: {from}’s message changes nothing.")
+    Some(narration.phase(VIEW_CHANGE))
 }
 
-fn tell_message(
-    step: &VrStep<'_>,
-    before: &Replica,
-    after: &Replica,
-    from: ProcessId,
-    message: &Message,
-) -> Option<String> {
-    let (me, replica_count, majority, primary) = (after.me, after.group.0, after.group.majority(), after.primary());
-    let (view, sender_count) = (message.view().unwrap_or(after.view), after.heard.len());
+/// A step of state transfer or recovery.
+fn catch_up(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Replica, &Replica)) -> Option<Narration> {
+    let (me, (before, after)) = (step.me, states);
     Some(match message {
-        _ if step.ran_line(label::HEAR) && !step.ran_line(label::RECOVER) && !after.heard.contains(&from) => {
-            match step.ran_line(label::LEAVE_VIEW) {
-                true => format!(
-                    "{me} calls for view {view} too, but does not count {from}, which may have crashed and forgotten its call."
+        Message::Prepare { view, .. } | Message::Commit { view, .. } => Narration::new(
+            format!("{from}’s {} shows that {me} is behind, so {me} sends GETSTATE.", message_name(message)),
+            match (before.is_normal_in(*view), after.is_normal_in(*view)) {
+                (true, _) => format!(
+                    "{me} is missing op {}. It can’t acknowledge anything past a gap, so it starts a state transfer.",
+                    after.log.len() + 1
                 ),
-                false => format!("{from} may have said this before a crash, and forgotten it: {me} does not count it."),
-            }
-        }
-        _ if step.ran_line(label::GET_STATE) => match (before.is_normal_in(view), after.is_normal_in(view)) {
-            (true, _) => {
-                format!("{from}’s message shows that {me} has missed an operation: {me} asks for what it lacks.")
-            }
-            (_, true) => {
-                format!("{me} hears of view {view}: it drops all that it has not executed, and only then asks {from}.")
-            }
-            _ => format!(
-                "{me} has missed the start of view {view}: it asks for {from}’s log, and keeps its own until then."
-            ),
-        },
-        Message::Request(command) if step.ran_line(label::PREPARE) => format!(
-            "{me} is the primary: it makes {} operation {}, and sends it to the backups.",
-            command_text(command),
-            after.log.len()
+                (false, true) => format!(
+                    "{me} missed the start of view {view}. As in the paper, it truncates its log to its commit number \
+                     and enters that view before the reply arrives."
+                ),
+                (false, false) => format!(
+                    "{me} missed the start of view {view}. It keeps its current log until the state transfer is \
+                     complete."
+                ),
+            },
+        )
+        .phase(STATE_TRANSFER),
+        Message::GetState { after: op, .. } => Narration::new(
+            format!("{me} answers {from}’s GETSTATE with NEWSTATE."),
+            format!("The reply holds {me}’s log from op {} onward, along with its commit number.", op + 1),
         ),
-        Message::Request(_) => {
-            format!("{me}’s client table says that this request is done: {me} only repeats the answer.")
-        }
-        Message::Prepare { op, .. } if *op <= before.log.len() => {
-            format!("{me} has operation {op} already, and tells {from} so.")
-        }
-        Message::Prepare { command, .. } => {
-            format!("{} is next in order: {me} adds it to its log, and tells {from}.", command_text(command))
-        }
-        Message::PrepareOk { .. } if step.ran_line(label::COMMIT) => {
-            format!(
-                "{majority} of {replica_count} have operation {}, a majority: {me} commits it, and answers the client.",
-                after.commit
-            )
-        }
-        Message::PrepareOk { op, .. } => {
-            format!("{from} has operation {op} too: {me} waits until {majority} of {replica_count} have it.")
-        }
-        Message::Commit { commit, .. } if after.commit > before.commit => {
-            format!("{from} says that operation {commit} is committed: {me} executes it too.")
-        }
-        Message::Commit { .. } => format!("{me} hears that {from} is up, and so stays in view {view}."),
-        Message::StartViewChange { .. } => match (step.ran_line(label::SEND_LOG), primary == me) {
-            (true, true) => {
-                format!(
-                    "{sender_count} of {replica_count} want view {view}, in which it is {me}’s turn: {me} waits for their logs."
-                )
-            }
-            (true, false) => format!(
-                "{sender_count} of {replica_count} want view {view}, a majority: {me} sends its log to {primary}, whose turn it is."
-            ),
-            (false, _) => {
-                format!("{from} wants view {view}, and so does {me}: it waits until {majority} of {replica_count} do.")
-            }
-        },
-        Message::DoViewChange { state, .. } if step.ran_line(label::START_VIEW) => {
-            let own_state = before.state();
-            let states = before.states.iter().chain([(&from, state), (&me, &own_state)]);
-            let (owner, latest) = states.max_by_key(|(_, state)| (state.last_normal, state.log.len()))?;
-            match latest.log == after.log {
-                true => format!(
-                    "{me} has {majority} of {replica_count} logs, and none is more recent than {owner}’s: with that it starts view {view}."
-                ),
-                false => {
-                    format!("{me} starts view {view} with the longest log, although {owner}’s is of a later view.")
+        Message::NewState { .. } => Narration::new(
+            format!("{me} receives {from}’s NEWSTATE and catches up to op {}.", after.log.len()),
+            "Its log no longer has a gap, so it can acknowledge operations again.",
+        )
+        .phase(STATE_TRANSFER)
+        .key(format!("{me} catches up"))
+        .caption("caught up"),
+        Message::Recovery { .. } => Narration::new(
+            format!("{me} answers {from}’s RECOVERY with a RECOVERYRESPONSE."),
+            match after.is_primary() {
+                true => {
+                    format!("{me} is the primary, so it sends its log and commit number as well as its view number.")
                 }
-            }
-        }
-        Message::DoViewChange { .. } => {
-            format!("{me} has {from}’s log: it needs {majority} of {replica_count} to miss nothing that is committed.")
-        }
-        Message::StartView(_) => format!("{from} has started view {view}: {me} takes {from}’s log, and is its backup."),
-        Message::GetState { after: skipped, .. } => {
-            format!("{from} is behind: {me} sends it the log from operation {} on.", skipped + 1)
-        }
-        Message::NewState { .. } => format!("{from} has sent what was missing: {me} has caught up in view {view}."),
-        Message::Recovery { .. } if after.is_primary() => {
-            format!("{me} is the primary: it tells {from} its view, and sends its log.")
-        }
-        Message::Recovery { .. } => format!("{me} is a backup: it tells {from} only that it is in view {view}."),
-        Message::RecoveryResponse { .. } if step.ran_line(label::RECOVER) => format!(
-            "The majority’s latest view is {}: {me} takes the log of its primary {primary}, and is a backup.",
-            after.view
+                false => format!("{me} is a backup, so it sends only its view number."),
+            },
         ),
-        Message::RecoveryResponse { .. } if sender_count < majority => {
-            format!("{from} may have missed a view change: {me} waits until {majority} others have answered.")
-        }
-        Message::RecoveryResponse { .. } => {
+        Message::RecoveryResponse { .. } if step.ran_line(label::RECOVER) => Narration::new(
+            format!("{from}’s RECOVERYRESPONSE completes {me}’s recovery in view {}.", after.view),
             format!(
-                "{me} has no log from the primary of view {}, the latest: it must wait.",
-                after.latest_reported_view()
-            )
-        }
-        Message::Reply { .. } => return None,
+                "{me} has responses from a majority, including the primary, {}. It adopts the primary’s log and \
+                 becomes a backup.",
+                after.primary()
+            ),
+        )
+        .phase(RECOVERY)
+        .key(format!("{me} recovered"))
+        .caption("recovered"),
+        Message::RecoveryResponse { .. } => Narration::new(
+            format!("{me} receives {from}’s RECOVERYRESPONSE and keeps waiting."),
+            format!(
+                "{me} needs responses from {} other replicas, and one of them must be the primary of the latest view \
+                 they report.",
+                after.group.majority()
+            ),
+        ),
+        _ => return None,
     })
 }
