@@ -7,7 +7,8 @@ use crate::algorithms::words::join_with_and;
 
 impl Appearance for EPaxos {
     const TAKEAWAY: &'static str =
-        "Only commands that conflict need an order, and any replica can find it with a majority.";
+        "Only conflicting commands need an order, so the rest commit in one round trip anywhere.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "raft";
 
     fn role(&self) -> Role {
@@ -18,17 +19,16 @@ impl Appearance for EPaxos {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let cells = self.ordered_proposals().map(|(instance, proposal)| match self.has_executed(instance) {
-            true => HeldCell::new(instance, proposal.command),
-            false if proposal.deps.is_empty() => HeldCell::pending(instance, proposal.command),
-            false => HeldCell::pending(instance, format!("after {}", dependencies_text(proposal))),
-        });
-        Some(Holdings::cells(cells))
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {
@@ -62,7 +62,7 @@ pub(super) fn replies_needed(attempt: &Attempt, replica_count: u16) -> u16 {
     if may_be_fast { fast_quorum(replica_count) } else { replica_count / 2 + 1 }
 }
 
-/// Dependencies in a few words: “A.1 and B.1”.
+/// Dependencies in a few words: “A.1 and B.1”. The ghost hashes this text, so changing it changes run digests.
 pub(super) fn dependencies_text(proposal: &Proposal) -> String {
     match proposal.deps.len() {
         0 => "nothing".to_owned(),

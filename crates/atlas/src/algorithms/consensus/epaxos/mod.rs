@@ -18,6 +18,7 @@ mod reason;
 mod recovery;
 mod scenarios;
 mod state;
+mod view;
 mod words;
 
 pub use messages::{Indication, Message, Request, Timer};

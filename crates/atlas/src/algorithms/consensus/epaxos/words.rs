@@ -1,133 +1,213 @@
-//! Steps of Egalitarian Paxos in words, for somebody who watches a run.
+//! The narration of the steps of Egalitarian Paxos.
 
 use super::appearance::{dependencies_text, replies_needed};
+use super::view::{ACCEPTING, COMMITTING, EXECUTING, RECOVERY, status_text};
 use super::*;
-use crate::algorithms::words::timer_duration;
+use crate::algorithms::consensus::narration::{ignored, message_name};
 
-type EPaxosStep<'a> = StepView<'a, EPaxos>;
+type Step<'a> = StepView<'a, EPaxos>;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &EPaxosStep<'_>) -> Option<String> {
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    Some(match &step.cause {
-        StepCause::Start => "There is no leader: any replica may take a write.".to_owned(),
-        StepCause::Recovery => format!("{me} is back, with the commands and promises on its disk."),
+    let (narration, instance) = match &step.cause {
+        StepCause::Start => {
+            return Some(Narration::new(
+                "EPaxos is leaderless, so any replica can take a command.",
+                "That replica becomes the command leader. The replicas agree on each command’s dependencies instead \
+                 of its position in a log.",
+            ));
+        }
+        StepCause::Recovery => {
+            return Some(Narration::new(
+                format!("{me} restarts and reloads its instances from disk."),
+                "It will run recovery for any instance that remains uncommitted.",
+            ));
+        }
         StepCause::Request(request) => {
-            let (instance, command) = (after.leading.last()?.instance, request.command());
+            let instance = after.leading.last()?.instance;
             let proposal = &after.vote(instance)?.proposal;
-            match proposal.deps.is_empty() {
-                true => format!(
-                    "{me} names the write {command} “{instance}”. It knows of no conflict, and asks the others."
-                ),
-                false => format!(
-                    "{me} names the write {command} “{instance}”, and proposes it after {}.",
-                    dependencies_text(proposal)
-                ),
-            }
+            let narration = Narration::new(
+                format!("{me} proposes {} as instance {instance} and sends PRE-ACCEPT.", request.command()),
+                match proposal.deps.is_empty() {
+                    true => format!(
+                        "{me} is the command leader. It doesn’t know of any conflicting command, so it proposes no \
+                         dependencies."
+                    ),
+                    false => format!(
+                        "{me} is the command leader. It knows that this write conflicts with {}, so it includes that \
+                         in the dependencies.",
+                        dependencies_text(proposal)
+                    ),
+                },
+            );
+            (narration, instance)
         }
         StepCause::Timer { timer: Timer::RecoveryDue, .. } => {
-            format!(
-                "No commit of {} for {}: {me} begins a higher ballot, and asks what all know.",
-                after.awaited?,
-                timer_duration(step)
-            )
+            let instance = after.awaited?;
+            let narration = Narration::new(
+                format!("{me} times out waiting for {instance} and sends PREPARE."),
+                format!(
+                    "{me} hasn’t seen {instance} commit, so it takes the instance over in a higher ballot. First it \
+                     has to find out what might already be committed."
+                ),
+            );
+            (narration.caption("timeout"), instance)
         }
         StepCause::Timer { timer: Timer::SlowPathDue, .. } => {
-            format!("Too few have answered for the fast path: {me} takes the slow one, with a majority.")
+            let narration = Narration::new(
+                format!("{me} stops waiting for a fast quorum and sends ACCEPT."),
+                "It has replies from a majority, which is enough for the slow path.",
+            );
+            (narration.key("Slow path"), after.leading.last()?.instance)
         }
-        StepCause::Message { from, message } => tell_arrival(step, *from, message)?,
+        StepCause::Message { from, message } => {
+            (ignored(step).or_else(|| received(step, *from, message))?, message.instance())
+        }
+    };
+    Some(narration.scope(format!("Instance {instance}")))
+}
+
+/// The dependencies of a proposal, to follow the word "with".
+fn dependencies(proposal: &Proposal) -> String {
+    match proposal.deps.len() {
+        0 => "no dependencies".to_owned(),
+        1 => format!("a dependency on {}", dependencies_text(proposal)),
+        _ => format!("dependencies on {}", dependencies_text(proposal)),
+    }
+}
+
+fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, instance, name) = (step.me, message.instance(), message_name(message));
+    if step.ran_line(label::COMMIT) {
+        return Some(commits(step, from, message));
+    }
+    let vote = step.after.vote(instance);
+    let deps = vote.map(|vote| dependencies(&vote.proposal)).unwrap_or_default();
+    let sends_accept = |reason: String| {
+        Narration::new(format!("After {from}’s {name}, {me} sends ACCEPT for {instance}."), reason).phase(ACCEPTING)
+    };
+    Some(match message {
+        Message::PreAccept { proposal, .. } if vote?.proposal == *proposal => Narration::new(
+            format!("{me} answers {from}’s PRE-ACCEPT for {instance} without changing it."),
+            format!("{me} doesn’t know of any conflicting command that {from} has missed."),
+        ),
+        Message::PreAccept { proposal, .. } => Narration::new(
+            format!("{me} finds a conflict with {instance} and reports it in PRE-ACCEPT-OK."),
+            match vote?.proposal.deps == proposal.deps {
+                true => format!(
+                    "{me} knows a higher sequence number for one of the dependencies, so it raises that of {instance} \
+                     to {}.",
+                    vote?.proposal.seq
+                ),
+                false => format!(
+                    "Commands interfere if they write the same key. {me} knows of one that {from} didn’t list, so it \
+                     replies with {deps}."
+                ),
+            },
+        )
+        .caption("conflict"),
+        Message::Accept { .. } => Narration::new(
+            format!("{me} answers {from}’s ACCEPT for {instance} with ACCEPT-OK."),
+            format!(
+                "{me} hasn’t promised a higher ballot, so it records {instance} with {deps}. Nothing can be added in \
+                 this phase."
+            ),
+        ),
+        Message::Prepare { .. } => Narration::new(
+            format!("{me} answers {from}’s PREPARE for {instance} with PREPARE-OK."),
+            match vote {
+                Some(vote) => format!(
+                    "{me} promises to reject lower ballots, and reports that it has {} {instance} with {deps}.",
+                    status_text(vote.status)
+                ),
+                None => {
+                    format!("{me} promises to reject lower ballots, and reports that it has never seen this command.")
+                }
+            },
+        ),
+        _ if step.ran_line(label::SLOW_PATH) => sends_accept(match vote?.ballot.round {
+            0 => format!(
+                "The replies don’t all match the proposal, so {me} takes the slow path. It needs a majority to accept \
+                 their union, which is {instance} with {deps}."
+            ),
+            _ => format!("Recovery always takes the slow path, so a majority has to accept {instance} with {deps}."),
+        })
+        .key("Slow path")
+        .caption("slow path"),
+        _ if step.ran_line(label::FOUND_ACCEPTED) => sends_accept(format!(
+            "As in Paxos, {me} adopts the accepted vote with the highest reported ballot, which has {instance} with \
+             {deps}."
+        )),
+        _ if step.ran_line(label::MAYBE_FAST) => sends_accept(format!(
+            "Enough replicas pre-accepted {instance} unchanged that {} might have committed it on the fast path. {me} \
+             must therefore propose it with {deps}.",
+            instance.leader
+        )),
+        _ if step.ran_line(label::START_OVER) => Narration::new(
+            format!("After {from}’s {name}, {me} starts {instance} over with a new PRE-ACCEPT."),
+            format!(
+                "The replies show that the instance can’t have been committed, so {me} collects dependencies for {} \
+                 from scratch.",
+                vote?.proposal.command
+            ),
+        )
+        .phase(RECOVERY),
+        _ => {
+            let attempt = step.after.attempt(instance)?;
+            let (count, needed) = (attempt.replies.len(), replies_needed(attempt, step.process_count));
+            Narration::new(
+                format!("{me} receives {from}’s {name} for {instance}."),
+                format!("Counting its own, {me} has {count} of the {needed} replies that it needs."),
+            )
+        }
     })
 }
 
-fn tell_arrival(step: &EPaxosStep<'_>, from: ProcessId, message: &Message) -> Option<String> {
-    let (me, instance) = (step.me, message.instance());
-    if let Some(reason) = step.ignore_reason() {
-        return Some(format!("{me} ignores {from}’s message about {instance}: {reason}."));
+fn commits(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
+    let (me, instance, total) = (step.me, message.instance(), step.process_count);
+    let fast = format!("{from}’s PRE-ACCEPT-OK lets {me} commit {instance} on the fast path.");
+    let (headline, rule) = match message {
+        Message::PreAcceptOk { vote, .. } if vote.status == Status::PreAcceptedChanged => {
+            (fast, format!("{from} changed the proposal, but the slow path is disabled. "))
+        }
+        Message::PreAcceptOk { .. } => {
+            (fast, format!("The command leader has replies from a fast quorum, {} of {total}. ", fast_quorum(total)))
+        }
+        Message::AcceptOk { .. } => (
+            format!("{from}’s ACCEPT-OK lets {me} commit {instance} on the slow path."),
+            "The dependencies have been accepted by a majority. ".to_owned(),
+        ),
+        _ => (
+            format!("{me} learns from {from}’s {} that {instance} is committed.", message_name(message)),
+            String::new(),
+        ),
+    };
+    let has_executed = step.before.is_some_and(|before| before.executed.len() < step.after.executed.len());
+    let narration = Narration::new(headline, rule + &execution(step, instance));
+    match message {
+        Message::Commit { .. } if step.ran_line(label::CYCLE) => {
+            narration.phase(EXECUTING).key("Cycle executed").caption("executes")
+        }
+        Message::Commit { .. } if has_executed => narration.phase(EXECUTING).caption("executes"),
+        Message::Commit { .. } => narration,
+        _ => narration.phase(COMMITTING).key(format!("{instance} committed")).caption("commit"),
     }
-    if step.ran_line(label::COMMIT) {
-        let cause = match message {
-            Message::PreAcceptOk { vote, .. } if vote.status == Status::PreAcceptedChanged => {
-                format!("{from} reports a conflict, yet {instance} is committed")
-            }
-            Message::PreAcceptOk { .. } => {
-                format!(
-                    "{} of {} agree: {instance} is committed on the fast path",
-                    fast_quorum(step.process_count),
-                    step.process_count
-                )
-            }
-            Message::AcceptOk { .. } => format!("With a majority, {instance} is committed"),
-            _ => format!("{me} learns that {instance} is committed"),
-        };
-        return Some(format!("{cause}. {}.", execution_text(step, instance)));
-    }
-    let vote = step.after.vote(instance);
-    let deps = vote.map(|vote| dependencies_text(&vote.proposal)).unwrap_or_default();
-    Some(match message {
-        Message::PreAccept { proposal, .. } if vote?.proposal.deps != proposal.deps => {
-            format!("{me} knows of a conflict: it answers that {instance} comes after {deps}.")
-        }
-        Message::PreAccept { proposal, .. } if vote?.proposal.seq != proposal.seq => {
-            format!("{me} knows a conflict with a higher sequence number, and raises that of {instance}.")
-        }
-        Message::PreAccept { .. } => {
-            format!("{me} knows of no conflict that {from} has missed: it agrees to {instance} as it is.")
-        }
-        Message::Accept { .. } => {
-            format!("{me} has promised no higher ballot: it accepts that {instance} depends on {deps}.")
-        }
-        Message::Prepare { .. } if vote.is_none() => {
-            format!("{me} joins {from}’s ballot, and answers that it has never seen {instance}.")
-        }
-        Message::Prepare { .. } => {
-            let status = match vote?.status {
-                Status::PreAcceptedUnchanged | Status::PreAcceptedChanged => "pre-accepted",
-                Status::Accepted => "accepted",
-                Status::Committed => return Some(format!("{me} answers {from} that {instance} is committed already.")),
-            };
-            format!("{me} joins {from}’s ballot: it has {status} that {instance} depends on {deps}.")
-        }
-        _ if step.ran_line(label::SLOW_PATH) && vote?.ballot.round > 0 => {
-            format!("Recovery has no fast path: {me} asks all to accept {instance} after {deps}.")
-        }
-        _ if step.ran_line(label::SLOW_PATH) => {
-            format!("The answers differ, so the slow path: {me} asks all to accept {instance} after {deps}.")
-        }
-        _ if step.ran_line(label::FOUND_ACCEPTED) => {
-            format!("The accepted vote with the highest ballot has {instance} after {deps}: {me} proposes that.")
-        }
-        _ if step.ran_line(label::MAYBE_FAST) => {
-            format!("{} may have committed {instance} on the fast path: {me} proposes it unchanged.", instance.leader)
-        }
-        _ if step.ran_line(label::START_OVER) => {
-            format!(
-                "No earlier ballot can have committed {instance}: {me} starts over, with {}.",
-                vote?.proposal.command
-            )
-        }
-        _ => {
-            let attempt = step.after.attempt(instance)?;
-            let (reply_count, quorum_size) = (attempt.replies.len(), replies_needed(attempt, step.process_count));
-            format!(
-                "{from} answers about {instance}: with its own, {me} has {reply_count} of the {quorum_size} answers that it needs."
-            )
-        }
-    })
 }
 
 /// What a commit lets the replica execute, or what it has to wait for.
-fn execution_text(step: &EPaxosStep<'_>, instance: Instance) -> String {
+fn execution(step: &Step<'_>, instance: Instance) -> String {
     let (me, after) = (step.me, step.after);
-    if let Err(missing) = after.dependency_closure(instance) {
-        let verb = if after.has_executed(instance) { "does not wait" } else { "must wait" };
-        return format!("{me} {verb} for {missing}");
+    let executed = after.executed.iter().skip(step.before.map_or(0, |before| before.executed.len()));
+    let executed: Vec<String> = executed.map(Instance::to_string).collect();
+    let order = if executed.len() > 3 { format!("{} commands", executed.len()) } else { executed.join(", then ") };
+    match after.dependency_closure(instance) {
+        Err(missing) if after.has_executed(instance) => {
+            format!("In this run, {me} executes it without waiting for its dependency {missing}.")
+        }
+        Err(missing) => format!("{me} can’t execute it until it knows that the dependency {missing} is committed."),
+        Ok(_) if step.ran_line(label::CYCLE) => format!(
+            "The dependencies form a cycle, or strongly connected component. {me} sorts it and executes {order}."
+        ),
+        Ok(_) => format!("No dependency is outstanding, so {me} executes {order}."),
     }
-    let newly_executed = after.executed.iter().skip(step.before.map_or(0, |before| before.executed.len()));
-    let newly_executed: Vec<String> = newly_executed.map(Instance::to_string).collect();
-    let order = match newly_executed.len() {
-        1 => "it".to_owned(),
-        2 | 3 => newly_executed.join(", then "),
-        many => format!("{many} commands"),
-    };
-    format!("{me} executes {}{order}", if step.ran_line(label::CYCLE) { "a cycle: " } else { "" })
 }

@@ -1,0 +1,104 @@
+//! The roles, columns, message labels, and phases of EPaxos in the run view.
+
+use super::appearance::replies_needed;
+use super::*;
+
+pub(super) const PRE_ACCEPTING: &str = "Pre-accept";
+pub(super) const ACCEPTING: &str = "Accept (slow path)";
+pub(super) const COMMITTING: &str = "Commit";
+pub(super) const EXECUTING: &str = "Execute";
+pub(super) const RECOVERY: &str = "Recovery";
+
+pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("cmds").shown_as("instances").note("dashed until committed").queue(),
+        StateColumn::new("Dependencies").short("deps").note("and sequence number").on_disk(),
+        StateColumn::new("executed").note("in order"),
+        StateColumn::new("Replies").counts(&["PRE-ACCEPT-OK", "ACCEPT-OK", "PREPARE-OK"]),
+    ])
+    .messages(&[
+        MessageLabel::new("PRE-ACCEPT", "{instance} · deps {deps} · seq {seq}").phase(PRE_ACCEPTING),
+        MessageLabel::new("PRE-ACCEPT-OK", "{instance} · deps {deps} · seq {seq}").phase(PRE_ACCEPTING).reply(),
+        MessageLabel::new("ACCEPT", "{instance} · deps {deps} · seq {seq}").phase(ACCEPTING),
+        MessageLabel::new("ACCEPT-OK", "{instance}").phase(ACCEPTING).reply(),
+        MessageLabel::new("COMMIT", "{instance} · deps {deps} · seq {seq}").phase(COMMITTING),
+        MessageLabel::new("PREPARE", "{instance} · ballot {ballot}").phase(RECOVERY),
+        MessageLabel::new("PREPARE-OK", "{instance} · {status} · deps {deps}").phase(RECOVERY).reply(),
+    ])
+    .phases(&[&[PRE_ACCEPTING, ACCEPTING, COMMITTING, EXECUTING], &[RECOVERY, ACCEPTING, COMMITTING, EXECUTING]])
+    .meanings(&[
+        ("cmds", "what it knows about each instance"),
+        ("executed", "instances in execution order"),
+        ("leading", "ballots that it is running"),
+        ("awaited", "instance it will try to recover"),
+        ("instance", "command leader and number"),
+        ("ballot", "round 0 unless it is a recovery"),
+        ("command", "the client’s write"),
+        ("deps", "instances it conflicts with"),
+        ("seq", "orders the commands in a cycle"),
+        ("status", "how far the sender has got"),
+        ("voted in", "ballot of the sender’s vote"),
+    ]);
+
+pub(super) fn state_row(replica: &EPaxos, env: &LocalEnv, _: &Options) -> StateRow {
+    let attempt = replica.leading.last();
+    let row = match attempt {
+        None => StateRow::new("replica"),
+        Some(attempt) if attempt.ballot.round == 0 => {
+            StateRow::new("command leader").note(format!("of {}", attempt.instance))
+        }
+        Some(attempt) => StateRow::new("replica").note(format!("recovering {}", attempt.instance)),
+    };
+    let votes = || replica.records.iter().filter_map(|(instance, record)| Some((instance, record.vote.as_ref()?)));
+    let instances = votes().map(|(instance, vote)| {
+        CellItem::new(vote.proposal.command).note(instance.to_string()).pending(vote.status != Status::Committed)
+    });
+    let edges: Vec<CellItem> = votes()
+        .filter(|(_, vote)| !vote.proposal.deps.is_empty())
+        .map(|(instance, Vote { proposal, .. })| {
+            CellItem::new(format!("{instance} → {}", dependency_list(proposal))).note(format!("seq {}", proposal.seq))
+        })
+        .collect();
+    let replies = attempt.map(|attempt| {
+        let sizes = (replies_needed(attempt, env.process_count), env.process_count);
+        StateCell::quorum(attempt.replies.keys(), sizes, attempt.instance.to_string())
+    });
+    row.cell("cmds", StateCell::queue(instances))
+        .cell("Dependencies", if edges.is_empty() { StateCell::value("none") } else { StateCell::versions(edges) })
+        .cell("Replies", replies)
+}
+
+/// Shows the parts of a proposal or a vote as separate fields.
+pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    let mut fields = crate::sim::Message::fields(message);
+    fields.retain(|(name, _)| !["proposal", "vote"].contains(name));
+    let proposal = match message {
+        Message::PreAccept { proposal, .. } | Message::Accept { proposal, .. } | Message::Commit { proposal, .. } => {
+            proposal
+        }
+        Message::PreAcceptOk { vote, .. } | Message::PrepareOk { vote: Some(vote), .. } => {
+            fields.extend([("status", Value::text(status_text(vote.status))), ("voted in", vote.ballot.to_value())]);
+            &vote.proposal
+        }
+        Message::PrepareOk { vote: None, .. } => {
+            fields.push(("status", Value::text("not seen")));
+            return fields;
+        }
+        Message::AcceptOk { .. } | Message::Prepare { .. } => return fields,
+    };
+    let deps = Value::text(dependency_list(proposal));
+    fields.extend([("command", proposal.command.to_value()), ("deps", deps), ("seq", proposal.seq.into())]);
+    fields
+}
+
+pub(super) fn status_text(status: Status) -> &'static str {
+    match status {
+        Status::PreAcceptedUnchanged | Status::PreAcceptedChanged => "pre-accepted",
+        Status::Accepted => "accepted",
+        Status::Committed => "committed",
+    }
+}
+
+fn dependency_list(proposal: &Proposal) -> String {
+    StateCell::list(proposal.deps.iter()).to_string()
+}
