@@ -3,8 +3,8 @@
 use super::*;
 
 impl Appearance for Pbft {
-    const TAKEAWAY: &'static str =
-        "Of four replicas one may lie, and the others still carry out the same requests in order.";
+    const TAKEAWAY: &'static str = "With 3f + 1 replicas, the correct ones agree on one order even if f are Byzantine.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "hotstuff";
     const CHARTED: &'static [&'static str] = &["executed"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -21,8 +21,20 @@ impl Appearance for Pbft {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        view::settings_note(settings)
     }
 
     fn badge(&self) -> Option<Badge> {
@@ -30,23 +42,6 @@ impl Appearance for Pbft {
             Self::Replica(replica) => Some(Badge { letter: 'V', number: replica.view }),
             Self::Client(_) | Self::Gone => None,
         }
-    }
-
-    fn holdings(&self, _: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
-        Some(match self {
-            Self::Replica(replica) => replica.holdings(options),
-            Self::Client(client) if client.is_busy() => {
-                let quorum_and_total = (options.max_faulty() as u16 + 1, options.replicas);
-                let request_text = client.client.open.map_or(String::new(), |request| request.text());
-                Holdings::state(request_text).with_count(HeldCount::new(
-                    "answers",
-                    client.replies.keys(),
-                    quorum_and_total,
-                ))
-            }
-            Self::Client(_) => Holdings::default(),
-            Self::Gone => Holdings::state("has forgotten everything"),
-        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -88,36 +83,6 @@ impl Appearance for Pbft {
             Self::Replica(replica) => vec![replica.last_executed()],
             Self::Client(_) | Self::Gone => vec![0],
         }
-    }
-}
-
-impl Replica {
-    /// Phase of the first unexecuted request, with the replicas whose votes match it; else the last executed request.
-    fn holdings(&self, options: &Options) -> Holdings {
-        let last_executed = self.last_executed();
-        if self.is_changing_view {
-            let senders = self.view_changes.get(&self.view).into_iter().flat_map(Map::keys);
-            let quorum_and_total = (options.quorum() as u16, options.replicas);
-            return Holdings::state(format!("wants view {}", self.view)).with_count(HeldCount::new(
-                "",
-                senders,
-                quorum_and_total,
-            ));
-        }
-        let Some((number, slot)) = self.slots.iter().find(|(number, _)| **number > last_executed) else {
-            let last =
-                self.executed.last().map(|request| Holdings::result("committed", messages::request_text(request)));
-            return last.map_or(Holdings::default(), |last| Holdings { settled: true, ..last });
-        };
-        let (quorum, replica_count) = (options.quorum() as u16, options.replicas);
-        // The primary sends no PREPARE: its PRE-PREPARE counts as one.
-        let (phase, votes, quorum_and_total) = match slot.is_prepared {
-            false => ("pre-prepared", &self.prepares, (quorum - 1, replica_count - 1)),
-            true => ("prepared", &self.commits, (quorum, replica_count)),
-        };
-        let votes = votes.get(&(self.view, *number)).into_iter().flat_map(Map::iter);
-        let matching_voters = votes.filter(|(_, request)| **request == slot.request).map(|(who, _)| who);
-        Holdings::state(phase).with_count(HeldCount::new("", matching_voters, quorum_and_total))
     }
 }
 

@@ -20,6 +20,7 @@ mod properties;
 mod reason;
 mod scenarios;
 mod view_change;
+mod view;
 mod words;
 
 pub use client::RequestingClient;

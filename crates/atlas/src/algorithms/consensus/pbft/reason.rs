@@ -1,16 +1,16 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const ALREADY_ANSWERED: &str = "it has its answer";
-pub const ALREADY_EXECUTED: &str = "it has executed that number";
-pub const DUPLICATE_ANSWER: &str = "it has that answer already";
+pub const ALREADY_ANSWERED: &str = "it already has a result";
+pub const ALREADY_EXECUTED: &str = "it has already executed that sequence number";
+pub const DUPLICATE_ANSWER: &str = "it has already accepted a result";
 pub const FOR_CLIENT: &str = "it is meant for a client";
 pub const FOR_REPLICA: &str = "it is meant for a replica";
-pub const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
-pub const NO_NUMBER_TO_ASSIGN: &str = "it has a number already, or there is none to give";
-pub const NUMBER_TAKEN: &str = "that number belongs to another request";
-pub const OLD_CHECKPOINT: &str = "it has a later checkpoint";
-pub const OLD_VIEW_OR_OUT_OF_RANGE: &str = "it belongs to an earlier view, or is out of range";
-pub const ONLY_CLIENTS: &str = "only clients read and write";
-pub const VIEW_ALREADY_REACHED: &str = "it is in that view, or in a later one";
-pub const WRONG_PRIMARY_OR_OUT_OF_RANGE: &str = "it does not come from the primary of this view, or is out of range";
-pub const WRONG_ROLE: &str = "it is meant for another part";
+pub const HAS_CRASHED: &str = "it lost its state in a crash";
+pub const NO_NUMBER_TO_ASSIGN: &str = "the request has a sequence number or must wait for one";
+pub const NUMBER_TAKEN: &str = "that sequence number is already taken";
+pub const OLD_CHECKPOINT: &str = "that checkpoint is already stable";
+pub const OLD_VIEW_OR_OUT_OF_RANGE: &str = "its view or sequence number is out of range";
+pub const ONLY_CLIENTS: &str = "only clients can read and write";
+pub const VIEW_ALREADY_REACHED: &str = "it has already reached that view";
+pub const WRONG_PRIMARY_OR_OUT_OF_RANGE: &str = "its sender, view, or sequence number is wrong";
+pub const WRONG_ROLE: &str = "it is meant for a different role";

@@ -1,211 +1,297 @@
-//! Steps of PBFT in words, for somebody who watches a run. Who lies cannot be told from a single step, so the words are
-//! true of liars too.
+//! The narration of PBFT's steps. One step doesn't show who is Byzantine, so the text has to be true either way.
 
+use super::view::{CHECKPOINT, COMMITTING, PRE_PREPARING, PREPARING, VIEW_CHANGE, matching};
 use super::*;
-use crate::algorithms::words::timer_duration;
+use crate::algorithms::consensus::narration::{entry_phrase, ignored, message_name};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Pbft>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match (step.after, step.before?) {
-        (Pbft::Client(after), Pbft::Client(_)) => tell_client(step, from, after),
-        (Pbft::Replica(after), Pbft::Replica(before)) => tell_replica(step, from, before, after),
-        _ => None,
+type Step<'a> = StepView<'a, Pbft>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    match (step.before, step.after) {
+        (None, Pbft::Gone) => Some(Narration::new(
+            format!("{} restarts without its state and stays out of the protocol.", step.me),
+            "It has forgotten which messages it sent, so it counts as faulty from now on.",
+        )),
+        (None, _) => Some(Narration::new(
+            format!("The replicas start in view 0, with {A} as the primary."),
+            "PBFT needs 3f + 1 replicas to tolerate f Byzantine faults. Any replica might be faulty, including the \
+             primary.",
+        )),
+        (Some(Pbft::Replica(before)), Pbft::Replica(after)) => {
+            let narration =
+                view_change(step, after).or_else(|| ignored(step)).or_else(|| normal(step, before, after))?;
+            Some(narration.scope(format!("View {}", after.view)))
+        }
+        (_, Pbft::Client(after)) => ignored(step).or_else(|| client(step, after)),
+        _ => ignored(step),
     }
 }
 
-fn tell_client(step: &StepView<'_, Pbft>, from: ProcessId, after: &RequestingClient) -> Option<String> {
+fn client(step: &Step<'_>, after: &RequestingClient) -> Option<Narration> {
     let me = step.me;
     Some(match &step.cause {
-        _ if step.ignore_reason().is_some() => match step.sender() {
-            Some(_) => format!("{from}’s answer comes late: {me} has its answer already."),
-            None => return None,
-        },
-        StepCause::Request(request) => {
-            format!("{me} wants to {}: {me} asks {}, the primary.", request.text(), step.sent().next()?.0)
-        }
-        StepCause::Timer { .. } => {
-            format!("Not enough answers after {}: {me} asks all replicas.", timer_duration(step))
-        }
-        StepCause::Message { message: Message::Reply { answer, .. }, .. } => {
-            let value = answer.value;
-            let matching_count = after.replies.values().filter(|other| *other == answer).count();
-            match step.ran_line(label::BELIEVE) {
-                true if matching_count == 1 => {
-                    format!("{me} believes the first answer and compares it with no other: {value}.")
-                }
-                true => {
-                    format!(
-                        "{me} has {matching_count} equal answers and expects fewer liars than that: {me} believes {value}."
-                    )
-                }
-                false => format!("{from} answers {value}: {me} waits until more replicas say the same."),
-            }
+        StepCause::Request(request) => Narration::new(
+            format!("{me} sends a REQUEST to {} to the primary, {}.", request.text(), step.sent().next()?.0),
+            "The request is signed, so a faulty replica can delay or drop it, but can’t alter it.",
+        )
+        .scope(format!("View {}", after.view)),
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} times out and broadcasts its REQUEST to every replica."),
+            "The primary might be faulty. Once the backups know about the request, they will replace a primary that \
+             doesn’t get it executed.",
+        )
+        .caption("timeout"),
+        StepCause::Message { from, message: Message::Reply { answer, view } } => {
+            let (value, count) = (answer.value, after.replies.values().filter(|other| *other == answer).count());
+            let narration = match step.ran_line(label::BELIEVE) {
+                true => Narration::new(
+                    format!("{me} receives {from}’s REPLY and accepts the result {value}."),
+                    match count {
+                        1 => format!("In this run, {me} trusts the first reply without comparing it with any other."),
+                        _ => format!(
+                            "{me} has {count} matching replies, which is f + 1, so at least one of them comes from a \
+                             correct replica."
+                        ),
+                    },
+                )
+                .key(format!("{me} accepts {value}"))
+                .caption(format!("accepts {value}")),
+                false => Narration::new(
+                    format!("{me} receives a REPLY from {from} with the result {value}."),
+                    format!("{from} might be faulty, so {me} waits until f + 1 replicas have sent the same result."),
+                ),
+            };
+            narration.scope(format!("View {view}"))
         }
         _ => return None,
     })
 }
 
-fn tell_replica(step: &StepView<'_, Pbft>, from: ProcessId, before: &Replica, after: &Replica) -> Option<String> {
-    let me = step.me;
-    let request = |request: &SlotRequest| match request {
-        Some(command) => format!("{}’s request", command.client),
-        None => "nothing".to_owned(),
-    };
-    let last_request = after.executed.last().map(request);
-    let last_executed = after.executed.len() as u32;
-    Some(match &step.cause {
-        StepCause::Timer { .. } => {
-            format!("{me} could carry out nothing for {}: {me} wants another primary.", timer_duration(step))
-        }
-        _ if step.ran_line(label::CATCH_UP) && step.ran_line(label::EXECUTE) => {
-            format!("Enough replicas say the same of number {last_executed}: {me} carries out {} too.", last_request?)
-        }
-        _ if step.ran_line(label::NEW_VIEW) => {
-            format!("Enough replicas want {me} as primary: {me} begins with the requests that enough had heard.")
-        }
-        _ if step.ran_line(label::JOIN_CHANGE) => {
-            format!("More want a new primary than can be liars: {me} wants a new one too.")
-        }
-        _ if step.ran_line(label::REJECT) => {
-            format!("{from} does not begin with what the others have told: {me} wants another primary.")
-        }
-        _ if step.ran_line(label::COUNT_CHANGES) => {
-            let StepCause::Message { message: Message::ViewChange(change), .. } = &step.cause else { return None };
-            let sender_count = after.view_changes.get(&change.view).map_or(1, Map::len);
-            format!("{from} wants a new primary: {me} knows this of {}.", replicas_text(sender_count))
-        }
-        _ if step.ran_line(label::ENTER) => {
-            format!("{from} shows that enough replicas want {from} as primary: {me} follows {from}.")
-        }
-        StepCause::Message { message: Message::Request(command), .. } if step.ran_line(label::PRE_PREPARE) => {
-            let (client, number) = (command.client, after.last_number);
-            format!("{me} is the primary: {me} gives {client}’s request number {number} and tells the others.")
-        }
-        _ if step.ran_line(label::EXECUTE) => {
-            format!("Enough say the same of number {last_executed}: {me} carries out {} and answers.", last_request?)
-        }
-        _ if step.ran_line(label::FORWARD) => {
-            format!("{me} is not the primary: {me} sends {from}’s request on and watches the time.")
-        }
-        _ if step.ran_line(label::REPLY_AGAIN) => {
-            format!("{me} has carried out this request already: {me} answers {from} once more.")
-        }
-        _ if step.ran_line(label::STABLE) => {
+fn view_change(step: &Step<'_>, after: &Replica) -> Option<Narration> {
+    let (me, view, from) = (step.me, after.view, step.sender().unwrap_or(step.me));
+    let narration = match step.cause {
+        _ if step.ran_line(label::NEW_VIEW) => Narration::new(
+            format!("{me} has a quorum of VIEW-CHANGE messages and sends NEW-VIEW for view {view}."),
+            "The new primary must keep the sequence number of every request reported as prepared. It encloses the \
+             signed messages so that the backups can check.",
+        )
+        .key(format!("View {view} starts"))
+        .caption("new primary"),
+        StepCause::Timer { .. } if step.ran_line(label::VIEW_CHANGE) => Narration::new(
+            format!("{me} times out and broadcasts VIEW-CHANGE for view {view}."),
+            match after.view_changes.get(&view)?.get(&me)?.prepared.is_empty()
+                && after.slots.values().any(|slot| slot.certificate.is_some())
+            {
+                true => format!(
+                    "{me} suspects the primary. It has prepared a request, but in this run VIEW-CHANGE doesn’t report \
+                     that."
+                ),
+                false => "When a request isn’t executed in time, a replica leaves the view. Its VIEW-CHANGE is \
+                          supposed to list every request that it has prepared."
+                    .to_owned(),
+            },
+        )
+        .caption("timeout"),
+        _ if step.ran_line(label::JOIN_CHANGE) => Narration::new(
+            format!("After {from}’s VIEW-CHANGE, {me} joins the change to view {view}."),
             format!(
-                "Enough replicas have the same state after number {}: {me} forgets the old messages.",
-                after.stable_checkpoint
+                "{me} has VIEW-CHANGE from f + 1 replicas, so at least one correct replica has given up on the \
+                 primary."
+            ),
+        ),
+        _ if step.ran_line(label::REJECT) => Narration::new(
+            format!("{me} rejects {from}’s NEW-VIEW and broadcasts VIEW-CHANGE for view {view}."),
+            format!(
+                "{me} recomputes the list of requests from the enclosed VIEW-CHANGE messages and gets a different \
+                 one, which proves that {from} is faulty."
+            ),
+        )
+        .key("NEW-VIEW rejected")
+        .caption("rejects"),
+        _ if step.ran_line(label::ENTER) => Narration::new(
+            format!("{me} verifies {from}’s NEW-VIEW and enters view {view}."),
+            format!(
+                "The list of requests follows from the enclosed VIEW-CHANGE messages. {me} sends PREPARE for any \
+                 request on that list."
+            ),
+        ),
+        StepCause::Message { message: Message::ViewChange(change), .. } if step.ran_line(label::COUNT_CHANGES) => {
+            Narration::new(
+                format!("{me} receives {from}’s VIEW-CHANGE for view {}.", change.view),
+                format!(
+                    "{me} now has {} for that view. It takes f + 1 to make a replica join, and 2f + 1 for the next \
+                     primary to start the view.",
+                    after.view_changes.get(&change.view)?.len()
+                ),
             )
         }
-        StepCause::Message { message, .. } => tell_message(step, from, before, after, message)?,
         _ => return None,
-    })
+    };
+    Some(narration.phase(VIEW_CHANGE))
 }
 
-/// Sentence for a message of the agreement on a sequence number, of a checkpoint, or of catching up.
-fn tell_message(
-    step: &StepView<'_, Pbft>,
-    from: ProcessId,
-    before: &Replica,
-    after: &Replica,
-    message: &Message,
-) -> Option<String> {
+fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narration> {
+    let StepCause::Message { from, message } = step.cause else { return None };
     let me = step.me;
-    let count_matching =
-        |votes: &Map<(u32, u32), Map<ProcessId, SlotRequest>>, key: (u32, u32), request: &SlotRequest| {
-            votes.get(&key).map_or(0, |votes| votes.values().filter(|other| *other == request).count())
-        };
-    Some(match message {
-        _ if step.ignore_reason().is_some() => return tell_ignored(me, from, step.ignore_reason()?),
-        Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.ran_line(label::COMMITTED) =>
-        {
-            match after.executed.len() < *number as usize {
-                true => {
-                    format!("Enough say the same of number {number}, but an earlier request is missing: {me} waits.")
-                }
-                false => format!("Enough say the same of number {number}: {me} has carried out this request already."),
-            }
+    Some(match *message {
+        Message::Request(command) if step.ran_line(label::PRE_PREPARE) => Narration::new(
+            format!(
+                "{me} gives {} sequence number {} and sends PRE-PREPARE.",
+                entry_phrase(Some(command)),
+                after.last_number
+            ),
+            "The primary chooses the order. The backups don’t trust it, because it could send each of them something \
+             different.",
+        )
+        .phase(PRE_PREPARING),
+        Message::Request(_) if step.ran_line(label::REPLY_AGAIN) => {
+            Narration::routine(format!("{me} has already executed this REQUEST, so it resends its REPLY."))
         }
-        Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.ran_line(label::PREPARED) =>
-        {
-            format!("Enough have heard the same request for number {number}: {me} says so to all.")
+        Message::Request(_) if step.ran_line(label::FORWARD) => Narration::new(
+            format!("{me} forwards {from}’s REQUEST to {}.", step.sent().next()?.0),
+            "Only the primary assigns sequence numbers. The backup keeps a timer running until the request is \
+             executed.",
+        ),
+        Message::Request(_) => Narration::routine(format!("{me} records the REQUEST that {from} forwarded.")),
+        Message::PrePrepare { view, number, request }
+        | Message::Prepare { view, number, request }
+        | Message::Commit { view, number, request } => {
+            agreement(step, (from, message), (view, number), request, after)?
         }
-        Message::PrePrepare { number, .. } if !step.ran_line(label::PREPARE) => {
-            format!("{me} does not follow {from} as the new primary yet: {me} keeps number {number} for later.")
-        }
-        Message::PrePrepare { number, request: Some(command), .. } => {
-            format!("{from} gives {}’s request number {number}: {me} tells the others so.", command.client)
-        }
-        Message::PrePrepare { number, .. } => format!("{from} leaves number {number} empty: {me} tells the others so."),
-        Message::Prepare { view, number, request } => match before.slots.get(number) {
-            None => format!("{from} has heard of number {number}, but {me} has heard nothing from the primary yet."),
-            Some(slot) if slot.request != *request => {
-                format!("{from} has heard another request for number {number}: that does not count for {me}.")
-            }
-            Some(slot) if slot.is_prepared => {
-                format!("{from} has heard the same too: {me} knows already that enough have.")
-            }
-            Some(_) => {
-                // The primary sends no PREPARE: its PRE-PREPARE counts as one.
-                let sender_count = count_matching(&after.prepares, (*view, *number), request) + 1;
-                format!(
-                    "{from} has heard the same for number {number}: {me} knows this of {}.",
-                    replicas_text(sender_count)
-                )
-            }
-        },
-        Message::Commit { view, number, request } => match before.slots.get(number) {
-            Some(slot) if slot.request != *request => {
-                format!("{from} says this of another request for this number: that does not count for {me}.")
-            }
-            _ if after.executed.len() >= *number as usize => {
-                format!("{from} knows too that enough have heard it: {me} has carried out the request already.")
-            }
-            _ => {
-                let sender_count = count_matching(&after.commits, (*view, *number), request);
-                format!(
-                    "{from} knows that enough have heard number {number}: {me} has this from {}.",
-                    replicas_text(sender_count)
-                )
-            }
-        },
-        Message::Request(command) => {
-            format!("{from} tells of {}’s request: {me} watches the time until it is carried out.", command.client)
-        }
-        Message::Checkpoint { number, .. } => {
-            format!("{from} tells its state after number {number}: {me} compares the two states.")
-        }
-        Message::Missing { .. } => match step.sent().next() {
-            Some(_) => format!("{from} has missed something and asks: {me} tells {from}."),
-            None => format!("{from} asks what is missing: {me} knows nothing more."),
-        },
-        Message::Executed { number, .. } => {
-            format!("{from} says what number {number} was: {me} waits until more replicas say the same.")
-        }
+        Message::Checkpoint { number, .. } if step.ran_line(label::STABLE) => Narration::new(
+            format!("{from}’s CHECKPOINT makes {me}’s checkpoint at sequence number {number} stable."),
+            format!(
+                "With 2f + 1 matching state digests, at least f + 1 correct replicas have this state. {me} discards \
+                 the protocol messages up to that point."
+            ),
+        )
+        .phase(CHECKPOINT)
+        .key("Checkpoint stable")
+        .caption("stable"),
+        Message::Checkpoint { number, .. } => Narration::new(
+            format!("{me} receives {from}’s CHECKPOINT for sequence number {number}."),
+            "The checkpoint becomes stable once 2f + 1 replicas have reported the same state digest.",
+        )
+        .phase(CHECKPOINT),
+        Message::Missing { .. } => Narration::routine(match step.sent().next() {
+            Some(_) => format!("{me} answers {from}’s MISSING with an EXECUTED for each request it lacks."),
+            None => format!("{me} receives {from}’s MISSING, but hasn’t executed anything newer."),
+        }),
+        Message::Executed { number, request } if after.last_executed() > before.last_executed() => Narration::new(
+            format!("After {from}’s EXECUTED, {me} executes {} as number {number}.", entry_phrase(request)),
+            format!(
+                "{me} has the same report from f + 1 replicas, so at least one correct replica has executed this \
+                 request."
+            ),
+        )
+        .key(format!("{me} catches up"))
+        .caption("executes"),
+        Message::Executed { number, .. } => Narration::new(
+            format!("{me} receives {from}’s EXECUTED for sequence number {number}."),
+            format!("{me} executes missed requests in order, and only when f + 1 replicas report the same one."),
+        ),
         _ => return None,
     })
 }
 
-fn replicas_text(count: usize) -> String {
-    if count == 1 { "one replica".to_owned() } else { format!("{count} replicas") }
-}
-
-fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
-    Some(match reason {
-        reason::NO_NUMBER_TO_ASSIGN => {
-            format!("This request has a number already, or must wait: {me} gives none.")
+/// A step of the three phases that assign a sequence number to a request.
+fn agreement(
+    step: &Step<'_>,
+    (from, message): (ProcessId, &Message),
+    key @ (view, number): (u32, u32),
+    request: SlotRequest,
+    after: &Replica,
+) -> Option<Narration> {
+    let (me, name) = (step.me, message_name(message));
+    let slot = after.slots.get(&number).filter(|slot| slot.view == view);
+    let own = slot.map_or(request, |slot| slot.request);
+    let (prepares, commits) = (matching(&after.prepares, key, own).len(), matching(&after.commits, key, own).len());
+    let receives = format!("{me} receives {from}’s {name} for sequence number {number}.");
+    Some(match (message, slot) {
+        _ if step.ran_line(label::EXECUTE) => Narration::new(
+            format!("After {from}’s {name}, {me} executes {} and sends REPLY.", entry_phrase(own)),
+            match commits {
+                _ if step.ran_line(label::STABLE) => {
+                    "The request is committed, and executing it also completes a stable checkpoint.".to_owned()
+                }
+                _ if step.ran_line(label::PREPARED) && commits < 3 => format!(
+                    "In this run, {me} executes the request as soon as it is prepared, without waiting for a quorum \
+                     of COMMITs."
+                ),
+                _ => format!(
+                    "{me} has {commits} matching COMMITs, a quorum. Enough correct replicas have prepared this \
+                     request as number {number} for it to survive a view change."
+                ),
+            },
+        )
+        .phase(COMMITTING)
+        .key(format!("Seq {number} executed"))
+        .caption("executes"),
+        _ if step.ran_line(label::COMMITTED) && after.last_executed() < number => Narration::new(
+            format!("After {from}’s {name}, {me} commits sequence number {number} but can’t execute it."),
+            format!(
+                "Requests are executed in order, and {me} hasn’t committed number {} yet.",
+                after.last_executed() + 1
+            ),
+        ),
+        _ if step.ran_line(label::PREPARED) => Narration::new(
+            format!("After {from}’s {name}, {me} has prepared number {number} and broadcasts COMMIT."),
+            match prepares {
+                1 => format!(
+                    "In this run, the PRE-PREPARE and one PREPARE are enough. That is too few to rule out a different \
+                     request with number {number}."
+                ),
+                _ => format!(
+                    "The PRE-PREPARE and {prepares} matching PREPAREs form a prepared certificate. It is meant to \
+                     rule out any other request with number {number} in this view."
+                ),
+            },
+        )
+        .phase(COMMITTING)
+        .caption("prepared"),
+        (Message::PrePrepare { .. }, _) if step.ran_line(label::PREPARE) => Narration::new(
+            format!("{me} accepts {from}’s PRE-PREPARE and broadcasts PREPARE."),
+            format!(
+                "{me} was told that number {number} is {}. The PREPAREs let the backups check that they were all told \
+                 the same thing.",
+                entry_phrase(request)
+            ),
+        )
+        .phase(PREPARING),
+        (Message::PrePrepare { .. }, _) => {
+            Narration::routine(format!("{me} holds {from}’s PRE-PREPARE until it receives NEW-VIEW for view {view}."))
         }
-        reason::ALREADY_EXECUTED => format!("{from} tells what {me} has carried out already."),
-        reason::VIEW_ALREADY_REACHED => format!("{from} speaks of a change that {me} has made already."),
-        reason::OLD_CHECKPOINT => format!("{from} tells a state that enough replicas have confirmed already."),
-        reason::NUMBER_TAKEN => {
-            format!("{me} has another request with this number: {me} refuses that of {from}.")
+        (_, None) => Narration::new(
+            receives,
+            format!("{me} has no PRE-PREPARE for that number in view {view}, so it just stores the message."),
+        ),
+        _ if own != request => Narration::new(
+            format!("{from}’s {name} for sequence number {number} doesn’t match {me}’s log."),
+            format!(
+                "{from} has {} there, but {me} has {}. Only matching messages count toward a quorum.",
+                entry_phrase(request),
+                entry_phrase(own)
+            ),
+        )
+        .compares(me, "numbers", number)
+        .compares(from, "numbers", number),
+        (Message::Prepare { .. }, Some(slot)) if slot.is_prepared => {
+            Narration::routine(format!("{from}’s PREPARE arrives after {me} has already prepared number {number}."))
         }
-        reason::WRONG_PRIMARY_OR_OUT_OF_RANGE | reason::OLD_VIEW_OR_OUT_OF_RANGE => {
-            format!("{from}’s message does not fit the present primary: {me} ignores it.")
+        (Message::Prepare { .. }, _) => Narration::new(
+            receives,
+            format!("{me} needs 2f matching PREPAREs from the backups, and has {prepares} so far."),
+        ),
+        (_, Some(slot)) if slot.is_committed => {
+            Narration::routine(format!("{from}’s COMMIT arrives after {me} has already committed number {number}."))
         }
-        _ => return None,
+        (_, Some(slot)) if !slot.is_prepared => Narration::new(
+            receives,
+            format!("{me} stores it, but can’t commit a request that it hasn’t prepared itself."),
+        ),
+        _ => Narration::new(
+            receives,
+            format!("{me} needs 2f + 1 matching COMMITs, and has {commits} so far, including its own."),
+        ),
     })
 }

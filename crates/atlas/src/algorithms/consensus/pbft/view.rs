@@ -1,0 +1,132 @@
+//! The roles, columns, message labels, and phases of PBFT in the run view.
+
+use super::*;
+use crate::algorithms::consensus::narration::{entry_text, fields_with};
+
+pub(super) const REQUESTING: &str = "Request";
+pub(super) const PRE_PREPARING: &str = "Pre-prepare";
+pub(super) const PREPARING: &str = "Prepare";
+pub(super) const COMMITTING: &str = "Commit";
+pub(super) const REPLYING: &str = "Reply";
+pub(super) const VIEW_CHANGE: &str = "View change";
+pub(super) const CHECKPOINT: &str = "Checkpoint";
+
+pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("view"),
+        StateColumn::new("numbers").shown_as("log").log(),
+        StateColumn::new("Prepares").counts(&["PREPARE"]),
+        StateColumn::new("Commits").counts(&["COMMIT"]),
+        StateColumn::new("View changes").short("Changes").counts(&["VIEW-CHANGE"]),
+        StateColumn::new("stable checkpoint").shown_as("checkpoint").short("stable").note("last stable").optional(),
+    ])
+    .messages(&[
+        MessageLabel::new("REQUEST", "{command}").phase(REQUESTING),
+        MessageLabel::new("PRE-PREPARE", "seq {number} · {request} · view {view}").phase(PRE_PREPARING),
+        MessageLabel::new("PREPARE", "seq {number} · {request} · view {view}").phase(PREPARING),
+        MessageLabel::new("COMMIT", "seq {number} · {request} · view {view}").phase(COMMITTING),
+        MessageLabel::new("REPLY", "value {value}").phase(REPLYING).reply().like("REQUEST"),
+        MessageLabel::new("CHECKPOINT", "seq {number}"),
+        MessageLabel::new("VIEW-CHANGE", "view {view} · prepared {prepared}").phase(VIEW_CHANGE),
+        MessageLabel::new("NEW-VIEW", "view {view} · {requests}").phase(VIEW_CHANGE).like("VIEW-CHANGE"),
+        MessageLabel::new("MISSING", "from seq {number}"),
+        MessageLabel::new("EXECUTED", "seq {number} · {request}").reply(),
+    ])
+    .phases(&[&[REQUESTING, PRE_PREPARING, PREPARING, COMMITTING, REPLYING], &[VIEW_CHANGE], &[CHECKPOINT]])
+    .meanings(&[
+        ("view", "determines who the primary is"),
+        ("numbers", "request for each sequence number"),
+        ("prepared", "requests with a prepared certificate"),
+        ("executed", "requests in execution order"),
+        ("stable checkpoint", "the log is discarded up to here"),
+        ("stable", "the sender’s last stable checkpoint"),
+        ("number", "sequence or request number"),
+        ("request", "the client’s signed request"),
+        ("requests", "what the new view starts with"),
+        ("changes", "senders of the enclosed VIEW-CHANGEs"),
+        ("operation", "the client’s open request"),
+        ("command", "the client’s command"),
+        ("value", "the result"),
+    ])
+    .scenarios(&[
+        ScenarioView::of(&["checkpoint"]).columns(&["numbers", "stable checkpoint", "Prepares", "Commits"]),
+        ScenarioView::of(&["a-liar-answers", "first-reply"]).starts_at(30),
+    ]);
+
+pub(super) fn state_row(process: &Pbft, env: &LocalEnv, options: &Options) -> StateRow {
+    match process {
+        Pbft::Replica(replica) => replica_row(replica, env.me, options),
+        Pbft::Client(client) => {
+            let replies =
+                client.replies.iter().map(|(from, answer)| CellItem::new(answer.value).note(format!("from {from}")));
+            StateRow::new("client")
+                .pair("request", StateCell::or_none(client.client.open.map(|open| open.text())))
+                .pair("replies", (!client.replies.is_empty()).then(|| StateCell::queue(replies)))
+        }
+        Pbft::Gone => StateRow::new("faulty").pair("", StateCell::value("state lost")),
+    }
+}
+
+fn replica_row(replica: &Replica, me: ProcessId, options: &Options) -> StateRow {
+    let (view, executed) = (replica.view, replica.last_executed());
+    let row = match (options.primary(view) == me, replica.is_changing_view) {
+        (true, true) => StateRow::new("next primary"),
+        (true, false) => StateRow::new("primary"),
+        (false, is_changing) => StateRow::new("backup").note(if is_changing { "changing view" } else { "" }),
+    };
+    let entry = |number: u32| match (replica.executed.get(number as usize - 1), replica.slots.get(&number)) {
+        (Some(request), _) => CellItem::new(entry_text(*request)).note("executed"),
+        (None, Some(slot)) if slot.is_prepared => CellItem::new(entry_text(slot.request)).note("prepared"),
+        (None, Some(slot)) => CellItem::new(entry_text(slot.request)).pending(true),
+        (None, None) => CellItem::new("gap").pending(true),
+    };
+    let last = replica.slots.keys().next_back().copied().unwrap_or(0).max(executed);
+    let in_view = || replica.slots.iter().filter(|(_, slot)| slot.view == view);
+    let current = in_view().find(|(_, slot)| !slot.is_committed).or_else(|| in_view().last());
+    let quorum = |votes: &Votes, sizes: (u16, u16)| {
+        let (number, slot) = current?;
+        Some(StateCell::quorum(matching(votes, (view, *number), slot.request), sizes, format!("seq {number}")))
+    };
+    let (needed, total) = (options.quorum() as u16, options.replicas);
+    // Only the backups send PREPARE.
+    let prepares_needed = if options.small_quorum { options.max_faulty() as u16 } else { needed - 1 };
+    let changes = replica.view_changes.iter().last().filter(|(next, _)| **next > view || replica.is_changing_view);
+    let changes =
+        changes.map(|(next, senders)| StateCell::quorum(senders.keys(), (needed, total), format!("view {next}")));
+    row.cell("numbers", StateCell::log((1..=last).map(entry), executed))
+        .cell("Prepares", quorum(&replica.prepares, (prepares_needed, total - 1)))
+        .cell("Commits", quorum(&replica.commits, (needed, total)))
+        .cell("View changes", changes)
+}
+
+type Votes = Map<(u32, u32), Map<ProcessId, SlotRequest>>;
+
+/// The replicas that voted for this request in a view and at a sequence number.
+pub(super) fn matching(votes: &Votes, view_and_number: (u32, u32), request: SlotRequest) -> Vec<ProcessId> {
+    let votes = votes.get(&view_and_number).into_iter().flat_map(Map::iter);
+    votes.filter(|(_, vote)| **vote == request).map(|(voter, _)| *voter).collect()
+}
+
+pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    let numbered = |number: &u32, request: SlotRequest| Value::text(format!("{number}: {}", entry_text(request)));
+    match message {
+        Message::PrePrepare { request, .. }
+        | Message::Prepare { request, .. }
+        | Message::Commit { request, .. }
+        | Message::Executed { request, .. } => fields_with(message, "request", Value::text(entry_text(*request))),
+        Message::ViewChange(change) => {
+            let prepared = change.prepared.iter().map(|(number, (_, request))| numbered(number, *request));
+            fields_with(message, "prepared", Value::List(prepared.collect()))
+        }
+        Message::NewView { requests, .. } => {
+            let requests = requests.iter().map(|(number, request)| numbered(number, *request));
+            fields_with(message, "requests", Value::List(requests.collect()))
+        }
+        _ => crate::sim::Message::fields(message),
+    }
+}
+
+pub(super) fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+    let replicas = replica_count(settings);
+    Some(format!("With n ≥ 3f + 1, {replicas} replicas tolerate f = {}.", (replicas - 1) / 3))
+}
