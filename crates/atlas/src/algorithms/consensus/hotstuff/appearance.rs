@@ -5,7 +5,8 @@ use super::*;
 
 impl Appearance for HotStuff {
     const TAKEAWAY: &'static str =
-        "Three certified blocks in consecutive views commit the first, even if a leader lies.";
+        "Three certified blocks from consecutive views commit the first, even if leaders lie.";
+    const VIEW: ViewSpec = view::VIEW;
     const NEXT: &'static str = "raft";
 
     fn role(&self) -> Role {
@@ -18,21 +19,24 @@ impl Appearance for HotStuff {
         Role { name: self.part.label(), style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        view::settings_note(settings)
     }
 
     fn badge(&self) -> Option<Badge> {
         (self.part != ReplicaRole::Gone).then_some(Badge { letter: 'V', number: self.view })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
-        if self.part == ReplicaRole::Gone {
-            return Some(Holdings::state("has forgotten everything"));
-        }
-        let quorum_and_total = (quorum_size(env.process_count), env.process_count);
-        let count = self.quorum_so_far().map(|(label, members)| HeldCount::new(label, &members, quorum_and_total));
-        Some(Holdings::cells(self.cells(self.tip())).with_count(count))
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {
@@ -53,7 +57,7 @@ impl Appearance for HotStuff {
 
 impl HotStuff {
     /// Latest block that it has voted for or knows to be certified.
-    fn tip(&self) -> &Block {
+    pub(super) fn tip(&self) -> &Block {
         if self.voted.view() > self.highest.view() { &self.voted } else { &self.highest }
     }
 

@@ -19,6 +19,7 @@ mod pacemaker;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use block::{Block, Certificate, Command};

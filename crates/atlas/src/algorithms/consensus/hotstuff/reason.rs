@@ -1,5 +1,5 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const HAS_CRASHED: &str = "it has crashed, and takes no part any more";
-pub const SENDER_NOT_LEADER: &str = "its sender does not lead that view";
-pub const VOTE_NOT_NEEDED: &str = "it does not need this vote";
+pub const HAS_CRASHED: &str = "it lost its state in a crash";
+pub const SENDER_NOT_LEADER: &str = "the sender isn’t the leader of that view";
+pub const VOTE_NOT_NEEDED: &str = "it doesn’t need that vote";

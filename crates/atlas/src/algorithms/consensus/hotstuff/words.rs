@@ -1,139 +1,211 @@
-//! Steps of HotStuff in words, for somebody who watches a run.
+//! The narration of HotStuff's steps. One step doesn't show who is Byzantine, so the text has to be true either way.
 
+use super::view::{CERTIFYING, PROPOSING, VOTING};
 use super::*;
-use crate::algorithms::words::timer_duration;
+use crate::algorithms::consensus::narration::{ignored, message_name};
 
-type HotStuffStep<'a> = StepView<'a, HotStuff>;
+type Step<'a> = StepView<'a, HotStuff>;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &HotStuffStep<'_>) -> Option<String> {
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    if after.part == ReplicaRole::Gone {
-        return Some(format!("{me} has forgotten its votes and its lock in the crash, so it keeps out."));
-    }
     let Some(before) = step.before else {
-        return Some("All begin with the same genesis block, and A leads view 1.".to_owned());
+        return Some(match after.part {
+            ReplicaRole::Gone => Narration::new(
+                format!("{me} restarts without its state and stays out of the protocol."),
+                "It has forgotten its votes and its lock, so it counts as faulty from now on.",
+            ),
+            _ => Narration::new(
+                format!("Every replica starts from the genesis block, and {A} leads view 1."),
+                "Chained HotStuff is pipelined. Each round of votes certifies one block, locks its parent, and \
+                 commits its grandparent.",
+            ),
+        });
     };
-    if step.ran_line(label::COMMIT) {
-        return Some(tell_commit(step));
-    }
-    if step.ran_line(label::PROPOSE) {
-        return Some(tell_own_proposal(step));
-    }
-    Some(match &step.cause {
-        StepCause::Request(Request::Write(x)) | StepCause::Message { message: Message::Request { x }, .. }
-            if before.knows_command(*x) =>
-        {
-            format!("{me} knows the command x={x} already: it is executed only once.")
-        }
-        StepCause::Request(Request::Write(x)) => {
-            format!("{me} is asked for x={x}, and tells all: any of them may lead.")
-        }
-        StepCause::Timer { .. } => {
-            let next_leader_text =
-                step.sent().next().map_or("it is its turn".to_owned(), |(leader, _)| format!("it asks {leader}"));
+    let view = match step.cause {
+        _ if step.ran_line(label::PROPOSE) => after.voted.view(),
+        StepCause::Message { message: Message::Propose { block } | Message::Vote { block }, .. } => block.view(),
+        StepCause::Message { message: Message::NewView { view, .. }, .. } => *view,
+        _ => after.view,
+    };
+    let narration = match step.cause {
+        _ if step.ran_line(label::COMMIT) => commits(step),
+        _ if step.ran_line(label::PROPOSE) => proposes(step),
+        _ if step.ignore_reason().is_some() => ignored(step)?,
+        StepCause::Request(Request::Write(x)) => Narration::new(
+            format!("{me} broadcasts a client’s REQUEST for x={x}."),
+            "Leaders rotate, so every replica keeps the command until a block that contains it is committed.",
+        ),
+        StepCause::Message { from, message } => received(step, before, from, message),
+        _ => Narration::new(
+            match step.sent().next() {
+                Some((leader, _)) => format!("{me} times out and sends NEW-VIEW for view {view} to {leader}."),
+                None => format!("{me} times out and moves to view {view}, which it leads."),
+            },
+            "The pacemaker abandons a view that makes no progress. Each replica sends its highest QC to the next \
+             leader only, so a view change takes linearly many messages.",
+        )
+        .phase(view::VIEW_CHANGE)
+        .caption("timeout"),
+    };
+    Some(narration.scope(format!("View {view}")))
+}
+
+fn received(step: &Step<'_>, before: &HotStuff, from: ProcessId, message: &Message) -> Narration {
+    let (me, after, needed) = (step.me, step.after, quorum_size(step.process_count));
+    match message {
+        Message::Request { x } => Narration::routine(format!("{me} receives {from}’s REQUEST for x={x}.")),
+        Message::Propose { block } => proposal(step, before, from, block),
+        Message::Vote { block } if step.ran_line(label::CERTIFY) => Narration::new(
+            format!("{from}’s VOTE gives {me} a QC for {}.", block.name()),
+            match after.pending.is_empty() {
+                true => format!("No command is waiting to be committed, so {me} doesn’t propose another block yet."),
+                false => {
+                    format!("{me} has already moved on to view {}, so it can only keep the QC for later.", after.view)
+                }
+            },
+        )
+        .phase(CERTIFYING),
+        Message::Vote { block } => Narration::new(
+            format!("{me} receives {from}’s VOTE for {}.", block.description()),
             format!(
-                "{me} had no block to vote for in {}: {next_leader_text} to lead view {}.",
-                timer_duration(step),
-                after.view
-            )
+                "{me} has {} of the {needed} votes that it needs to form a quorum certificate (QC) for this block.",
+                after.voters(block).len()
+            ),
+        ),
+        Message::NewView { .. } if step.ran_line(label::HELP) => Narration::new(
+            format!("{from}’s NEW-VIEW shows that it is behind, so {me} replies with CATCH-UP."),
+            format!(
+                "The reply carries the QCs that committed {}. They can’t be forged, so {from} doesn’t have to trust \
+                 {me}.",
+                after.committed.name()
+            ),
+        ),
+        Message::NewView { view, .. } if *view < after.view => {
+            Narration::routine(format!("{from}’s NEW-VIEW for view {view} arrives after {me} has moved on."))
         }
-        StepCause::Message { from, message } => match message {
-            Message::Request { x } => format!("{me} hears of x={x}, and keeps it until a block with it is committed."),
-            Message::Propose { block } => tell_proposal(step, before, *from, block),
-            Message::Vote { block } => tell_vote(step, *from, block),
-            Message::NewView { .. } if step.ran_line(label::HELP) => {
-                format!("{from} has not committed {} yet: {me} sends it the certificates.", after.committed.name())
-            }
-            Message::NewView { view, .. } if *view < after.view => {
-                format!("{from} asks for view {view}, but {me} is in view {} already.", after.view)
-            }
-            Message::NewView { view, .. } => {
-                let (sender_count, needed_count) =
-                    (after.new_view_senders(*view).len(), quorum_size(step.process_count));
-                format!(
-                    "{from} asks for view {view}, with its highest certificate: {me} has heard {sender_count}, and needs {needed_count}."
-                )
-            }
-            Message::CatchUp { .. } => format!("{from}’s certificates prove no new commit to {me}."),
-        },
-        _ => return None,
-    })
+        Message::NewView { view, highest, .. } => Narration::new(
+            format!("{me} receives {from}’s NEW-VIEW for view {view}."),
+            format!(
+                "{from}’s highest QC is for {}. {me} has {} of the {needed} NEW-VIEW messages that it needs to start \
+                 the view.",
+                highest.name(),
+                after.new_view_senders(*view).len()
+            ),
+        ),
+        Message::CatchUp { .. } => {
+            Narration::routine(format!("{from}’s CATCH-UP doesn’t let {me} commit anything new."))
+        }
+    }
 }
 
-fn tell_commit(step: &HotStuffStep<'_>) -> String {
-    let HotStuff { committed, proof, .. } = step.after;
-    if step.ran_line(label::PROPOSE) && !step.ran_line(label::CERTIFY) {
-        let (me, block) = (step.me, step.after.voted.description());
-        return format!("{me} proposes {block}. With its highest certificate it commits {}.", committed.name());
-    }
+fn commits(step: &Step<'_>) -> Narration {
+    let (me, HotStuff { committed, proof, voted, .. }) = (step.me, step.after);
     let (first, middle, last) = (committed.view(), proof.parent().view(), proof.view());
-    let reason = match last - first {
-        _ if first == middle => format!("Only blocks {first} and {last} are certified, which is enough here"),
-        2 => format!("Blocks {first}, {middle} and {last} are certified, three in a row"),
-        _ => format!("Blocks {first}, {middle} and {last} are certified, with a gap"),
+    let what = match step.indications().count() {
+        1 => committed.description(),
+        _ => format!("every block up to {}", committed.name()),
     };
-    match step.indications().count() {
-        1 => format!("{reason}: {} commits {}.", step.me, committed.description()),
-        _ => format!("{reason}: {} commits all up to block {first}.", step.me),
-    }
+    let headline = match step.cause {
+        StepCause::Message { from, message } => format!("{from}’s {} lets {me} commit {what}.", message_name(message)),
+        _ => format!("{me} commits {what}."),
+    };
+    let rule = match last - first {
+        _ if first == middle => {
+            format!("Only blocks {first} and {last} have QCs, but in this run a two-chain is enough to commit.")
+        }
+        2 => format!(
+            "Blocks {first}, {middle}, and {last} have QCs from consecutive views. This three-chain commits its first \
+             block."
+        ),
+        _ => format!(
+            "Blocks {first}, {middle}, and {last} have QCs. Their views aren’t consecutive, but that rule is disabled \
+             in this run."
+        ),
+    };
+    let next = match () {
+        () if step.ran_line(label::PROPOSE) => {
+            format!(" {me} sends the newest QC in its PROPOSE for {}.", voted.name())
+        }
+        () if step.ran_line(label::VOTE) => format!(" {me} also sends a VOTE for {}.", voted.name()),
+        () => String::new(),
+    };
+    Narration::new(headline, rule + &next).key(format!("Block {first} committed")).caption("commit")
 }
 
-fn tell_own_proposal(step: &HotStuffStep<'_>) -> String {
-    let (me, after, needed_count) = (step.me, step.after, quorum_size(step.process_count));
+fn proposes(step: &Step<'_>) -> Narration {
+    let (me, after, needed) = (step.me, step.after, quorum_size(step.process_count));
     let (block, parent) = (after.voted.description(), after.voted.parent().name());
-    if step.ran_line(label::CERTIFY) && step.ran_line(label::LOCK) {
-        format!("{needed_count} votes certify {parent}: {me} locks {}, and proposes {block}.", after.locked.name())
-    } else if step.ran_line(label::CERTIFY) {
-        format!("{needed_count} votes certify {parent}: {me} proposes {block} on top of it.")
-    } else if step.ran_line(label::NEW_VIEW) {
-        let view = after.voted.view();
-        format!("Of {needed_count} certificates, the highest is for {parent}: {me} should build block {view} on it.")
-    } else {
-        format!("{me} leads view {}, and a command waits: it proposes {block}.", after.voted.view())
-    }
+    let narration = match step.sender() {
+        Some(from) if step.ran_line(label::CERTIFY) => Narration::new(
+            format!("{from}’s VOTE gives {me} a QC for {parent}, so it sends PROPOSE for {block}."),
+            match step.ran_line(label::LOCK) {
+                true => format!(
+                    "Two blocks in a row now have QCs, so {me} locks on the first one, {}. The new block carries the \
+                     latest QC to the others.",
+                    after.locked.name()
+                ),
+                false => format!(
+                    "The {needed} votes form a quorum certificate (QC). The next block carries it, so each round of \
+                     votes also advances the earlier blocks."
+                ),
+            },
+        )
+        .caption("QC"),
+        _ if step.ran_line(label::NEW_VIEW) => Narration::new(
+            format!("{me} has {needed} NEW-VIEW messages, so it sends PROPOSE for {block}."),
+            format!("The highest QC that {me} knows is for {parent}. If the leader is correct, it extends that block."),
+        )
+        .key(format!("{me} takes over")),
+        _ => Narration::new(
+            format!("{me} leads view {} and sends PROPOSE for {block}.", after.voted.view()),
+            format!(
+                "If the leader is correct, it sends every replica the same block, which extends its highest QC. For \
+                 {me}, that is {parent}."
+            ),
+        ),
+    };
+    narration.phase(PROPOSING)
 }
 
-fn tell_proposal(step: &HotStuffStep<'_>, before: &HotStuff, from: ProcessId, block: &Block) -> String {
+fn proposal(step: &Step<'_>, before: &HotStuff, from: ProcessId, block: &Block) -> Narration {
     let (me, view, parent, lock) = (step.me, block.view(), block.parent(), before.locked.name());
-    if step.ignore_reason().is_some() {
-        format!("{from} does not lead view {view}: {me} ignores its block.")
-    } else if view == before.voted.view() {
-        format!("{me} has voted in view {view} already, and never votes twice in a view.")
-    } else if view < before.view {
-        format!("Block {view} comes too late for a vote: {me} is in view {} already.", before.view)
-    } else if step.ran_line(label::REFUSE) {
-        format!("Block {view} leaves out {lock}, on which {me} is locked: {me} does not vote.")
-    } else if !block.extends(&before.locked) && parent.view() > before.locked.view() {
-        format!("Block {view} has a certificate later than {me}’s lock on {lock}: {me} may vote for it.")
-    } else if !block.extends(&before.locked) {
-        format!("Block {view} leaves out {lock}, but {me} ignores its lock, and votes.")
-    } else if step.ran_line(label::LOCK) {
-        let locked = step.after.locked.view();
-        format!(
-            "Blocks {locked} and {} are certified: {me} locks block {locked}, and votes for block {view}.",
-            parent.view()
-        )
-    } else {
-        format!("{me} votes for {}: it builds on {}, and breaks no lock.", block.description(), parent.name())
+    if view < before.view {
+        return Narration::routine(format!(
+            "{me} doesn’t vote for {from}’s PROPOSE because it has already left view {view}."
+        ));
     }
-}
-
-fn tell_vote(step: &HotStuffStep<'_>, from: ProcessId, block: &Block) -> String {
-    let (me, after, name, needed_count) = (step.me, step.after, block.name(), quorum_size(step.process_count));
-    if step.ignore_reason().is_some() && after.highest.view() >= block.view() {
-        format!("{me} has a certificate for {} already, and does not need {from}’s vote.", after.highest.name())
-    } else if step.ignore_reason().is_some() {
-        format!("{from}’s vote is not new, or meant for another leader: {me} does not count it.")
-    } else if !step.ran_line(label::CERTIFY) {
-        format!(
-            "{from} votes for {}: {me} has {} of the {needed_count} votes for a certificate.",
-            block.description(),
-            after.voters(block).len()
+    if step.ran_line(label::REFUSE) {
+        return Narration::new(
+            format!("{me} refuses to vote for {from}’s PROPOSE of {}.", block.description()),
+            format!(
+                "{me} is locked on {lock}. The new block doesn’t extend it, and its QC, for {}, isn’t newer than the \
+                 lock.",
+                parent.name()
+            ),
         )
-    } else if after.pending.is_empty() {
-        format!("{needed_count} votes certify {name}. No command waits, so {me} proposes nothing yet.")
-    } else {
-        format!("{needed_count} votes certify {name}, but too late: {me} is in view {} already.", after.view)
+        .phase(VOTING)
+        .key("Vote refused")
+        .caption("refuses")
+        .compares(me, "locked", None);
     }
+    let reason = match block.extends(&before.locked) {
+        false if parent.view() > before.locked.view() => format!(
+            "The block doesn’t extend {lock}, which {me} was locked on, but its QC for {} is newer and overrides the \
+             lock.",
+            parent.name()
+        ),
+        false => format!("The block doesn’t extend {lock}, which {me} is locked on, but the locking rule is disabled."),
+        true if step.ran_line(label::LOCK) => format!(
+            "The proposal carries a QC for {}, which completes a two-chain, so {me} is now locked on {}.",
+            parent.name(),
+            step.after.locked.name()
+        ),
+        true => format!(
+            "The block extends {} and doesn’t conflict with {me}’s lock. Each replica votes once per view, and its \
+             vote goes to the next view’s leader.",
+            parent.name()
+        ),
+    };
+    Narration::new(format!("{me} answers {from}’s PROPOSE with a VOTE for {}.", block.description()), reason)
+        .phase(VOTING)
 }

@@ -1,0 +1,90 @@
+//! The roles, columns, message labels, and phases of HotStuff in the run view.
+
+use super::block::Entry;
+use super::*;
+
+pub(super) const PROPOSING: &str = "Propose";
+pub(super) const VOTING: &str = "Vote";
+pub(super) const CERTIFYING: &str = "Form QC";
+pub(super) const VIEW_CHANGE: &str = "View change";
+
+pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("view"),
+        StateColumn::new("voted").shown_as("blocks").log(),
+        StateColumn::new("highest").shown_as("highQC"),
+        StateColumn::new("locked").shown_as("lockedQC").short("locked"),
+        StateColumn::new("votes").shown_as("Quorum").counts(&["VOTE", "NEW-VIEW"]),
+    ])
+    .messages(&[
+        MessageLabel::new("REQUEST", "x={x}"),
+        MessageLabel::new("PROPOSE", "{block} · QC for {justify}").phase(PROPOSING),
+        MessageLabel::new("VOTE", "{block}").phase(VOTING).reply().like("PROPOSE"),
+        MessageLabel::new("NEW-VIEW", "view {view} · highQC {highest}").phase(VIEW_CHANGE),
+        MessageLabel::new("CATCH-UP", "QC for {proof}").reply(),
+    ])
+    .phases(&[&[PROPOSING, VOTING, CERTIFYING], &[VIEW_CHANGE]])
+    .meanings(&[
+        ("view", "views have one block each"),
+        ("voted", "chain of its latest vote"),
+        ("highest", "highest QC it has seen"),
+        ("locked", "only a higher QC overrides this"),
+        ("committed", "what it has committed"),
+        ("proof", "QC that completes a three-chain"),
+        ("pending", "commands not executed yet"),
+        ("votes", "votes collected as the leader"),
+        ("new views", "NEW-VIEWs collected as the leader"),
+        ("part", "its role in this view"),
+        ("block", "named after its view"),
+        ("justify", "the parent, whose QC it carries"),
+        ("x", "the value to write"),
+    ]);
+
+pub(super) fn state_row(replica: &HotStuff, env: &LocalEnv, _: &Options) -> StateRow {
+    let row = match replica.part {
+        ReplicaRole::Gone => return StateRow::new("faulty").pair("", StateCell::value("state lost")),
+        ReplicaRole::Replica => StateRow::new("replica"),
+        ReplicaRole::Collecting | ReplicaRole::Leader => {
+            StateRow::new("leader").note(format!("of view {}", replica.view))
+        }
+    };
+    let chain = &replica.tip().chain;
+    let committed = chain.iter().zip(&replica.committed.chain).take_while(|(one, other)| one == other).count();
+    let block = |entry: &Entry| {
+        let command = entry.command.map_or("empty".to_owned(), |value| format!("x={value}"));
+        CellItem::new(command).note(format!("block {}", entry.view)).tint(entry.view)
+    };
+    let sizes = (quorum_size(env.process_count), env.process_count);
+    let quorum = (replica.part == ReplicaRole::Collecting).then(|| match replica.voted.view() + 1 == replica.view {
+        true => StateCell::quorum(replica.voters(&replica.voted), sizes, replica.voted.name()),
+        false => StateCell::quorum(replica.new_view_senders(replica.view), sizes, "NEW-VIEW"),
+    });
+    row.cell("voted", StateCell::log(chain.iter().map(block), committed as u32))
+        .cell("highest", StateCell::value(short_name(&replica.highest)))
+        .cell("locked", StateCell::value(short_name(&replica.locked)))
+        .cell("votes", quorum)
+}
+
+/// Shows a block by its name and its parent instead of its whole chain.
+pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    let name = |block: &Block| Value::text(short_name(block));
+    match message {
+        Message::Propose { block } | Message::Vote { block } => {
+            vec![("block", Value::text(block.description())), ("justify", name(&block.parent()))]
+        }
+        Message::NewView { highest, .. } => {
+            crate::algorithms::consensus::narration::fields_with(message, "highest", name(highest))
+        }
+        Message::CatchUp { proof } => vec![("proof", name(proof))],
+        Message::Request { .. } => crate::sim::Message::fields(message),
+    }
+}
+
+pub(super) fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+    let count = settings.processes();
+    Some(format!("With f = {}, a QC takes {} of {count} votes.", count - quorum_size(count), quorum_size(count)))
+}
+
+fn short_name(block: &Block) -> String {
+    if block.view() == 0 { "genesis".to_owned() } else { block.name() }
+}
