@@ -72,6 +72,9 @@ pub enum Command {
         /// The variables of every process where the run ends.
         #[arg(long, overrides_with = "states")]
         states: bool,
+        /// Tell each step as the page does, with its rule, its phase, and the variables that it changes.
+        #[arg(long, overrides_with = "narrate")]
+        narrate: bool,
         /// Then show the run in your browser, and keep serving the page until you press Ctrl+C.
         #[arg(long, overrides_with = "open")]
         open: bool,
@@ -200,6 +203,10 @@ pub struct RenderArguments {
     /// --from, or without a scenario, the last one.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
+    /// Draw only the state table, once for each of these events, side by side. Separate the events with commas.
+    #[arg(long, value_name = "N,…", value_delimiter = ',', conflicts_with_all = ["at", "from", "view", "height"],
+        value_parser = number_parser::<u32>(EXPECTED_EVENT))]
+    pub moments: Vec<u32>,
     /// The diagram begins with this event and ends with the last one: 0 for the whole run. Otherwise it shows what
     /// there is room for.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]

@@ -65,8 +65,8 @@ fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result
         Command::Serve(options) => serve::serve(&options, out)?,
         Command::Open(options) => serve::open(&options, out)?,
         Command::Export(options) => serve::export(&options)?,
-        Command::Run { run, json, states, open } => {
-            let (outcome, document) = run::run(&run, json, states, out)?;
+        Command::Run { run, json, states, narrate, open } => {
+            let (outcome, document) = run::run(&run, json, (states, narrate), out)?;
             if open {
                 serve::open_result(&document, &run.plan, out)?;
             }

@@ -13,11 +13,13 @@
 //! ```
 
 mod subject;
+mod narrated;
 mod outcome;
 mod arguments;
 mod check;
 mod command;
 mod completion;
+mod contents;
 mod draw;
 mod error;
 mod files;

@@ -2,6 +2,8 @@
 
 use std::io::Write;
 
+use orrery_scene::internal::moments;
+
 use crate::document::full_title;
 use crate::paint::colours::Colours;
 use crate::scene::diagram::turn::upward;
@@ -11,7 +13,9 @@ use crate::scene::input::arrangement::ArenaArrangement;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
+use crate::session::page::calm_export::screen_for;
 use crate::session::view::export::{figure_frame_height, figure_with};
+use crate::session::watch::outline::column_choice;
 use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, outside};
 
 use super::arguments::{RenderArguments, TimeDirection};
@@ -26,6 +30,8 @@ use super::values::PictureView;
 const DIAGRAM_HEIGHT_SHARE: f32 = 0.63;
 /// Length of a step along time with `--from`, unless a size is given, px.
 const PX_PER_STEP: f32 = 26.0;
+/// The greatest number of moments in one picture.
+const MAX_MOMENTS: usize = 12;
 
 /// Draws the run.
 pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), CommandError> {
@@ -36,6 +42,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     let (name, event) = (session.card().name.to_owned(), session.playback.event);
     let description = sentence::event(session.recording(), event);
     let (list, export_options) = match options.view {
+        _ if !options.moments.is_empty() => moments_picture(&session, options)?,
         PictureView::Watch => calm_picture(session, options)?,
         PictureView::Tools(views) => {
             let (session, export_options) = lay_out_views(session, views, options)?;
@@ -75,6 +82,9 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandE
         !has_end && (document.origin.is_some() || run.plan.scenario.is_some() || document.view.event > 0);
     let default_event = if has_opening_event { document.view.event.min(last_event) } else { last_event };
     let event = options.at.unwrap_or(default_event);
+    if let Some(&at) = options.moments.iter().find(|moment| **moment > last_event) {
+        return Err(CommandError::EventBeyondLimit { option: "--moments", at, last: last_event });
+    }
     if event > last_event {
         return Err(CommandError::EventBeyondLimit { option: "--at", at: event, last: last_event });
     }
@@ -88,7 +98,7 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandE
     };
     session.view.looks.turned = Some(options.time != TimeDirection::Right);
     session.run.title = document.title.clone();
-    if options.view == PictureView::Watch {
+    if options.view == PictureView::Watch || !options.moments.is_empty() {
         // A shipped scenario has its own texts for the start and the end.
         let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         session.run.shipped = shipped.filter(|shipped| shipped.plan == document.plan);
@@ -106,6 +116,18 @@ fn common_options(options: &RenderArguments) -> ExportOptions {
         clear: options.transparent,
         ..ExportOptions::default()
     }
+}
+
+/// The state table at several moments.
+fn moments_picture(session: &Session, options: &RenderArguments) -> Result<(DisplayList, ExportOptions), CommandError> {
+    if options.moments.len() > MAX_MOMENTS {
+        let problem = format!("--moments lists {} events; list at most {MAX_MOMENTS}", options.moments.len());
+        return Err(CommandError::Picture(problem));
+    }
+    let defaults = common_options(options);
+    let export_options = ExportOptions { width: options.width.unwrap_or(defaults.width), ..defaults };
+    let (choice, screen) = (column_choice(session), screen_for(&export_options));
+    Ok((moments(session.recording(), &choice, &options.moments, screen, export_options.width as f32), export_options))
 }
 
 /// The calm view, as large as a slide unless another size is asked for.

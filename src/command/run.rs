@@ -10,7 +10,9 @@ use crate::sim::{DeliveryStatus, MAX_PENDING, PropertyKind, PropertyStatus, Worl
 use serde::Serialize;
 
 use super::arguments::{RunArguments, RunEnd};
+use super::contents::{Fields, SentMessage};
 use super::error::CommandError;
+use super::narrated::{NarratedStep, Narrator};
 use super::outcome::{ExitOutcome, print_stderr};
 use super::source;
 use super::walker::{RunWalker, WalkedEvent};
@@ -41,6 +43,13 @@ struct Event {
     physical_us: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     detail: Option<String>,
+    /// The fields of the event's message.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fields: Option<Fields>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sent: Vec<SentMessage>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    narration: Option<NarratedStep>,
 }
 
 /// The last line of the JSON output.
@@ -99,7 +108,7 @@ struct Violation {
 pub fn run(
     run: &RunArguments,
     json: bool,
-    prints_states: bool,
+    (prints_states, narrates): (bool, bool),
     out: &mut impl Write,
 ) -> Result<(ExitOutcome, Document), CommandError> {
     let (mut document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
@@ -117,6 +126,8 @@ pub fn run(
             print_stderr(&format!("orrery: {} {unmet}", card.name));
         }
     }
+    let lookahead = max_events.min(default_events.max(recording.len()));
+    let mut narrator = narrates.then(|| Narrator::new(recording.clone(), document.origin.clone(), lookahead));
     let mut walker = RunWalker::new(recording);
     let mut summary = Summary::default();
     let mut first_overflow = None;
@@ -127,9 +138,12 @@ pub fn run(
         if is_full && walked.step.sent.iter().any(|message| message.fate == DeliveryStatus::Lost) {
             first_overflow.get_or_insert(walked.event);
         }
+        let narration = narrator.as_mut().map(|narrator| narrator.step(walked.event));
         if json {
-            serde_json::to_writer(&mut *out, &event_record(&walked))?;
+            serde_json::to_writer(&mut *out, &event_record(&walked, narration))?;
             writeln!(out)?;
+        } else if let Some(narration) = narration {
+            narration.write(walked.event, out)?;
         } else {
             write_event_line(&walked, out)?;
         }
@@ -175,7 +189,7 @@ fn variables(world: &World) -> Map<String, Map<&'static str, String>> {
         .collect()
 }
 
-fn event_record(walked: &WalkedEvent<'_>) -> Event {
+fn event_record(walked: &WalkedEvent<'_>, narration: Option<NarratedStep>) -> Event {
     let row = walked.row;
     let message = walked.message();
     Event {
@@ -192,6 +206,9 @@ fn event_record(walked: &WalkedEvent<'_>) -> Event {
         physical_us: walked.physical_clock_us(),
         vector: walked.stamps.map(|stamps| stamps.vector.0.clone()),
         detail: Some(walked.description()).filter(|detail| !detail.is_empty()),
+        fields: walked.fields(),
+        sent: walked.sent(),
+        narration,
     }
 }
 
@@ -274,7 +291,7 @@ fn write_event_line(walked: &WalkedEvent<'_>, out: &mut impl Write) -> Result<()
     let process = row.at_process().map_or("–".to_owned(), |process| process.to_string());
     let label = walked.executed_labels().map_or(String::new(), |label| format!("  [{label}]"));
     let (event, at, kind) = (walked.event, row.at.to_string(), row.kind.word());
-    writeln!(out, "{event:>6}  {at:>9}  {process:<4} {kind:<9} {}{label}", walked.description())?;
+    writeln!(out, "{event:>6}  {at:>9}  {process:<4} {kind:<9} {}{label}", walked.description_with_contents())?;
     Ok(())
 }
 

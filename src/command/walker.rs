@@ -1,10 +1,14 @@
 //! A run event by event, with everything that the output says of each.
 
+use std::rc::Rc;
+
 use crate::causality::{EventTimestamps, TimestampScan};
 use crate::model::{ProcessId, Time};
 use crate::scene::words::sentence;
-use crate::sim::{Cause, Effect, EventRow, NO_MESSAGE, Step, World};
+use crate::sim::{Cause, DynValue, Effect, EventRow, NO_MESSAGE, PendingEvent, Step, World};
 use crate::trace::Recording;
+
+use super::contents::{Fields, SentMessage, with_contents};
 
 /// Steps through a run, extending its recording as needed. Each event is replayed in the walker's own world, because a
 /// recording keeps neither labels nor indications.
@@ -14,6 +18,8 @@ pub struct RunWalker {
     step: Step,
     scan: TimestampScan,
     event: u32,
+    /// The content of the message that the current event is about.
+    payload: Option<Rc<dyn DynValue>>,
 }
 
 /// The current event of a [`RunWalker`].
@@ -24,6 +30,7 @@ pub struct WalkedEvent<'a> {
     pub recording: &'a Recording,
     /// Logical timestamps of the event; `None` if it happens at no process.
     pub stamps: Option<&'a EventTimestamps>,
+    payload: Option<&'a dyn DynValue>,
 }
 
 impl RunWalker {
@@ -32,18 +39,18 @@ impl RunWalker {
         let mut step = Step::default();
         let world = World::new(recording.algorithm().clone(), recording.plan().clone(), &mut step);
         let scan = TimestampScan::new(recording.plan().processes, false);
-        RunWalker { recording, world, step, scan, event: 0 }
+        RunWalker { recording, world, step, scan, event: 0, payload: None }
     }
 
     /// The current event. Call it once for each event: it advances the scan of timestamps.
     pub fn current_event(&mut self) -> WalkedEvent<'_> {
-        let RunWalker { recording, step, scan, event, .. } = self;
+        let RunWalker { recording, step, scan, event, payload, .. } = self;
         let stamps = scan.next(
             &step.row,
             |process| recording.clock(*event, process).0,
             |serial| recording.sent_message_info(serial),
         );
-        WalkedEvent { event: *event, row: &step.row, step, recording, stamps }
+        WalkedEvent { event: *event, row: &step.row, step, recording, stamps, payload: payload.as_deref() }
     }
 
     /// Advances by one event. Returns `false` if there is none, or if it is later than `until`.
@@ -52,6 +59,14 @@ impl RunWalker {
         if !self.recording.record_to(next + 1) || self.recording.row(next).is_none_or(|row| row.at > until) {
             return false;
         }
+        let serial = self.recording.row(next).map(|row| row.message).filter(|serial| *serial != NO_MESSAGE);
+        // The message that arrives next is near the end of the queue.
+        self.payload = serial.and_then(|serial| {
+            self.world.pending().iter().rev().find_map(|pending| match &pending.what {
+                PendingEvent::Message(message) if message.serial == serial => Some(message.payload.clone()),
+                _ => None,
+            })
+        });
         let decisions = self.recording.decisions();
         let decision = decisions.binary_search_by_key(&self.event, |decision| decision.after).ok();
         let has_happened = match decision.map(|index| &decisions[index].action) {
@@ -113,9 +128,31 @@ impl WalkedEvent<'_> {
         })
     }
 
+    /// The fields of the event's message, if it has one.
+    pub fn fields(&self) -> Option<Fields> {
+        self.payload.map(|payload| Fields(self.recording.algorithm().fields(payload)))
+    }
+
+    /// The messages that the event's process sent.
+    pub fn sent(&self) -> Vec<SentMessage> {
+        let algorithm = &**self.recording.algorithm();
+        SentMessage::all(algorithm, self.step)
+    }
+
     /// Description of the event, in words.
     pub fn description(&self) -> String {
-        let mut detail = sentence::event(self.recording, self.event);
+        self.with_remarks(sentence::event(self.recording, self.event))
+    }
+
+    /// Like [`WalkedEvent::description`], with the contents of the messages that it names.
+    pub fn description_with_contents(&self) -> String {
+        let received = self.message().zip(self.fields());
+        let received = received.as_ref().map(|((name, ..), fields)| (*name, fields));
+        self.with_remarks(with_contents(&sentence::event(self.recording, self.event), received, &self.sent()))
+    }
+
+    /// Adds why the event was ignored, and what the process reported.
+    fn with_remarks(&self, mut detail: String) -> String {
         if let Some(ignored) = self.step.effects.ignored {
             detail.push_str(&format!(" The reason: {}.", ignored.reason));
         }

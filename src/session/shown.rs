@@ -28,6 +28,7 @@ use crate::session::view::charts::ChartCache;
 use crate::session::view::export::ExportOptions;
 use crate::session::view::zoom::DiagramState;
 use crate::session::watch::ending::EndingCache;
+use crate::session::watch::outline::OutlineCache;
 use crate::session::write::lines::LineCache;
 use crate::sim::{BuiltinScenario, Plan, World};
 use crate::trace::{BranchTree, Recording};
@@ -124,6 +125,8 @@ pub(super) struct Caches {
     pub global_states: StatesCache,
     /// How the shown branch and its parent end.
     pub endings: EndingCache,
+    /// The phases and the table's sizes for the run view.
+    pub outline: OutlineCache,
     /// Comparison of two branches.
     pub comparison: RefCell<Option<Rc<ComparisonCache>>>,
 }

@@ -6,6 +6,9 @@ extern crate orrery_algorithm_tests as orrery;
 #[path = "../support/runs.rs"]
 mod support;
 
+#[path = "../support/run_view.rs"]
+mod readable;
+
 mod abd;
 mod appearance;
 mod assumptions;
@@ -62,6 +65,7 @@ mod ramp_fast;
 mod reliable_broadcast;
 mod remote_call;
 mod rumor;
+mod run_view;
 mod session_guarantees;
 mod snapshot;
 mod spanner_commit_wait;

@@ -7,4 +7,7 @@ use orrery_core::{causality, clocks, faults, history, links, model, recorded, si
 pub mod scene;
 pub mod paint;
 
+#[doc(hidden)]
+pub mod internal;
+
 mod former;

@@ -1,17 +1,20 @@
-//! Export of the calm view as a picture: its sentence, the run up to the playhead, and the answers of its question.
+//! Exports the run view as a picture, with its narration and the answers to its question.
+
+use orrery_scene::internal::{RunOptions, Screen, heading, narration, run_view};
 
 use crate::document::full_title;
+use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, ItemGroup};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::overview::page_frame;
-use crate::scene::simple::{Layout, Options, Screen, simple};
-use crate::scene::words::telling;
-use crate::session::page::calm_picture::{add_watch_options, is_playhead_away_from};
+use crate::session::page::calm_picture::is_playhead_away_from;
+use crate::session::page::run_picture::run_options;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::view::export::{exports_calm_view, figure};
+use crate::session::watch::outline::outline_at;
 use crate::session::{ExportOptions, QuestionView};
 
 /// Greatest width of an upright picture in which time runs down, px.
@@ -20,21 +23,17 @@ const MAX_PHONE_WIDTH: u32 = 720;
 const MIN_RUN_HEIGHT: f32 = 120.0;
 /// Fraction of a step in which its message travels.
 const TRAVEL_FRACTION: f32 = 0.4;
+/// The names of at most this many processes are set in bold.
+const MAX_BOLD_NAMES: u16 = 128;
 
-fn screen_for(export: &ExportOptions) -> Screen {
+/// The title, the headline, and the second line above a picture.
+type Heading = [String; 3];
+
+pub(crate) fn screen_for(export: &ExportOptions) -> Screen {
     match export.colours() {
         _ if export.width <= MAX_PHONE_WIDTH && export.height > export.width => Screen::Phone,
         Theme::Projector => Screen::Room,
         Theme::Light | Theme::Dark => Screen::Laptop,
-    }
-}
-
-/// Font size of the smallest text around the picture, px.
-fn font_size(export: &ExportOptions) -> f32 {
-    match screen_for(export) {
-        Screen::Room => 22.0,
-        Screen::Laptop => 16.0,
-        Screen::Phone | Screen::Card => 13.0,
     }
 }
 
@@ -51,13 +50,13 @@ impl QuestionView {
     }
 }
 
-/// Name of the algorithm, with the number of its rules that this run leaves out.
+/// Name of the algorithm, with the number of its rules that this run disables.
 pub(crate) fn algorithm_heading(shown: &Shown) -> String {
     let name = shown.card().name;
     match shown.run.entry.card.variants.iter().filter(|variant| shown.has_variant(variant.id)).count() {
         0 => name.to_owned(),
-        1 => format!("{name}, with a rule left out"),
-        rule_count => format!("{name}, with {rule_count} rules left out"),
+        1 => format!("{name}, with a rule disabled"),
+        rule_count => format!("{name}, with {rule_count} rules disabled"),
     }
 }
 
@@ -72,58 +71,47 @@ pub(crate) fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
     }
 }
 
-/// A frame of a film of the calm view. `moment` counts events, and may lie between two.
+/// A frame of a video of the run view. `moment` counts events, and may lie between two.
 pub(crate) fn calm_frame(shown: &Shown, export: &ExportOptions, moment: f32) -> DisplayList {
-    let (moment, lag) = calm_timing(moment.floor(), moment.fract());
-    let event = moment as u32;
-    let mut watch_options = Options::default();
-    add_watch_options(shown, &mut watch_options);
-    let mut options = Options {
-        screen: screen_for(export),
-        now_panel: watch_options.now_panel,
-        scroll_lag: lag,
-        ..Options::default()
-    };
-    options.lit.insert(event);
-    let mut header = draw_calm_header(export, &(calm_title(shown), calm_step_sentence(shown, event)));
-    if export.words {
-        // Reserve two lines, so that the lanes do not jump from one sentence to the next.
-        header.height = header.height.max(8.0 * font_size(export));
+    let (moment, scroll_lag) = calm_timing(moment.floor(), moment.fract());
+    let options = RunOptions { screen: screen_for(export), scroll_lag, ..RunOptions::default() };
+    compose(shown, export, &options, moment, (&step_heading(shown, moment as u32), DisplayList::new(0.0, 0.0)))
+}
+
+fn step_heading(shown: &Shown, event: u32) -> Heading {
+    let title = full_title(&algorithm_heading(shown), &shown.run.title);
+    if event == 0 {
+        return [title, shown.run.title.clone(), String::new()];
     }
-    compose_calm_figure(shown, export, &options, moment, [header, DisplayList::new(0.0, 0.0)])
+    let step = narration(shown.recording(), event);
+    [title, step.headline, step.reason]
 }
 
-fn calm_title(shown: &Shown) -> String {
-    full_title(&algorithm_heading(shown), &shown.run.title)
-}
-
-fn calm_step_sentence(shown: &Shown, event: u32) -> String {
-    if event == 0 { shown.run.title.clone() } else { telling::narrate(shown.recording(), event) }
-}
-
-fn draw_calm_header(export: &ExportOptions, (line, sentence): &(String, String)) -> DisplayList {
-    match export.words {
-        true => page_frame::headline(line, sentence, export.width as f32, font_size(export)),
-        false => DisplayList::new(0.0, 0.0),
-    }
-}
-
-/// Draws the run between a header and a footer.
-fn compose_calm_figure(
+/// Draws the run between its heading and a footer.
+fn compose(
     shown: &Shown,
     export: &ExportOptions,
-    options: &Options,
+    options: &RunOptions,
     moment: f32,
-    [header, footer]: [DisplayList; 2],
+    (texts, footer): (&Heading, DisplayList),
 ) -> DisplayList {
     let (width, height) = (export.width as f32, export.height as f32);
+    let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_BOLD_NAMES));
+    let names: Vec<String> = processes.map(|process| process.to_string()).collect();
+    let header = match export.words {
+        true => heading(texts.each_ref().map(String::as_str), &names, options.screen, width),
+        false => DisplayList::new(0.0, 0.0),
+    };
     let (top, run_height) = (header.height, (height - header.height - footer.height).max(MIN_RUN_HEIGHT));
     let mut input = shown.scene_input(moment, None, 1.0);
     input.selection = Selection::Nothing;
-    let mut run = simple(&input, options, width, run_height);
-    // The list begins with the page's background rectangles; an export has its own background.
-    let background_count = run.items.iter().take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
-    run.items.drain(..background_count);
+    let mut run = run_view(&input, &outline_at(shown, input.event), options, (width, run_height)).list;
+    if export.clear {
+        // The list begins with the rectangles of its background.
+        let background_count =
+            run.items.iter().take(2).take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
+        run.items.drain(..background_count);
+    }
     let mut list = DisplayList::new(width, height);
     list.place(header, pt(0.0, 0.0));
     list.group(ItemGroup::Clip(Rect::new(0.0, top, width, run_height)), |list| list.place(run, pt(0.0, top)));
@@ -131,65 +119,49 @@ fn compose_calm_figure(
     list
 }
 
+/// What the page says above the picture right now.
+fn current_heading(session: &Session) -> Heading {
+    let shown = session.visible();
+    if let Some(question) = shown.question_view() {
+        if is_playhead_away_from(shown, &question) {
+            return step_heading(shown, shown.playback.event);
+        }
+        let (line, sentence) = question.heading();
+        return [algorithm_heading(shown), sentence.to_owned(), line.to_owned()];
+    }
+    let goal = session.challenge_view().map(|challenge| challenge.explanation.unwrap_or(challenge.goal));
+    let task = || session.beat_view().filter(|beat| !beat.is_elsewhere).map(|beat| beat.told.unwrap_or(beat.ask));
+    match (goal.or_else(task), session.watch_view().filter(|_| shown.playback.event == 0)) {
+        (Some(sentence), _) => [algorithm_heading(shown), sentence, String::new()],
+        (None, Some(start)) => {
+            [full_title(&algorithm_heading(shown), &start.context_line), start.sentence, start.introduction.join(" ")]
+        }
+        (None, None) => step_heading(shown, shown.playback.event),
+    }
+}
+
 impl Session {
-    /// The small line and the sentence over the calm picture.
+    /// The title and the headline above the run view.
     pub fn calm_heading(&self) -> (String, String) {
-        let shown = self.visible();
-        let step_sentence = || calm_step_sentence(shown, shown.playback.event);
-        if let Some(question) = shown.question_view() {
-            if is_playhead_away_from(shown, &question) {
-                return (calm_title(shown), step_sentence());
-            }
-            let (line, sentence) = question.heading();
-            return (format!("{}: {line}", algorithm_heading(shown)), sentence.to_owned());
-        }
-        let goal = self.challenge_view().map(|challenge| challenge.explanation.unwrap_or(challenge.goal));
-        let task = || self.beat_view().filter(|beat| !beat.is_elsewhere).map(|beat| beat.told.unwrap_or(beat.ask));
-        match (goal.or_else(task), self.watch_view()) {
-            (Some(sentence), _) => (algorithm_heading(shown), sentence),
-            (None, Some(watched)) => (full_title(&algorithm_heading(shown), &watched.context_line), watched.sentence),
-            (None, None) => (calm_title(shown), step_sentence()),
-        }
+        let [title, headline, _] = current_heading(self);
+        (title, headline)
     }
 
-    /// The calm view at the playhead, with nothing of the future. Of the options, `views` and `legend` mean nothing
-    /// here.
+    /// The run view at the current step, with nothing of the future. The options `views` and `legend` have no effect.
     pub fn calm_figure(&self, export: &ExportOptions) -> DisplayList {
-        let (shown, width, font_px) = (self.calm_run(), export.width as f32, font_size(export));
-        let mut options = self.calm_options(screen_for(export));
-        let question = shown.question_view();
-        // The now panel would give away the answer to a question or a lesson.
-        if question.is_none() && !self.is_in_lesson() {
-            add_watch_options(shown, &mut options);
-        }
-        let shown_question = question.filter(|question| export.words && !is_playhead_away_from(shown, question));
-        let answers = shown_question.iter().flat_map(|question| &question.answers);
+        let (shown, screen) = (self.calm_run(), screen_for(export));
+        let question = shown.question_view().filter(|question| export.words && !is_playhead_away_from(shown, question));
+        let answers = question.iter().flat_map(|question| &question.answers);
         let answers: Vec<(&str, bool)> = answers.map(|answer| (answer.text.as_str(), answer.happened)).collect();
-        let header = draw_calm_header(export, &self.calm_heading());
-        let top = header.height;
-        let (moment, run_height) = (shown.playback.event as f32, (export.height as f32 - top).max(MIN_RUN_HEIGHT));
-        let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, run_height);
-        // The answers go after the playhead, as on the page, if they fit there; else below the run.
-        let answers_left =
-            if layout.is_vertical() { 0.0 } else { (layout.playhead() + 1.6 * font_px).max(width - 26.0 * font_px) };
-        let answers_top = if layout.is_vertical() { layout.playhead() + 2.0 * font_px } else { 0.0 };
-        let boxes = page_frame::answers(&answers, width - answers_left, font_px);
-        let answers_fit = width - answers_left >= 12.0 * font_px && boxes.height <= run_height - answers_top;
-        let footer = page_frame::answers(if answers_fit { &[] } else { &answers }, width, font_px);
-        let mut list = compose_calm_figure(shown, export, &options, moment, [header, footer]);
-        if answers_fit {
-            let at = pt(answers_left, top + (run_height + answers_top - boxes.height) / 2.0);
-            list.place(boxes, at);
-        }
-        if let Some(watched) = self.watch_view().filter(|watched| export.words && !watched.introduction.is_empty()) {
-            // At the start the empty diagram shows the introduction.
-            let text_width = if screen_for(export) == Screen::Phone { width } else { 0.45 * width };
-            list.place(
-                page_frame::paragraphs(&watched.introduction, text_width, 1.1 * font_px),
-                pt(0.0, top + 3.0 * font_px),
-            );
-        }
-        list
+        let font_size = if screen == Screen::Room { 22.0 } else { 13.0 };
+        let footer = page_frame::answers(&answers, export.width as f32, font_size);
+        compose(
+            shown,
+            export,
+            &run_options(self, screen),
+            shown.playback.event as f32,
+            (&current_heading(self), footer),
+        )
     }
 
     /// The picture that the person has chosen to save: the calm view, or those of all tools.

@@ -111,7 +111,7 @@ impl QuestionView {
 }
 
 /// The cut that a lesson asks for.
-fn lesson_cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
+pub(super) fn lesson_cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
     let (kind, label) = match is_consistent {
         true => (CutKind::Consistent, "your cut"),
         false => (CutKind::Inconsistent, "your cut: inconsistent"),
@@ -120,7 +120,7 @@ fn lesson_cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
 }
 
 /// The mark that an answer stands for. `None` for a process, whose answer is connected to its lane instead.
-fn answer_target(answer: &AnswerView) -> Option<HitTarget> {
+pub(super) fn answer_target(answer: &AnswerView) -> Option<HitTarget> {
     match answer.thing? {
         AnswerTarget::Event(event) => Some(HitTarget::Event(event)),
         AnswerTarget::Message(serial) => Some(HitTarget::Message(serial)),
@@ -129,7 +129,7 @@ fn answer_target(answer: &AnswerView) -> Option<HitTarget> {
 }
 
 /// The person's own cut, with its handles as long as it can be moved.
-fn question_cut(cut: &DrawnCut, phase: Phase) -> Cut {
+pub(super) fn question_cut(cut: &DrawnCut, phase: Phase) -> Cut {
     let kind = match cut.is_consistent {
         None => CutKind::Open,
         Some(true) => CutKind::Consistent,

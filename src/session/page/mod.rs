@@ -5,6 +5,7 @@ pub(crate) mod calm_picture;
 pub(in crate::session) mod controls;
 pub(in crate::session) mod features;
 pub(in crate::session) mod loading;
+pub(crate) mod run_picture;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(in crate::session) mod speaker;

@@ -8,3 +8,5 @@ mod renamed;
 
 pub mod items;
 pub mod scene;
+pub mod simple;
+mod simple_options;

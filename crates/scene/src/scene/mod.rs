@@ -22,7 +22,7 @@ pub mod arena;
 
 pub mod charts;
 
-pub mod simple;
+pub(crate) mod run_view;
 
 pub mod drawing;
 
@@ -30,3 +30,5 @@ pub mod overview;
 
 #[doc(hidden)]
 pub use crate::former::scene::*;
+#[doc(hidden)]
+pub use crate::former::simple;

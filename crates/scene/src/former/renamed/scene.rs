@@ -2,6 +2,7 @@
 
 use orrery_core::renamed;
 
+use crate::former::simple::Layout;
 use crate::model::ProcessId;
 use crate::scene::arena::flight_path::FlightPath;
 use crate::scene::arena::layout::ArenaGeometry;
@@ -17,7 +18,6 @@ use crate::scene::input::moved_event::MovedEvent;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeScale;
 use crate::scene::input::timestamps::TimestampKind;
-use crate::scene::simple::Layout;
 use crate::scene::symbols::arrow::ArrowEmphasis;
 use crate::scene::symbols::mark::MarkState;
 use crate::sim::{DynAlgorithm, EventRow};

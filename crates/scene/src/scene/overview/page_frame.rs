@@ -79,7 +79,7 @@ fn append_text(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
     }
 }
 
-/// Numbered answers in boxes, as many side by side as fit. One that came true has a tick instead of its number.
+/// Lettered answers in boxes, as many side by side as fit. One that came true has a check mark instead of its letter.
 pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
     let font = Font::new(1.15 * font_size).weight(FontWeight::Strong);
@@ -99,7 +99,7 @@ pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayL
             if *happened {
                 list.glyph(Glyph::new(GlyphKind::IconTick, number_at, Tone::Ink0).size(2.0 * font_size));
             } else {
-                let number = (row * columns + column + 1).to_string();
+                let number = ('a'..='z').nth(row * columns + column).map(String::from).unwrap_or_default();
                 list.text(Text::new(number, pt(number_at.x, baseline), Font::new(font.size), Tone::Ink1).middle());
             }
             for (index, line) in text.into_iter().enumerate() {

@@ -10,3 +10,6 @@ pub mod telling;
 pub mod consequence;
 pub mod knowledge;
 pub mod forged;
+pub(crate) mod generic;
+pub(crate) mod narration;
+pub(crate) mod symbols;

@@ -1,0 +1,14 @@
+//! Items that Orrery's other crates need, but that are not part of the public API.
+
+pub use crate::scene::run_view::diagram::message_text::{message_fields, message_summary};
+pub use crate::scene::run_view::geometry::Geometry;
+pub use crate::scene::run_view::heading::{heading, split_names};
+pub use crate::scene::run_view::key_steps::{KeyStep, key_steps};
+pub use crate::scene::run_view::moments::moments;
+pub use crate::scene::run_view::options::{Cut, CutKind, QuestionMarks, RunOptions, Screen};
+pub use crate::scene::run_view::outline::{ColumnChoice, Outline, PhaseStrip};
+pub use crate::scene::run_view::table::model::{StateTable, TableCell, TableColumn, TableRow, state_table};
+pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
+pub use crate::scene::words::generic::message_name;
+pub use crate::scene::words::narration::narration;
+pub use crate::scene::words::symbols::sign_meaning;

@@ -1,0 +1,324 @@
+//! Lays out and draws messages. One in flight goes on as a dotted line, because its fate isn't known yet.
+
+use super::events::clearance;
+use super::palette::Palette;
+use crate::model::{ProcessId, ReplyVerdict};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitTarget, Stroke};
+use crate::scene::draw::path::{Path, Point, pt};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::{SceneInput, Selection};
+use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::options::{CutKind, RunOptions, Screen};
+use crate::sim::{DeliveryStatus, EventKind};
+use crate::trace::MessageRow;
+
+/// Only the newest messages are drawn if there are more than this.
+const MAX_ARROWS: usize = 240;
+/// The share of its way that a lost message has come.
+const PROGRESS_AT_LOSS: f32 = 0.6;
+
+/// What has become of a message, as far as anyone can know by now.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Fate {
+    InFlight,
+    /// It reached its receiver at this event.
+    Arrived(u32),
+    /// It is lost, which could be known from this event on.
+    Lost(u32),
+    /// A partition stopped it.
+    Blocked,
+}
+
+/// How an arrow ends.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Ending {
+    Head,
+    /// A head, followed by a dotted line to this point.
+    InFlight(Point),
+    Lost,
+    /// A bar in this direction.
+    Blocked(Point),
+}
+
+/// How much an arrow has to do with the current step. The later ones are drawn on top and labeled first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Relevance {
+    /// A heartbeat, or a message that changed nothing.
+    Idle,
+    Old,
+    Recent,
+    /// It led to the current message, or a question depends on it.
+    Related,
+    /// The current step sent it.
+    New,
+    /// The current step is about it, or the user points at it.
+    Current,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Arrow {
+    pub serial: u32,
+    pub from: Point,
+    /// A corner on the way, for a message that ends on the lane where it starts.
+    pub bend: Option<Point>,
+    pub tip: Point,
+    pub ending: Ending,
+    pub hue: Hue,
+    pub is_reply: bool,
+    pub is_rejection: bool,
+    pub relevance: Relevance,
+}
+
+/// A loss on a link is recorded at once, but it is shown only when the message should have arrived.
+fn known_fate(input: &SceneInput<'_>, row: &MessageRow) -> Fate {
+    if row.ended > input.event || input.is_end_unknown(row) {
+        return Fate::InFlight;
+    }
+    match row.fate {
+        DeliveryStatus::InFlight => Fate::InFlight,
+        DeliveryStatus::Delivered | DeliveryStatus::Ignored | DeliveryStatus::ReceiverDown => Fate::Arrived(row.ended),
+        DeliveryStatus::Corrupted | DeliveryStatus::Omitted if row.ended > row.sent => Fate::Arrived(row.ended),
+        DeliveryStatus::Cut => Fate::Blocked,
+        _ if row.ended > row.sent => Fate::Lost(row.ended),
+        _ => {
+            let due = input.recording.last_event_before(row.due) + 1;
+            if due <= input.event { Fate::Lost(due) } else { Fate::InFlight }
+        }
+    }
+}
+
+/// The share of its way at which a message in flight is drawn. It is estimated from the usual delay, so as not to
+/// reveal the real arrival. `step_progress` moves the message that arrives next.
+pub fn flight_progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow), step_progress: f32) -> f32 {
+    let sent = input.recording.row(row.sent);
+    let elapsed = input.world.now().since(sent.map_or(row.due, |sent| sent.at)) as f32;
+    let typical_delay = input.recording.plan().network.delay.typical_micros().max(1) as f32;
+    // Of several messages that leave together on one link, each stays a little behind the one before it.
+    let siblings = sent.map_or(serial, |sent| sent.first_sent.max(serial.saturating_sub(32)))..serial;
+    let ahead = siblings.filter(|other| input.recording.message(*other).is_some_and(|other| other.id.to == row.id.to));
+    let traveled = 0.52 + 0.3 * elapsed / (elapsed + typical_delay) - 0.11 * ahead.count().min(3) as f32;
+    if row.ended == input.event + 1 { traveled + (1.0 - traveled) * step_progress } else { traveled }
+}
+
+/// The arrows of the messages that the diagram reaches, in the order in which they are drawn.
+pub fn lay_out(
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    geometry: &Geometry,
+    palette: &Palette<'_>,
+    step_progress: f32,
+) -> Vec<Arrow> {
+    let first = geometry.axis.events().first().map_or(input.event, |(event, _)| *event);
+    let arrow = |serial: u32| {
+        let row = input.recording.message(serial)?;
+        let is_in_figure =
+            !options.hidden_messages.contains(&serial) && options.first_event.is_none_or(|first| row.sent >= first);
+        let fate = known_fate(input, row);
+        let relevance = relevance(input, options, geometry, palette, (serial, row), fate);
+        let is_omitted = match fate {
+            Fate::Arrived(event) if geometry.lane(row.id.to).is_some() => geometry.axis.is_omitted(event),
+            Fate::InFlight => relevance == Relevance::Idle && geometry.axis.is_omitted(row.sent),
+            _ => geometry.axis.is_omitted(row.sent),
+        };
+        let is_shown = is_in_figure && (relevance >= Relevance::Related || !is_omitted);
+        let (from, tip, ending) = route(input, geometry, (serial, row), fate, step_progress).filter(|_| is_shown)?;
+        let is_in_cut_only = |last: &Vec<u32>| {
+            let last_of = |process: ProcessId| last.get(process.index()).copied().unwrap_or(0);
+            matches!(fate, Fate::Arrived(event) if event <= last_of(row.id.to)) && row.sent > last_of(row.id.from)
+        };
+        let breaks_cut = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && is_in_cut_only(&cut.last));
+        let hue = if breaks_cut || row.forged && input.viewpoint().is_none() { Hue::Red } else { palette.hue(row) };
+        let bend = (row.id.from == row.id.to)
+            .then(|| from.lerp(tip, 0.5) - geometry.point(0.0, 0.3 * geometry.pitch.min(70.0)));
+        let (is_reply, is_rejection) = (palette.is_reply(row), row.sign == Some(ReplyVerdict::No));
+        let relevance = if breaks_cut { relevance.max(Relevance::Related) } else { relevance };
+        Some(Arrow { serial, from, bend, tip, ending, hue, is_reply, is_rejection, relevance })
+    };
+    let serials = input.messages_between(first, input.event);
+    let current = input.recording.row(input.event).map(|row| row.message);
+    let skipped = serials.len().saturating_sub(8 * MAX_ARROWS);
+    let candidates =
+        serials.into_iter().enumerate().filter(|(index, serial)| *index >= skipped || Some(*serial) == current);
+    let mut arrows: Vec<Arrow> = candidates.filter_map(|(_, serial)| arrow(serial)).collect();
+    arrows.sort_by_key(|arrow| (arrow.relevance, arrow.serial));
+    arrows.split_off(arrows.len().saturating_sub(MAX_ARROWS))
+}
+
+fn relevance(
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    geometry: &Geometry,
+    palette: &Palette<'_>,
+    (serial, row): (u32, &MessageRow),
+    fate: Fate,
+) -> Relevance {
+    let (recording, target) = (input.recording, HitTarget::Message(serial));
+    let current = recording.row(input.event).map(|row| row.message);
+    let led_to_current = current.and_then(|current| recording.row(recording.message(current)?.sent));
+    let is_asked_about = options.open_question().is_some() && fate == Fate::InFlight && !palette.is_heartbeat(row);
+    let age = match fate {
+        Fate::InFlight => 0.0,
+        _ => geometry.axis.distance(row.ended.max(row.sent)),
+    };
+    match fate {
+        _ if options.screen == Screen::Card => Relevance::Recent,
+        _ if current == Some(serial)
+            || input.selection == Selection::Message(serial)
+            || input.hover == Some(target) =>
+        {
+            Relevance::Current
+        }
+        _ if row.sent == input.event => Relevance::New,
+        _ if is_asked_about || options.choices().iter().any(|(choice, _)| *choice == target) => Relevance::Related,
+        Fate::Arrived(event) if options.highlighted.contains(&event) => Relevance::Related,
+        Fate::Arrived(_)
+            if led_to_current.is_some_and(|row| row.kind == EventKind::Deliver && row.message == serial) =>
+        {
+            Relevance::Related
+        }
+        _ if palette.is_heartbeat(row) => Relevance::Idle,
+        Fate::Arrived(_) if row.fate != DeliveryStatus::Delivered => Relevance::Idle,
+        _ if options.first_event.is_some() || age < 1.7 * geometry.axis.hop => Relevance::Recent,
+        _ => Relevance::Old,
+    }
+}
+
+/// Where an arrow starts, where its tip is, and how it ends. There is none if no part of it would be in view.
+fn route(
+    input: &SceneInput<'_>,
+    geometry: &Geometry,
+    (serial, row): (u32, &MessageRow),
+    fate: Fate,
+    step_progress: f32,
+) -> Option<(Point, Point, Ending)> {
+    let (sender, receiver) = (geometry.lane(row.id.from), geometry.lane(row.id.to));
+    sender.or(receiver)?;
+    let (from_across, to_across) = (sender.or(geometry.others)?, receiver.or(geometry.others)?);
+    let (scale, hop) = (geometry.sizes.scale, geometry.axis.hop);
+    let mut start = geometry.position(row.sent);
+    if let (None, Fate::Arrived(event)) = (sender, fate) {
+        start = start.min(geometry.position(event) - 0.5 * hop);
+    }
+    let from = geometry.point(start, from_across);
+    let usual_end = (start + 0.5 * hop).min(geometry.now - geometry.disc_radius());
+    let (tip, ending) = match fate {
+        Fate::InFlight => {
+            let disc = geometry.point(geometry.now, to_across);
+            let end = disc - (disc - from).unit() * (geometry.disc_radius() + 3.0 * scale);
+            let hidden = ((geometry.start() - start) / (geometry.along(end) - start).max(1.0)).clamp(0.0, 1.0);
+            (
+                from.lerp(end, hidden).lerp(end, flight_progress(input, (serial, row), step_progress)),
+                Ending::InFlight(end),
+            )
+        }
+        Fate::Arrived(event) if receiver.is_some() => {
+            let at = geometry.point(geometry.position(event), to_across);
+            let is_lost = !matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored);
+            let gap = if is_lost { 0.0 } else { clearance(input, event, scale) };
+            (at - (at - from).unit() * gap, if is_lost { Ending::Lost } else { Ending::Head })
+        }
+        Fate::Arrived(event) => (geometry.point(geometry.position(event).max(usual_end), to_across), Ending::Head),
+        Fate::Lost(event) => {
+            let along = geometry.position(event).max(start + 0.2 * hop).min(geometry.now - geometry.disc_radius());
+            (geometry.point(along, from_across + (to_across - from_across) * PROGRESS_AT_LOSS), Ending::Lost)
+        }
+        Fate::Blocked => {
+            let across = seam_between(input, geometry, row, (from_across, to_across));
+            let along = if row.ended > row.sent { geometry.position(row.ended).max(start + 8.0) } else { start };
+            let share = (across - from_across) / (to_across - from_across + f32::EPSILON);
+            let tip =
+                geometry.point(along.max(start + (usual_end - start) * (0.25 + 0.5 * share.clamp(0.0, 1.0))), across);
+            (tip, Ending::Blocked(geometry.point(1.0, 0.0)))
+        }
+    };
+    (geometry.along(tip) > geometry.start() + 4.0).then_some((from, tip, ending))
+}
+
+/// The position across time at which a partition stops a message.
+fn seam_between(input: &SceneInput<'_>, geometry: &Geometry, row: &MessageRow, (from, to): (f32, f32)) -> f32 {
+    let is_cut = |one: ProcessId, other: ProcessId| input.world.is_cut(one, other) || input.world.is_cut(other, one);
+    let pairs = geometry.lanes.windows(2).filter(|pair| is_cut(row.id.from, row.id.to) && is_cut(pair[0].0, pair[1].0));
+    let seams = pairs.map(|pair| f32::midpoint(pair[0].1, pair[1].1)).filter(|seam| (seam - from) * (to - seam) > 0.0);
+    let nearest = seams.min_by(|one, other| (one - from).abs().total_cmp(&(other - from).abs()));
+    nearest.unwrap_or(f32::midpoint(from, to)) - 6.0 * geometry.sizes.scale * (to - from).signum()
+}
+
+impl Arrow {
+    /// A plain arrow for the legend.
+    pub fn sample(from: Point, tip: Point) -> Arrow {
+        let (ending, relevance) = (Ending::Head, Relevance::Related);
+        Arrow {
+            serial: 0,
+            from,
+            bend: None,
+            tip,
+            ending,
+            hue: Hue::Slate,
+            is_reply: false,
+            is_rejection: false,
+            relevance,
+        }
+    }
+
+    fn points_to(&self, end: Point) -> Vec<Point> {
+        [self.from].into_iter().chain(self.bend).chain([end]).collect()
+    }
+
+    /// The center of the minus sign on a rejection.
+    pub fn minus_sign(&self, scale: f32) -> Point {
+        let start = self.bend.unwrap_or(self.from);
+        self.tip - (self.tip - start).unit() * (19.0 * scale).min(0.75 * start.distance(self.tip))
+    }
+
+    pub fn draw_highlight(&self, list: &mut DisplayList, scale: f32) {
+        if self.relevance == Relevance::Current {
+            list.polyline(self.points_to(self.tip), Stroke::new(Tone::Selection, 9.0 * scale.min(1.1)).round());
+        }
+    }
+
+    pub fn draw(&self, list: &mut DisplayList, scale: f32) {
+        let (opacity, width) = match self.relevance {
+            Relevance::Idle => (0.38, 1.1),
+            Relevance::Old => (0.55, 1.25),
+            Relevance::Recent => (0.85, 1.4),
+            Relevance::Related | Relevance::New => (1.0, 1.75),
+            Relevance::Current => (1.0, 2.25),
+        };
+        let (tone, direction) = (Tone::Hue(self.hue), (self.tip - self.bend.unwrap_or(self.from)).unit());
+        let (stroke, back, side) =
+            (Stroke::new(tone, width), self.tip - direction * (11.0 * scale), direction.perp() * (4.6 * scale));
+        list.faded(opacity, |list| {
+            let has_head = matches!(self.ending, Ending::Head | Ending::InFlight(_));
+            list.polyline(self.points_to(if has_head { back } else { self.tip }), stroke);
+            match self.ending {
+                Ending::Head => {}
+                Ending::InFlight(end) => list.line(self.tip, end, Stroke::new(tone, 1.25).dash(Dash::Of(1.5, 3.0))),
+                Ending::Lost => {
+                    for arm in [pt(4.5, 4.5) * scale, pt(4.5, -4.5) * scale] {
+                        list.line(self.tip - arm, self.tip + arm, Stroke::new(tone, 2.0).round());
+                    }
+                }
+                Ending::Blocked(along) => {
+                    list.line(
+                        self.tip - along * (6.0 * scale),
+                        self.tip + along * (6.0 * scale),
+                        Stroke::new(tone, 2.0),
+                    );
+                }
+            }
+            if has_head {
+                let fill = Fill::Solid(if self.is_reply { Tone::Canvas } else { tone });
+                list.path(
+                    Path::polygon(&[back - side, self.tip, back + side]),
+                    Some(fill),
+                    Some(Stroke::new(tone, 1.25).round()),
+                );
+            }
+            if self.is_rejection {
+                let (center, arm) = (self.minus_sign(scale), pt(3.0 * scale, 0.0));
+                list.circle(center, 5.5 * scale, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(tone, 1.25)));
+                list.line(center - arm, center + arm, Stroke::new(tone, 1.5));
+            }
+        });
+    }
+}

@@ -1,0 +1,120 @@
+//! Draws cuts through the diagram: a line from lane to lane, with a handle on each.
+
+use super::placer::Placer;
+use crate::model::ProcessId;
+use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
+use crate::scene::draw::path::{Path, Point, pt};
+use crate::scene::draw::text::{FontWeight, text_box};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::options::{Cut, CutKind, RunOptions};
+
+/// Points where a cut crosses each lane: after the last event inside it, before the next one, and as straight as
+/// possible.
+fn lane_crossings(input: &SceneInput<'_>, geometry: &Geometry, cut: &Cut) -> Vec<(ProcessId, Point)> {
+    let causal_order = input.recording.causal_order();
+    let margin = 20.0 * geometry.sizes.scale;
+    let allowed_range = |process: ProcessId| {
+        let last = cut.last.get(process.index()).copied().unwrap_or(0);
+        let low = if last == 0 { geometry.start() } else { geometry.position(last) };
+        let lane = causal_order.events_of(process);
+        let next =
+            lane.get(lane.partition_point(|event| *event <= last)).filter(|next| **next <= input.event && **next > 0);
+        let high = next.map_or(geometry.now - geometry.disc_radius(), |next| geometry.position(*next));
+        (low, high)
+    };
+    let lanes: Vec<_> =
+        geometry.lanes.iter().map(|&(process, across)| (process, across, allowed_range(process))).collect();
+    let ideal_position = lanes.iter().map(|(_, _, (low, _))| low + margin).fold(0.0, f32::max);
+    let crossing = |&(process, across, (low, high)): &(ProcessId, f32, (f32, f32))| {
+        let margin = margin.min((high - low) / 2.0);
+        (process, geometry.point(ideal_position.min(high - margin).max(low + margin), across))
+    };
+    lanes.iter().map(crossing).collect()
+}
+
+/// The line, from the edge of the plot to its other edge.
+fn line_points(geometry: &Geometry, crossings: &[(ProcessId, Point)]) -> Vec<Point> {
+    let plot = geometry.plot;
+    let (Some((_, first)), Some((_, last))) = (crossings.first(), crossings.last()) else { return Vec::new() };
+    let top = 1.5 * geometry.sizes.body().size;
+    let (before, after) = match geometry.is_vertical() {
+        true => (pt(plot.x + 4.0, first.y), pt(plot.right() - 4.0, last.y)),
+        false => (pt(first.x, plot.y + top), pt(last.x, plot.bottom() - 6.0)),
+    };
+    [before].into_iter().chain(crossings.iter().map(|(_, at)| *at)).chain([after]).collect()
+}
+
+/// Tints the past of a cut, unless the cut is inconsistent.
+pub fn tint_past(list: &mut DisplayList, input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) {
+    let Some(cut) = options.cuts.iter().rfind(|cut| cut.kind != CutKind::Inconsistent) else { return };
+    let mut corners = line_points(geometry, &lane_crossings(input, geometry, cut));
+    let (Some(first), Some(last)) = (corners.first().copied(), corners.last().copied()) else { return };
+    let start = geometry.start();
+    let at_lane_start = |point: Point| if geometry.is_vertical() { pt(point.x, start) } else { pt(start, point.y) };
+    corners.extend([at_lane_start(last), at_lane_start(first)]);
+    list.fill_path(Path::polygon(&corners), Fill::Solid(Tone::Wash(Hue::Blue)));
+}
+
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    geometry: &Geometry,
+    placer: &mut Placer,
+) {
+    let mut captions: Vec<(Point, Text)> = Vec::new();
+    for cut in &options.cuts {
+        let crossings = lane_crossings(input, geometry, cut);
+        let line = line_points(geometry, &crossings);
+        let is_inconsistent = cut.kind == CutKind::Inconsistent;
+        let tone = if is_inconsistent { Tone::Hue(Hue::Red) } else { Tone::Ink0 };
+        let stroke = Stroke::new(tone, 2.5);
+        let stroke = if is_inconsistent { stroke.dash(Dash::Of(8.0, 5.0)) } else { stroke };
+        line.windows(2).for_each(|pair| placer.avoid(pair[0], pair[1]));
+        let Some(&top) = line.first() else { continue };
+        list.polyline(line, stroke);
+        for (process, at) in crossings {
+            let radius = 7.0 * geometry.sizes.scale;
+            list.circle(at, radius, Some(Fill::Solid(Tone::Canvas)), Some(stroke.dash(Dash::None)));
+            placer.block_circle(at, radius + 1.0);
+            if cut.handles {
+                let description = format!("the cut at process {process}");
+                list.hit(HitShape::Circle(at, 1.5 * radius), HitTarget::Handle(u32::from(process.0)), description);
+            }
+        }
+        if !cut.label.is_empty() {
+            let font = geometry.sizes.body().weight(FontWeight::Strong);
+            let tone = if is_inconsistent { Tone::TextHue(Hue::Red) } else { Tone::Ink0 };
+            // The label keeps clear of the now line and of the process discs.
+            let max_x = geometry.now - 2.4 * font.size - 0.5 * input.measure.width(&cut.label, font);
+            let at = if geometry.is_vertical() {
+                top + pt(4.0, -6.0)
+            } else {
+                pt(top.x.min(max_x), top.y - 0.4 * font.size)
+            };
+            let text = Text::new(cut.label.clone(), at, font, tone).halo(Tone::Canvas);
+            captions.push((at, if geometry.is_vertical() { text } else { text.middle() }));
+        }
+    }
+    // Two captions that are close extend away from each other.
+    if let [(a, first), (b, second)] = captions.as_mut_slice()
+        && !geometry.is_vertical()
+        && (a.x - b.x).abs() < 5.0 * geometry.sizes.body().size
+    {
+        let (left, right) = if a.x <= b.x { (first, second) } else { (second, first) };
+        (left.anchor, right.anchor) = (Anchor::End, Anchor::Start);
+        (left.at.x, right.at.x) = (left.at.x + 4.0, right.at.x - 4.0);
+    }
+    for (_, text) in captions {
+        let area = text_box(input.measure, &text.text, text.face, text.at);
+        let shift = match text.anchor {
+            Anchor::Start => 0.0,
+            Anchor::Middle => 0.5 * area.w,
+            Anchor::End => area.w,
+        };
+        placer.block(area.moved(pt(-shift, 0.0)));
+        list.text(text);
+    }
+}

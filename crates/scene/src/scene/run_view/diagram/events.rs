@@ -1,0 +1,152 @@
+//! Lays out and draws the symbols of events.
+
+use super::palette::Palette;
+use crate::model::IndicationKind;
+use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitTarget, Stroke};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::Point;
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::options::{RunOptions, Screen};
+use crate::scene::symbols::mark::fault_icon;
+use crate::sim::{EventKind, EventRow, NO_PROCESS, flags};
+
+const DOT_RADIUS: f32 = 3.75;
+const GLYPH_RADIUS: f32 = 8.0;
+const HALO_RADIUS: f32 = 11.5;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Shape {
+    Dot,
+    /// A message that was ignored.
+    HollowDot,
+    /// The arrow that ends here already shows what happened.
+    Nothing,
+    /// A symbol, with its meaning for the legend.
+    Glyph(GlyphKind, &'static str),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Mark {
+    pub event: u32,
+    pub at: Point,
+    shape: Shape,
+    tone: Tone,
+    /// Whether the event has the yellow halo of the current step.
+    pub is_highlighted: bool,
+}
+
+fn shape_of(row: &EventRow) -> (Shape, Option<Tone>) {
+    let glyph = |kind: GlyphKind, meaning: &'static str, hue: Hue| (Shape::Glyph(kind, meaning), Some(Tone::Hue(hue)));
+    match (row.kind, row.mark) {
+        _ if row.has(flags::VIOLATION) => glyph(GlyphKind::Violation, "violation", Hue::Red),
+        (kind, _) if kind == EventKind::Crash || row.has(flags::CRASHED) => glyph(GlyphKind::Crash, "crash", Hue::Red),
+        (EventKind::Recover, _) => glyph(GlyphKind::Recover, "recovery", Hue::Green),
+        (EventKind::Pause, _) => glyph(GlyphKind::Pause, "pause", Hue::Amber),
+        (EventKind::Resume, _) => glyph(GlyphKind::Resume, "end of a pause", Hue::Amber),
+        (EventKind::Slow, _) => glyph(GlyphKind::Slow, "change of speed", Hue::Amber),
+        (EventKind::Byzantine | EventKind::Forge, _) => glyph(GlyphKind::Bolt, "Byzantine fault", Hue::Red),
+        (EventKind::Clock | EventKind::Omission, _) => glyph(GlyphKind::Change, "fault", Hue::Amber),
+        (EventKind::Heal, _) => glyph(GlyphKind::IconTick, "link restored", Hue::Slate),
+        (kind, _) if kind.is_lost_arrival() => (Shape::Nothing, None),
+        (kind, _) if kind.is_injected_fault() => glyph(fault_icon(kind), "network fault", Hue::Slate),
+        (_, Some(IndicationKind::Elected)) => glyph(GlyphKind::Crown, "elected", Hue::Amber),
+        (_, Some(IndicationKind::Decide | IndicationKind::Learn)) => glyph(GlyphKind::Star, "decision", Hue::Green),
+        (EventKind::Fire, _) => (Shape::Glyph(GlyphKind::TimerFires, "timer"), None),
+        _ if row.has(flags::IGNORED) => (Shape::HollowDot, None),
+        _ => (Shape::Dot, None),
+    }
+}
+
+/// The distance that an arrow keeps from the center of the event at which it arrives.
+pub fn clearance(input: &SceneInput<'_>, event: u32, scale: f32) -> f32 {
+    let has_glyph = input.recording.row(event).is_some_and(|row| matches!(shape_of(row).0, Shape::Glyph(..)));
+    scale
+        * if event == input.event {
+            HALO_RADIUS
+        } else if has_glyph {
+            GLYPH_RADIUS
+        } else {
+            DOT_RADIUS + 1.0
+        }
+}
+
+/// The events that are in view, in order.
+pub fn lay_out(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry, palette: &Palette<'_>) -> Vec<Mark> {
+    let (recording, scale) = (input.recording, geometry.sizes.scale);
+    let mark = |&(event, distance): &(u32, f32)| {
+        let row = recording.row(event).filter(|_| event > 0 && geometry.now - distance >= geometry.start() + 4.0)?;
+        let lane = row.at_process().and_then(|process| geometry.lane(process)).or(Some(geometry.lanes.first()?.1))?;
+        // A fault of the network is drawn beside a lane, because it isn't something that the process does.
+        let is_on_lane = row.at_process().is_some() && !(row.kind.is_injected_fault() && row.peer != NO_PROCESS);
+        let toward = geometry.lane(row.peer).filter(|peer| *peer < lane).map_or(1.0, |_| -1.0);
+        let across = if is_on_lane { lane } else { lane + toward * (0.5 * geometry.pitch).min(20.0 * scale) };
+        let message =
+            recording.message(row.message).or_else(|| recording.message(row.first_sent).filter(|_| row.sent > 0));
+        let (shape, tone) = shape_of(row);
+        let tone = tone.unwrap_or(message.map_or(Tone::Ink1, |message| Tone::Hue(palette.hue(message))));
+        let is_highlighted = event == input.event
+            || options.highlighted.contains(&event)
+            || input.hover == Some(HitTarget::Event(event));
+        let at = geometry.point(geometry.now - distance, across);
+        Some(Mark { event, at, shape, tone, is_highlighted: is_highlighted && options.screen != Screen::Card })
+    };
+    geometry.axis.events().iter().filter_map(mark).collect()
+}
+
+impl Mark {
+    pub fn radius(&self, scale: f32) -> f32 {
+        scale
+            * match self.shape {
+                _ if self.is_highlighted => HALO_RADIUS,
+                Shape::Glyph(..) => GLYPH_RADIUS,
+                _ => DOT_RADIUS,
+            }
+    }
+
+    /// The entry that explains this symbol in the legend.
+    pub fn symbol(&self) -> Option<Symbol> {
+        match self.shape {
+            Shape::Glyph(GlyphKind::TimerFires, meaning) => {
+                Some(Symbol::Event(GlyphKind::TimerFires, Tone::Ink1, meaning))
+            }
+            Shape::Glyph(kind, meaning) => Some(Symbol::Event(kind, self.tone, meaning)),
+            Shape::HollowDot => Some(Symbol::Event(GlyphKind::PipNot, Tone::Ink1, "ignored")),
+            Shape::Dot | Shape::Nothing => None,
+        }
+    }
+
+    pub fn draw(&self, list: &mut DisplayList, scale: f32) {
+        let has_halo = self.is_highlighted && self.shape != Shape::Nothing;
+        if has_halo {
+            list.circle(
+                self.at,
+                HALO_RADIUS * scale,
+                Some(Fill::Solid(Tone::Selection)),
+                Some(Stroke::new(Tone::Ink0, 1.25)),
+            );
+        }
+        match self.shape {
+            Shape::Dot => list.circle(self.at, DOT_RADIUS * scale, Some(Fill::Solid(self.tone)), None),
+            Shape::HollowDot => {
+                list.circle(
+                    self.at,
+                    DOT_RADIUS * scale,
+                    Some(Fill::Solid(Tone::Canvas)),
+                    Some(Stroke::new(Tone::Ink2, 1.25)),
+                );
+            }
+            Shape::Nothing => {}
+            Shape::Glyph(kind, _) => {
+                let size = scale * if kind == GlyphKind::TimerFires { 14.0 } else { 18.0 };
+                list.glyph(Glyph::new(kind, self.at, self.tone).size(size).on(if has_halo {
+                    Tone::Selection
+                } else {
+                    Tone::Canvas
+                }));
+            }
+        }
+    }
+}

@@ -1,0 +1,307 @@
+//! Decides which messages and events get a label, and places the labels.
+//!
+//! The messages of the current step get their name and key fields, and other messages get their name if there is room.
+//! A broadcast has one label. The label of the current step always stays.
+
+use super::arrows::{Arrow, Ending, Relevance};
+use super::events::Mark;
+use super::message_text::{LabelPart, key_fields};
+use super::placer::Placer;
+use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::text::FontWeight;
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::options::RunOptions;
+use crate::scene::run_view::outline::Outline;
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::words::generic::message_name;
+use crate::trace::MessageRow;
+
+const MAX_FULL_LABELS: usize = 5;
+const MAX_NAMES: usize = 9;
+/// With this many lanes, only the current step is labeled.
+const CROWDED_LANES: usize = 8;
+/// The places on an arrow at which a label is tried, as shares of its visible length.
+const SHARES: [f32; 7] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.18, 0.82];
+const BOX_PADDING: Point = pt(8.0, 4.0);
+
+#[derive(Clone, Copy, PartialEq)]
+enum Frame {
+    /// Plain text on the background's color.
+    None,
+    Box(Hue),
+    Highlighted(Hue),
+}
+
+pub struct Label {
+    pub target: HitTarget,
+    area: Rect,
+    text: TextBlock,
+    frame: Frame,
+    /// The middle of the arrow, or the event, at rest. The label moves with that point.
+    anchor: Point,
+}
+
+pub struct Labeler<'a> {
+    pub input: &'a SceneInput<'a>,
+    pub outline: &'a Outline,
+    pub options: &'a RunOptions,
+    pub geometry: &'a Geometry,
+    pub placer: Placer,
+}
+
+fn middle(arrow: &Arrow) -> Point {
+    arrow.bend.unwrap_or(arrow.from.lerp(arrow.tip, 0.5))
+}
+
+impl Label {
+    /// Draws the label where its arrow or event is right now.
+    pub fn draw(&self, list: &mut DisplayList, (arrows, marks): (&[Arrow], &[Mark]), geometry: &Geometry) {
+        let on_arrow = arrows.iter().find(|arrow| HitTarget::Message(arrow.serial) == self.target).map(middle);
+        let at_event = marks.iter().find(|mark| HitTarget::Event(mark.event) == self.target).map(|mark| mark.at);
+        let Some(anchor) = on_arrow.or(at_event) else { return };
+        let mut area = self.area.moved(anchor - self.anchor);
+        area.x = area.x.min(geometry.plot.right() - area.w).max(geometry.plot.x.min(self.area.x));
+        area.y = area.y.min(geometry.plot.bottom() - area.h).max(geometry.plot.y.min(self.area.y));
+        if let Frame::Highlighted(_) = self.frame {
+            list.rect(area.inflate(2.5), 7.0, Some(Fill::Solid(Tone::Selection)), None);
+        }
+        match self.frame {
+            Frame::None => {
+                list.rect(area, 3.0, Some(Fill::Solid(Tone::Canvas)), None);
+                self.text.draw_centered(list, area.centre());
+            }
+            Frame::Box(hue) | Frame::Highlighted(hue) => {
+                list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Hue(hue), 1.25)));
+                self.text.draw(list, pt(area.x, area.y) + BOX_PADDING, Anchor::Start);
+            }
+        }
+        if let Some(description) = list.label(self.target).filter(|_| on_arrow.is_some()).map(str::to_owned) {
+            list.hit(HitShape::Rect(area), self.target, description);
+        }
+    }
+}
+
+impl<'a> Labeler<'a> {
+    /// Places the labels in order of importance. The arrows are in the order in which they are drawn.
+    pub fn place(mut self, arrows: &[Arrow], marks: &[Mark]) -> Vec<Label> {
+        let scale = self.geometry.sizes.scale;
+        marks.iter().for_each(|mark| self.placer.block_circle(mark.at, mark.radius(scale)));
+        for arrow in arrows {
+            let back = (arrow.tip - arrow.from).unit() * (5.0 * scale);
+            self.placer.block_circle(arrow.tip - back, 5.5 * scale);
+            if arrow.is_rejection {
+                self.placer.block_circle(arrow.minus_sign(scale), 5.5 * scale);
+            }
+            self.placer.avoid_at_cost(
+                arrow.from,
+                arrow.tip,
+                if arrow.relevance >= Relevance::Related { 2.5 } else { 1.0 },
+            );
+            if let Ending::InFlight(end) = arrow.ending {
+                self.placer.avoid_at_cost(arrow.tip, end, 0.4);
+            }
+        }
+        let is_crowded = self.geometry.lanes.len() >= CROWDED_LANES;
+        let least = if is_crowded { Relevance::New } else { Relevance::Related };
+        let by_importance = || arrows.iter().rev();
+        let mut labeled: Vec<&MessageRow> = Vec::new();
+        let mut labels: Vec<Label> = Vec::new();
+        for arrow in by_importance().filter(|arrow| arrow.relevance >= Relevance::New) {
+            let must_stay = labels.is_empty() || arrow.relevance == Relevance::Current;
+            labels.extend(self.label_message(arrow, arrows, &mut labeled, (labels.len() < MAX_FULL_LABELS, must_stay)));
+        }
+        let (urgent, others): (Vec<&Mark>, Vec<&Mark>) = marks.iter().rev().partition(|mark| self.is_urgent(mark));
+        labels.extend(urgent.into_iter().filter_map(|mark| self.caption(mark, f32::MAX)));
+        for arrow in by_importance().filter(|arrow| (least..Relevance::New).contains(&arrow.relevance)) {
+            let full_count = labels.iter().filter(|label| label.frame != Frame::None).count();
+            labels.extend(self.label_message(arrow, arrows, &mut labeled, (full_count < MAX_FULL_LABELS, false)));
+        }
+        labels.extend(others.into_iter().filter_map(|mark| self.caption(mark, if is_crowded { 0.9 } else { 2.4 })));
+        let named =
+            by_importance().filter(|arrow| arrow.relevance < Relevance::Related && !is_crowded).take(6 * MAX_NAMES);
+        labels.extend(
+            named.filter_map(|arrow| self.label_message(arrow, arrows, &mut labeled, (false, false))).take(MAX_NAMES),
+        );
+        labels
+    }
+
+    /// Whether an event's caption is placed before those of older messages, and even over a line.
+    fn is_urgent(&self, mark: &Mark) -> bool {
+        let is_timestamp = self.outline.step(mark.event).is_some_and(|step| step.is_timestamp);
+        mark.is_highlighted || is_timestamp || self.options.notes.contains_key(&mark.event)
+    }
+
+    fn caption(&mut self, mark: &Mark, max_cost: f32) -> Option<Label> {
+        let sizes = self.geometry.sizes;
+        let step = self.outline.step(mark.event);
+        let words =
+            self.options.notes.get(&mark.event).or(step.map(|step| &step.caption)).filter(|words| !words.is_empty())?;
+        let span = match (mark.is_highlighted, self.is_urgent(mark)) {
+            (true, _) => Span::new(words, sizes.heading(), Tone::Ink0),
+            (false, is_urgent) => Span::new(words, sizes.label(), if is_urgent { Tone::Ink0 } else { Tone::Ink1 }),
+        };
+        let text = TextBlock::wrapped(&[span], 190.0 * sizes.scale);
+        let (width, height) = (text.width() + 4.0, text.height());
+        let reach =
+            pt(0.5 * width, 0.5 * height) + pt(1.0, 1.0) * (mark.radius(sizes.scale).max(7.0 * sizes.scale) + 3.0);
+        let sides: &[(f32, f32)] = match self.geometry.is_vertical() {
+            true => {
+                &[(1.0, 0.0), (-1.0, 0.0), (1.0, -0.8), (-1.0, -0.8), (1.0, 0.8), (-1.0, 0.8), (0.0, -1.0), (0.0, 1.0)]
+            }
+            false => &[
+                (0.0, -1.0),
+                (0.0, 1.0),
+                (-0.6, -1.0),
+                (0.6, -1.0),
+                (-0.6, 1.0),
+                (0.6, 1.0),
+                (-1.0, -0.8),
+                (1.0, -0.8),
+                (-1.0, 0.8),
+                (1.0, 0.8),
+            ],
+        };
+        let candidate = |((x, y), order): (&(f32, f32), u8)| {
+            let area = Rect::centred(mark.at + pt(x * reach.x, y * reach.y), width, height);
+            (self.placer.inside(area), 0.08 * f32::from(order))
+        };
+        let area = self.placer.best(sides.iter().zip(0..).map(candidate), max_cost)?;
+        self.placer.block(area);
+        Some(Label { target: HitTarget::Event(mark.event), area, text, frame: Frame::None, anchor: mark.at })
+    }
+
+    /// Labels a message unless one like it has a label already. `labeled` holds the messages that have one.
+    fn label_message(
+        &mut self,
+        arrow: &Arrow,
+        arrows: &[Arrow],
+        labeled: &mut Vec<&'a MessageRow>,
+        (is_full, must_stay): (bool, bool),
+    ) -> Option<Label> {
+        let recording = self.input.recording;
+        let row = recording.message(arrow.serial)?;
+        let is_alike = |other: &&MessageRow| {
+            let is_near = (self.geometry.position(other.sent) - self.geometry.position(row.sent)).abs()
+                < 1.2 * self.geometry.axis.hop;
+            let is_same_wave =
+                if is_full { other.sent == row.sent } else { is_near || arrow.relevance == Relevance::Idle };
+            (other.kind, other.sign) == (row.kind, row.sign) && is_same_wave
+        };
+        if arrow.relevance < Relevance::Current && labeled.iter().any(is_alike) {
+            return None;
+        }
+        // Messages that left together on one link and are still in flight share their arrow and its label.
+        let shares_arrow = |other: &Arrow| {
+            let companion = recording
+                .message(other.serial)
+                .filter(|_| matches!((arrow.ending, other.ending), (Ending::InFlight(_), Ending::InFlight(_))));
+            companion.filter(|other| (other.sent, other.id.to) == (row.sent, row.id.to) && other.kind != row.kind)
+        };
+        let companion = arrows.iter().find_map(shares_arrow).filter(|_| arrow.relevance < Relevance::Current);
+        let name_of = |row: &MessageRow| message_name(&**recording.algorithm(), row.kind);
+        let name = match companion {
+            Some(other) if other.id.nth < row.id.nth => format!("{} + {}", name_of(other), name_of(row)),
+            Some(other) => format!("{} + {}", name_of(row), name_of(other)),
+            None if arrow.hue == Hue::Red && row.forged => format!("{} (forged)", name_of(row)),
+            None => name_of(row).to_owned(),
+        };
+        let label = if is_full { self.full_label(arrow, &name, must_stay) } else { None };
+        let label = label.or_else(|| self.name_label(arrow, &name))?;
+        self.placer.block(label.area.inflate(if label.frame == Frame::None { 0.0 } else { 2.0 }));
+        labeled.extend([row].into_iter().chain(companion));
+        Some(label)
+    }
+
+    /// The name and as many key fields as there is a place for.
+    fn full_label(&self, arrow: &Arrow, name: &str, must_stay: bool) -> Option<Label> {
+        let fields = key_fields(self.input.recording, self.outline, arrow.serial, self.input.event);
+        let frame =
+            if arrow.relevance == Relevance::Current { Frame::Highlighted(arrow.hue) } else { Frame::Box(arrow.hue) };
+        let size_of = |text: &TextBlock| (text.width() + 2.0 * BOX_PADDING.x, text.height() + 2.0 * BOX_PADDING.y);
+        let max_width = (290.0 * self.geometry.sizes.scale).min(self.placer.bounds().w - 2.0 * BOX_PADDING.x);
+        let forms = (0..=fields.len()).rev().flat_map(|count| self.texts(name, &fields[..count], arrow.hue));
+        let mut texts: Vec<TextBlock> = forms.filter(|text| text.width() <= max_width).collect();
+        if texts.is_empty() {
+            texts.push(TextBlock::wrapped(
+                &[Span::new(name, self.geometry.sizes.heading(), Tone::TextHue(arrow.hue))],
+                max_width,
+            ));
+        }
+        let on_arrow = texts
+            .iter()
+            .find_map(|text| Some((self.placer.best(self.places(arrow, size_of(text), true), 12.0)?, text)));
+        let (area, text) = match on_arrow {
+            Some(found) => found,
+            None if must_stay => texts.last().map(|text| (self.placer.anywhere(middle(arrow), size_of(text)), text))?,
+            None => return None,
+        };
+        Some(Label { target: HitTarget::Message(arrow.serial), area, text: text.clone(), frame, anchor: middle(arrow) })
+    }
+
+    /// A name with these fields, on one line and on two. The better form comes first.
+    fn texts(&self, name: &str, fields: &[LabelPart], hue: Hue) -> Vec<TextBlock> {
+        let sizes = self.geometry.sizes;
+        let name = Span::new(format!("{name}  "), sizes.heading(), Tone::TextHue(hue));
+        let mut spans: Vec<Span> = Vec::new();
+        for (index, part) in fields.iter().enumerate() {
+            spans.extend((index > 0).then(|| Span::new(" · ", sizes.label(), Tone::Ink1)));
+            spans.extend(part.iter().map(|(text, is_value)| match is_value {
+                true => Span::new(text, sizes.label().weight(FontWeight::Strong), Tone::Ink0),
+                false => Span::new(text, sizes.label(), Tone::Ink1),
+            }));
+        }
+        let one_line = TextBlock::line([name.clone()].into_iter().chain(spans.clone()));
+        let two_lines = TextBlock::line([name]).above(TextBlock::line(spans));
+        match one_line.width() <= 150.0 * sizes.scale {
+            _ if fields.is_empty() => vec![one_line],
+            true => vec![one_line, two_lines],
+            false => vec![two_lines, one_line],
+        }
+    }
+
+    fn name_label(&self, arrow: &Arrow, name: &str) -> Option<Label> {
+        let font = self.geometry.sizes.label().weight(FontWeight::Label);
+        let text = TextBlock::line([Span::new(name, font, Tone::TextHue(arrow.hue))]);
+        let max_cost = if arrow.relevance >= Relevance::Recent { 7.0 } else { 4.6 };
+        let area = self.placer.best(self.places(arrow, (text.width() + 6.0, text.height()), false), max_cost)?;
+        Some(Label { target: HitTarget::Message(arrow.serial), area, text, frame: Frame::None, anchor: middle(arrow) })
+    }
+
+    /// The places on an arrow for a label of this size, each with its cost. A boxed label may also just touch the arrow.
+    fn places(&self, arrow: &Arrow, (width, height): (f32, f32), may_touch: bool) -> impl Iterator<Item = (Rect, f32)> {
+        let (start, end) = (arrow.from, arrow.bend.unwrap_or(arrow.tip));
+        let (first, last) = self.geometry.plot.clip_segment(start, end).unwrap_or((0.0, 1.0));
+        let (from, to) = (start.lerp(end, first), start.lerp(end, last));
+        let shifts: &[(f32, f32)] = match may_touch {
+            true => &[
+                (0.0, 0.0),
+                (0.4, 0.0),
+                (-0.4, 0.0),
+                (0.0, 0.4),
+                (0.0, -0.4),
+                (0.5, 0.5),
+                (-0.5, 0.5),
+                (0.5, -0.5),
+                (-0.5, -0.5),
+                (0.55, 0.0),
+                (-0.55, 0.0),
+                (0.0, 0.6),
+                (0.0, -0.6),
+            ],
+            false => &[(0.0, 0.0), (0.3, 0.0), (-0.3, 0.0)],
+        };
+        let place = move |share: f32, (x, y): (f32, f32)| {
+            let area =
+                self.placer.inside(Rect::centred(from.lerp(to, share) + pt(x * width, y * height), width, height));
+            let (enters, leaves) = area.inflate(7.0).clip_segment(from, to)?;
+            // A label shouldn't hide most of its own arrow.
+            let hidden = area.clip_segment(from, to).map_or(0.0, |(enters, leaves)| (leaves - enters - 0.35).max(0.0));
+            (enters < leaves)
+                .then_some((area, 2.0 * (share - 0.5).abs() + 3.5 * (x.abs() + y.abs()).min(0.8) + 12.0 * hidden))
+        };
+        SHARES.into_iter().flat_map(move |share| shifts.iter().filter_map(move |shift| place(share, *shift)))
+    }
+}

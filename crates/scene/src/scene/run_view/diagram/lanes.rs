@@ -1,0 +1,162 @@
+//! Draws the lanes with each process's condition, the partitions between them, and the stretches that are left out.
+
+use std::rc::Rc;
+
+use super::placer::Placer;
+use crate::model::{ProcessId, RoleStyle};
+use crate::scene::diagram::lanes::worlds_at_changes;
+use crate::scene::diagram::spans::link_state_changes;
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Hatch, Stroke};
+use crate::scene::draw::path::{Rect, pt, zigzag};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::options::{RunOptions, Screen};
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::sim::{ProcessStatus, World};
+
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    geometry: &Geometry,
+    placer: &mut Placer,
+) {
+    let first = geometry.axis.events().first().map_or(input.event, |(event, _)| event.saturating_sub(1));
+    let worlds = worlds_at_changes(input, first, input.event);
+    draw_folds(list, geometry, placer);
+    for &(process, across) in &geometry.lanes {
+        placer.avoid_at_cost(geometry.point(geometry.start(), across), geometry.point(geometry.now, across), 1.0);
+        let until = match input.viewpoint() {
+            // In one process's view, another one's lane ends where it was last heard from.
+            Some(viewpoint) if viewpoint.process != process => {
+                viewpoint.last_heard(process).map_or(0.0, |heard| geometry.position(heard.event) + 20.0)
+            }
+            _ => geometry.now,
+        };
+        let condition = |world: &Rc<World>| {
+            let is_stale = options.open_question().is_none() && input.is_superseded(world, process);
+            world.host(process).map(|host| (host.status(), world.style(process), is_stale || host.percent != 100))
+        };
+        let mut from = geometry.start();
+        for stretch in worlds.chunk_by(|(_, one), (_, next)| condition(one) == condition(next)) {
+            let next = worlds.iter().find(|(event, _)| *event > stretch[stretch.len() - 1].0);
+            let to = next.map_or(geometry.now, |(event, _)| geometry.position(*event)).min(until);
+            if let Some(condition) = condition(&stretch[0].1).filter(|_| from < to) {
+                draw_stretch(list, geometry, (from, to), across, condition);
+            }
+            from = to.max(from);
+        }
+        if until < geometry.now {
+            let fog = geometry.band((until.max(geometry.start()), geometry.now), across, 0.5 * geometry.pitch);
+            list.faded(0.5, |list| list.fill_rect(fog, Fill::DOTS));
+        }
+    }
+    if let Some(across) = geometry.others {
+        let band = geometry.band((geometry.start(), geometry.now), across, 10.0 * geometry.sizes.scale);
+        list.fill_rect(band, Fill::Solid(Tone::Raised));
+    }
+    for pair in geometry.lanes.windows(2).filter(|_| input.viewpoint().is_none()) {
+        draw_partition(list, input, geometry, [pair[0], pair[1]], &worlds, placer);
+    }
+    if let Some(question) =
+        options.question.as_ref().filter(|question| question.is_answered && question.stop < input.event)
+    {
+        let (along, plot) = (geometry.position(question.stop), geometry.plot);
+        let ends = if geometry.is_vertical() { [plot.x, plot.right()] } else { [plot.y, plot.bottom()] };
+        let [from, to] = ends.map(|across| geometry.point(along, across));
+        list.line(from, to, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Of(3.0, 4.0)));
+        write_at_edge(list, geometry, "you answered here", along, placer);
+    }
+}
+
+fn draw_stretch(
+    list: &mut DisplayList,
+    geometry: &Geometry,
+    ends: (f32, f32),
+    across: f32,
+    (status, style, is_dashed): (ProcessStatus, RoleStyle, bool),
+) {
+    let (from, to) = (geometry.point(ends.0, across), geometry.point(ends.1, across));
+    let band = geometry.band(ends, across, 12.0 * geometry.sizes.scale);
+    let stroke = match (status, style) {
+        (ProcessStatus::Crashed, _) => {
+            list.fill_rect(band, Fill::Solid(Tone::Raised));
+            Stroke::new(Tone::Ink2, 1.25).dash(Dash::Dots)
+        }
+        (ProcessStatus::Paused, _) => {
+            list.fill_rect(band, Fill::Hatch(Hatch::Diagonal, Tone::Hue(Hue::Amber)));
+            Stroke::new(Tone::Ink2, 1.5)
+        }
+        (_, RoleStyle::Leader) => Stroke::new(Tone::Hue(Hue::Amber), 3.5),
+        (_, RoleStyle::Holder) => Stroke::new(Tone::Hue(Hue::Magenta), 3.5),
+        _ => Stroke::new(Tone::Ink2, 1.5),
+    };
+    list.line(from, to, if is_dashed && status == ProcessStatus::Up { stroke.dash(Dash::Gaps) } else { stroke });
+}
+
+/// Draws a gray band where events are left out, and says how many.
+fn draw_folds(list: &mut DisplayList, geometry: &Geometry, placer: &mut Placer) {
+    let (plot, half_width) = (geometry.plot, 6.0 * geometry.sizes.scale);
+    let (middle, thickness) =
+        if geometry.is_vertical() { (plot.centre().x, plot.w) } else { (plot.centre().y, plot.h) };
+    for (distance, count) in &geometry.axis.folds {
+        let along = geometry.now - distance;
+        list.fill_rect(
+            geometry.band((along - half_width, along + half_width), middle, thickness),
+            Fill::Solid(Tone::Raised),
+        );
+        write_at_edge(list, geometry, &format!("{count} steps"), along, placer);
+    }
+}
+
+/// Writes a text at the top of the diagram, or on a phone at its left edge, if that place is free.
+fn write_at_edge(list: &mut DisplayList, geometry: &Geometry, text: &str, along: f32, placer: &mut Placer) {
+    let text = TextBlock::line([Span::new(text, geometry.sizes.small(), Tone::Ink1)]);
+    let area = placer.inside(Rect::centred(geometry.point(along, 0.0), text.width(), text.height()));
+    let first_lane = geometry.lanes.first().map_or(0.0, |(_, across)| *across);
+    let is_clear_of_lanes = if geometry.is_vertical() { area.right() } else { area.bottom() } + 4.0 < first_lane;
+    if along >= geometry.start()
+        && is_clear_of_lanes
+        && geometry.screen != Screen::Card
+        && placer.best([(area, 0.0)].into_iter(), f32::MAX).is_some()
+    {
+        placer.block(area);
+        text.draw_centered(list, area.centre());
+    }
+}
+
+/// Draws a zigzag between two lanes for as long as their link is cut.
+fn draw_partition(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    geometry: &Geometry,
+    [(one, one_across), (other, other_across)]: [(ProcessId, f32); 2],
+    worlds: &[(u32, Rc<World>)],
+    placer: &mut Placer,
+) {
+    let (changes, scale) = (link_state_changes(input, (one, other), worlds, input.event), geometry.sizes.scale);
+    let middle = f32::midpoint(one_across, other_across);
+    for (index, (event, (is_cut_forward, is_cut_back))) in changes.iter().enumerate() {
+        let start = if index == 0 { geometry.start() } else { geometry.position(*event).max(geometry.start()) };
+        let end = changes.get(index + 1).map_or(geometry.now, |(next, _)| geometry.position(*next));
+        if !(*is_cut_forward || *is_cut_back) || start >= end {
+            continue;
+        }
+        let (from, to) = (geometry.point(start, middle), geometry.point(end, middle));
+        list.polyline(zigzag(from, to, 2.5 * scale, 6.0 * scale), Stroke::new(Tone::Ink1, 1.25));
+        placer.avoid_at_cost(from, to, 1.5);
+        // A partition that began before the diagram has no event with a caption.
+        let text = TextBlock::line([Span::new("partition", geometry.sizes.small(), Tone::Ink1)]);
+        let area = Rect::centred(from + pt(0.5 * text.width() + 12.0, 0.0), text.width() + 8.0, text.height());
+        let has_room = !geometry.is_vertical()
+            && geometry.screen != Screen::Card
+            && area.right() < end - 40.0
+            && geometry.pitch > 2.5 * area.h;
+        if start <= geometry.start() && has_room && placer.best([(area, 0.0)].into_iter(), f32::MAX).is_some() {
+            list.fill_rect(area, Fill::Solid(Tone::Canvas));
+            text.draw_centered(list, area.centre());
+            placer.block(area);
+        }
+    }
+}

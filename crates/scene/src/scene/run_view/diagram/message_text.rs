@@ -1,0 +1,88 @@
+//! The contents of a message, as its label and its popover show them.
+
+use std::rc::Rc;
+
+use orrery_core::internal::with_process_names;
+
+use crate::model::Value;
+use crate::scene::run_view::outline::{Outline, declared_label};
+use crate::scene::words::generic::message_name;
+use crate::scene::words::telling::payload_in_flight;
+use crate::sim::Effect;
+use crate::trace::Recording;
+
+/// A label cuts a value that is longer than this. The popover shows all of it.
+const MAX_VALUE_CHARS: usize = 28;
+/// A message without a declared label shows this many of its fields.
+const DEFAULT_FIELD_COUNT: usize = 2;
+
+/// One key field on a label: pieces of text, each with whether it is a value.
+pub type LabelPart = Vec<(String, bool)>;
+
+/// The fields of a message as they were at this event, or at the message's end if that came earlier.
+pub fn message_fields(recording: &Recording, serial: u32, event: u32) -> Vec<(&'static str, Value)> {
+    let Some(row) = recording.message(serial).filter(|row| row.sent <= event && row.sent >= recording.first()) else {
+        return Vec::new();
+    };
+    let last_in_flight = if row.forged { event.min(row.ended.saturating_sub(1)).max(row.sent) } else { row.sent };
+    // A message that its link lost at once was never in flight.
+    let payload = payload_in_flight(&recording.world_at(last_in_flight), serial).or_else(|| {
+        recording.replayed(row.sent).step.effects.list.iter().find_map(|entry| match &entry.effect {
+            Effect::Send { to, message, kind, .. } if (*to, *kind) == (row.id.to, row.kind) => Some(message.clone()),
+            _ => None,
+        })
+    });
+    let fields = || payload.map_or(Vec::new(), |payload| recording.algorithm().shown_fields(&*payload));
+    with_process_names(recording.plan().process_names(), fields)
+}
+
+/// A message's name and key fields as plain text, such as "PROMISE (2, C) · accepted none".
+pub fn message_summary(recording: &Recording, serial: u32, event: u32) -> String {
+    let Some(row) = recording.message(serial) else { return String::new() };
+    let fields = message_fields(recording, serial, event);
+    let parts = with_process_names(recording.plan().process_names(), || parts_of(recording, row.kind, &fields));
+    let parts: Vec<String> = parts.into_iter().map(|part| part.into_iter().map(|(text, _)| text).collect()).collect();
+    format!("{} {}", message_name(&**recording.algorithm(), row.kind), parts.join(" · ")).trim_end().to_owned()
+}
+
+/// The key fields of a message, the most important first.
+pub(super) fn key_fields(recording: &Recording, outline: &Outline, serial: u32, event: u32) -> Vec<LabelPart> {
+    let Some(row) = recording.message(serial) else { return Vec::new() };
+    // A forgery changes the content at some point, so it isn't remembered.
+    if row.forged {
+        return parts_of(recording, row.kind, &message_fields(recording, serial, event));
+    }
+    let mut known = outline.fields.borrow_mut();
+    parts_of(
+        recording,
+        row.kind,
+        known.get_or_insert_with(serial, || Rc::new(message_fields(recording, serial, event))),
+    )
+}
+
+fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) -> Vec<LabelPart> {
+    let Some(label) = declared_label(recording, kind) else {
+        let part = |(name, value): &(&str, Value)| vec![(format!("{name} "), false), (value_text(value), true)];
+        return fields.iter().take(DEFAULT_FIELD_COUNT).map(part).collect();
+    };
+    let fill = |template: &str| {
+        let mut pieces = template.split('{');
+        let mut part: LabelPart = vec![(pieces.next()?.to_owned(), false)];
+        for piece in pieces {
+            let (name, after) = piece.split_once('}')?;
+            let (_, value) = fields.iter().find(|(field, _)| *field == name)?;
+            part.extend([(value_text(value), true), (after.to_owned(), false)]);
+        }
+        part.retain(|(text, _)| !text.is_empty());
+        (!part.is_empty()).then_some(part)
+    };
+    label.fields.split(" · ").filter_map(fill).collect()
+}
+
+fn value_text(value: &Value) -> String {
+    let text = if let Value::Truth(truth) = value { truth.to_string() } else { value.to_string() };
+    match text.char_indices().nth(MAX_VALUE_CHARS) {
+        Some((end, _)) => format!("{}…", text[..end].trim_end()),
+        None => text,
+    }
+}

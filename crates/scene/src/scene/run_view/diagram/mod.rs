@@ -1,0 +1,133 @@
+//! The space-time diagram before the now line: lanes, arrows, events, and their labels.
+
+// In reading order. (Empty lines keep rustfmt from sorting them.)
+
+pub mod palette;
+
+pub mod message_text;
+
+mod placer;
+
+mod lanes;
+
+pub mod arrows;
+
+mod events;
+
+mod labels;
+
+mod cuts;
+
+mod choices;
+
+pub mod preview;
+
+use super::geometry::Geometry;
+use super::legend::Symbol;
+use super::options::{RunOptions, Screen};
+use super::outline::Outline;
+use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, ItemGroup};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::words::generic::message_name;
+use crate::scene::words::sentence;
+use arrows::{Arrow, Ending};
+use palette::Palette;
+use placer::Placer;
+
+/// Draws the diagram, and returns the symbols that the legend has to explain.
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    at_rest: &Geometry,
+) -> Vec<Symbol> {
+    let (palette, geometry) = (Palette::of(input), at_rest.scrolled(input, outline, options));
+    let arrows = arrows::lay_out(input, options, &geometry, &palette, input.moment.fract());
+    let marks = events::lay_out(input, options, &geometry, &palette);
+    let mut placer = Placer::new(at_rest);
+    let first_hit = list.hits.len();
+    list.group(ItemGroup::Clip(geometry.plot), |list| {
+        cuts::tint_past(list, input, options, &geometry);
+        lanes::draw(list, input, options, &geometry, &mut placer);
+        arrows.iter().for_each(|arrow| arrow.draw_highlight(list, geometry.sizes.scale));
+        arrows.iter().for_each(|arrow| arrow.draw(list, geometry.sizes.scale));
+        marks.iter().for_each(|mark| mark.draw(list, geometry.sizes.scale));
+    });
+    if options.screen == Screen::Card {
+        return Vec::new();
+    }
+    for arrow in &arrows {
+        let end = if let Ending::InFlight(end) = arrow.ending { end } else { arrow.tip };
+        list.hit(HitShape::Segment(arrow.from, end), HitTarget::Message(arrow.serial), describe(input, arrow));
+    }
+    list.clip_hits(first_hit, &geometry.plot);
+    for mark in &marks {
+        list.hit(
+            HitShape::Circle(mark.at, 10.0),
+            HitTarget::Event(mark.event),
+            sentence::event_label(input, mark.event),
+        );
+    }
+    cuts::draw(list, input, options, &geometry, &mut placer);
+    choices::draw(list, options, (&arrows, &marks), &geometry, &mut placer);
+    // Labels are placed for the picture at rest and then move with it, so that they don't jump during a step.
+    let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0;
+    let resting = is_moving.then(|| {
+        (arrows::lay_out(input, options, at_rest, &palette, 0.0), events::lay_out(input, options, at_rest, &palette))
+    });
+    let (resting_arrows, resting_marks) = resting.as_ref().map_or((&arrows, &marks), |(arrows, marks)| (arrows, marks));
+    let placed =
+        labels::Labeler { input, outline, options, geometry: at_rest, placer }.place(resting_arrows, resting_marks);
+    for label in &placed {
+        label.draw(list, (&arrows, &marks), &geometry);
+    }
+    let uncaptioned =
+        marks.iter().filter(|mark| !placed.iter().any(|label| label.target == HitTarget::Event(mark.event)));
+    symbols(input, &arrows, uncaptioned.filter_map(events::Mark::symbol))
+}
+
+fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {
+    let on_its_way = input.recording.message(arrow.serial).filter(|_| matches!(arrow.ending, Ending::InFlight(_)));
+    match on_its_way {
+        // The usual sentence would say when the message will arrive.
+        Some(row) => format!(
+            "{} from {} to {}, in flight.",
+            sentence::message_title(input.recording, row),
+            row.id.from,
+            row.id.to
+        ),
+        None => sentence::message(input, arrow.serial),
+    }
+}
+
+fn symbols(input: &SceneInput<'_>, arrows: &[Arrow], of_events: impl Iterator<Item = Symbol>) -> Vec<Symbol> {
+    let mut colors: Vec<(_, Vec<String>)> = Vec::new();
+    for arrow in arrows.iter().filter(|arrow| !arrow.is_rejection) {
+        let Some(row) = input.recording.message(arrow.serial) else { continue };
+        let name = message_name(&**input.recording.algorithm(), row.kind).to_owned();
+        match colors.iter_mut().find(|(hue, _)| *hue == arrow.hue) {
+            // The name of a reply is left out if it only repeats that of its request.
+            Some((_, names))
+                if names.len() >= 4
+                    || names.iter().any(|known| name.starts_with(known) && (arrow.is_reply || *known == name)) => {}
+            Some((_, names)) => names.push(name),
+            None => colors.push((arrow.hue, vec![name])),
+        }
+    }
+    let shown = |is_shown: fn(&Arrow) -> bool, symbol: Symbol| arrows.iter().any(is_shown).then_some(symbol);
+    let forms = [
+        shown(|arrow| arrow.is_reply && !arrow.is_rejection, Symbol::Reply),
+        shown(|arrow| arrow.is_rejection, Symbol::Rejection),
+        shown(|arrow| matches!(arrow.ending, Ending::InFlight(_)), Symbol::InFlight),
+        shown(|arrow| arrow.ending == Ending::Lost, Symbol::Lost),
+        shown(|arrow| matches!(arrow.ending, Ending::Blocked(_)), Symbol::Blocked),
+    ];
+    let mut symbols: Vec<Symbol> = colors.into_iter().map(|(hue, names)| Symbol::Messages(hue, names)).collect();
+    for symbol in forms.into_iter().flatten().chain(of_events) {
+        if !symbols.contains(&symbol) {
+            symbols.push(symbol);
+        }
+    }
+    symbols
+}

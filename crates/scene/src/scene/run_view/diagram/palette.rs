@@ -1,0 +1,102 @@
+//! The colors of messages. Kinds get them in order of appearance, and a reply has the color of its request.
+
+use crate::model::{MessageFamily, MessageKind, ReplyVerdict};
+use crate::scene::draw::theme::Hue;
+use crate::scene::input::scene_input::SceneInput;
+use crate::sim::EventKind;
+use crate::trace::{MessageRow, Recording};
+
+/// Magenta is kept for rejections, and red for faults.
+const HUES: [Hue; 4] = [Hue::Blue, Hue::Green, Hue::Amber, Hue::Slate];
+/// The order of appearance is taken from this many messages. Kinds that appear later are colored by their index.
+const MAX_READ: u32 = 2_000;
+/// A reply's request is looked for among this many earlier messages.
+const MAX_REQUEST_AGE: u32 = 64;
+
+#[derive(Clone, Copy)]
+struct KindStyle {
+    /// The kind whose color this one has, which is usually itself.
+    colored_like: usize,
+    is_reply: bool,
+    is_heartbeat: bool,
+    hue: Option<Hue>,
+}
+
+pub struct Palette<'a> {
+    recording: &'a Recording,
+    kinds: Vec<KindStyle>,
+}
+
+impl<'a> Palette<'a> {
+    pub fn of(input: &SceneInput<'a>) -> Palette<'a> {
+        let (recording, algorithm) = (input.recording, input.recording.algorithm());
+        let style = |(index, kind): (usize, &MessageKind<&str>)| {
+            let label = algorithm.view_spec().message(kind.name);
+            let like =
+                label.and_then(|label| algorithm.kinds().iter().position(|other| other.name == label.colored_like));
+            KindStyle {
+                colored_like: like.unwrap_or(index),
+                is_reply: label.map_or(kind.family == MessageFamily::Answer, |label| label.is_reply),
+                is_heartbeat: label.is_some_and(|label| label.is_heartbeat),
+                hue: (kind.layer > 0 && label.is_none()).then_some(Hue::Slate),
+            }
+        };
+        let mut kinds: Vec<KindStyle> = algorithm.kinds().iter().enumerate().map(style).collect();
+        let mut hues = HUES.into_iter().cycle();
+        for row in recording
+            .sent_between(0, input.event)
+            .take(MAX_READ as usize)
+            .filter_map(|serial| recording.message(serial))
+        {
+            let Some(index) = kinds.get(usize::from(row.kind)).map(|style| style.colored_like) else { continue };
+            if kinds[index].hue.is_none() && !kinds[index].is_reply {
+                kinds[index].hue = hues.next();
+            }
+        }
+        Palette { recording, kinds }
+    }
+
+    fn style(&self, row: &MessageRow) -> Option<&KindStyle> {
+        self.kinds.get(usize::from(row.kind))
+    }
+
+    pub fn is_reply(&self, row: &MessageRow) -> bool {
+        self.style(row).is_some_and(|style| style.is_reply)
+    }
+
+    /// Whether the message is a heartbeat or the reply to one.
+    pub fn is_heartbeat(&self, row: &MessageRow) -> bool {
+        let is_heartbeat = |row: &MessageRow| self.style(row).is_some_and(|style| style.is_heartbeat);
+        is_heartbeat(row) || self.is_reply(row) && self.request_of(row).is_some_and(is_heartbeat)
+    }
+
+    pub fn hue(&self, row: &MessageRow) -> Hue {
+        let own = |row: &MessageRow| {
+            let index = self.style(row)?.colored_like;
+            let style = &self.kinds[index];
+            style.hue.or((!style.is_reply).then_some(HUES[index % HUES.len()]))
+        };
+        match row.sign {
+            Some(ReplyVerdict::No) => Hue::Magenta,
+            _ => own(row).or_else(|| own(self.request_of(row)?)).unwrap_or(Hue::Slate),
+        }
+    }
+
+    /// The message that a reply answers: the one just handled, or else the latest one in the other direction.
+    fn request_of(&self, reply: &MessageRow) -> Option<&'a MessageRow> {
+        let sending = self.recording.row(reply.sent)?;
+        let handled = (sending.kind == EventKind::Deliver).then_some(sending.message);
+        let earlier = (sending.first_sent.saturating_sub(MAX_REQUEST_AGE)..sending.first_sent).rev();
+        let requests = || {
+            handled
+                .into_iter()
+                .chain(earlier.clone())
+                .filter_map(|serial| self.recording.message(serial))
+                .filter(|row| !self.is_reply(row))
+        };
+        let is_direct = |request: &&MessageRow| {
+            request.id.from == reply.id.to && request.id.to == reply.id.from && request.ended <= reply.sent
+        };
+        requests().find(is_direct).or_else(|| requests().find(|request| request.ended == reply.sent))
+    }
+}

@@ -1,0 +1,192 @@
+//! Draws the now line, the process at the end of each lane, and each lane's name and role.
+
+use super::geometry::Geometry;
+use super::options::RunOptions;
+use super::picture::process_grid::role_counts;
+use super::rich_text::{Span, TextBlock};
+use super::sizes::Sizes;
+use super::table::model::{StateTable, TableRow};
+use crate::model::{ProcessId, RoleStyle};
+use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::text::{Font, FontWeight, fit_name};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::{SceneInput, Selection};
+use crate::scene::words::sentence;
+use crate::sim::ProcessStatus;
+
+/// The opacity of a process of which nothing is known.
+const UNKNOWN_OPACITY: f32 = 0.45;
+
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    geometry: &Geometry,
+    table: &StateTable,
+) {
+    draw_now_line(list, input, geometry);
+    let about =
+        options.open_question().filter(|question| question.stop <= input.event).and_then(|question| question.about);
+    for (row, &(process, across)) in table.rows.iter().zip(&geometry.lanes) {
+        let (at, radius) = (geometry.point(geometry.now, across), geometry.disc_radius());
+        // Which of two leaders is stale is often the very question.
+        let is_stale = options.open_question().is_none() && input.is_superseded(&input.world, process);
+        let description = format!("process {process}{}{}", if row.role.is_empty() { "" } else { ", " }, row.role);
+        let lane = geometry.band((0.0, geometry.now), across, geometry.pitch.min(44.0));
+        list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), description.clone());
+        draw_name_and_role(list, input, geometry, row, (across, is_stale));
+        if !geometry.is_vertical() {
+            let name = geometry.band((0.0, geometry.start() - 8.0), across, geometry.pitch.min(44.0));
+            list.hit(HitShape::Rect(name), HitTarget::Process(process.0), description);
+        }
+        let is_known = input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process);
+        list.faded(if is_known { 1.0 } else { UNKNOWN_OPACITY }, |list| {
+            draw_process(list, input, process, (at, radius), about == Some(process), geometry.sizes);
+            if input.world.style(process) == RoleStyle::Leader && !row.is_down {
+                let crown = if is_stale { GlyphKind::CrownHollow } else { GlyphKind::Crown };
+                list.glyph(Glyph::new(crown, at - pt(0.0, 1.08 * radius), Tone::Hue(Hue::Amber)).size(radius));
+            }
+        });
+        let target = HitTarget::Process(process.0);
+        list.hit(HitShape::Circle(at, radius.max(12.0)), target, sentence::hit(input, target));
+    }
+    if let Some(across) = geometry.others {
+        draw_others(list, input, geometry, across);
+    }
+}
+
+fn draw_now_line(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry) {
+    let (sizes, past) = (geometry.sizes, geometry.past());
+    list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), Stroke::new(Tone::Ink0, 2.0));
+    if !geometry.is_vertical() {
+        let flag = Rect::centred(pt(geometry.now, 12.0 * sizes.scale), 3.4 * sizes.label().size, 22.0 * sizes.scale);
+        list.rect(flag, 4.0, Some(Fill::Solid(Tone::Ink0)), None);
+        TextBlock::line([Span::new("now", sizes.heading(), Tone::Canvas)]).draw_centered(list, flag.centre());
+        list.hit(HitShape::Rect(flag), HitTarget::Playhead, "now");
+    }
+    // A red line joins the two processes that contradict each other in a violation.
+    let violation = input.world.violations().iter().find(|violation| violation.event == input.event);
+    let conflict =
+        violation.and_then(|violation| input.world.evidence(violation.property, input.acting_process()).conflict);
+    if let Some((one, other)) = conflict.filter(|_| input.viewpoint().is_none())
+        && let (Some(one), Some(other)) = (geometry.lane(one), geometry.lane(other))
+    {
+        let stroke = Stroke::new(Tone::Hue(Hue::Red), 5.0);
+        list.line(geometry.point(geometry.now, one), geometry.point(geometry.now, other), stroke);
+    }
+}
+
+fn draw_name_and_role(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    geometry: &Geometry,
+    row: &TableRow,
+    (across, is_stale): (f32, bool),
+) {
+    let sizes = geometry.sizes;
+    let tone = match input.world.style(row.process) {
+        _ if row.is_down => Tone::TextHue(Hue::Red),
+        RoleStyle::Leader => Tone::TextHue(Hue::Amber),
+        _ => Tone::Ink0,
+    };
+    let note = if is_stale && !row.role.contains("stale") { "stale" } else { &row.role_note };
+    let (role, name) = (geometry.role_text(&row.role, note, tone), row.process.to_string());
+    match (geometry.is_vertical(), geometry.name_width) {
+        (true, _) if name.chars().count() > 3 => {
+            let (font, name) =
+                fit_name(input.measure, &name, sizes.small().weight(FontWeight::Id), geometry.pitch - 4.0);
+            let block = TextBlock::line([Span::new(name, font, Tone::Ink0)]).above(role).cut_to((geometry.pitch, 31.0));
+            block.draw(list, pt(across, geometry.now + geometry.disc_radius() + 2.0), Anchor::Middle);
+        }
+        (true, _) => role.draw(list, pt(across, geometry.now + geometry.disc_radius() + 2.0), Anchor::Middle),
+        (false, Some(name_width)) => {
+            TextBlock::line([Span::new(name, sizes.name(), Tone::Ink0)]).draw_after(list, pt(sizes.margin, across));
+            role.draw_after(list, pt(sizes.margin + name_width + 10.0, across));
+        }
+        (false, None) => {
+            let font = sizes.body().weight(FontWeight::Id);
+            let (font, name) = fit_name(input.measure, &name, font, geometry.start() - sizes.margin - 6.0);
+            let name = TextBlock::line([Span::new(name, font, Tone::Ink0)]);
+            let has_room = name.height() + role.height() <= geometry.pitch;
+            if has_room { name.above(role) } else { name }.draw_after(list, pt(sizes.margin, across));
+        }
+    }
+}
+
+/// Sums up the processes that have no lane, as in "41 more: 30 susceptible, 11 infective".
+fn draw_others(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry, across: f32) {
+    let sizes = geometry.sizes;
+    let others: Vec<ProcessId> =
+        input.lanes().into_iter().filter(|process| geometry.lane(*process).is_none()).collect();
+    let count = TextBlock::line([Span::new(format!("{} more", others.len()), sizes.heading(), Tone::Ink0)]);
+    let at = geometry.point(geometry.now, across);
+    for offset in [4.0, 0.0] {
+        let edge = Stroke::new(Tone::Ink1, 1.5);
+        list.circle(
+            at + pt(offset, -offset),
+            0.6 * geometry.disc_radius(),
+            Some(Fill::Solid(Tone::Canvas)),
+            Some(edge),
+        );
+    }
+    if geometry.is_vertical() {
+        return count.draw(list, at + pt(0.0, geometry.disc_radius() + 2.0), Anchor::Middle);
+    }
+    count.draw_after(list, pt(sizes.margin, across));
+    let counts = role_counts(input, &others).into_iter().map(|(role, count)| format!("{count} {}", role.name));
+    let text = if input.viewpoint().is_some() { String::new() } else { counts.collect::<Vec<_>>().join(", ") };
+    let left = at + pt(geometry.disc_radius() + 16.0 * sizes.scale, 0.0);
+    let room = (geometry.table.right() - left.x - 6.0, geometry.pitch - 4.0);
+    let block = TextBlock::wrapped(&[Span::new(text, sizes.label(), Tone::Ink1)], room.0).cut_to(room);
+    // The grid has the same counts, so they can be left out.
+    if !block.is_cut {
+        block.draw_after(list, left);
+    }
+}
+
+/// Draws a process as a disc with its name and the symbol of its fault.
+pub fn draw_process(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    process: ProcessId,
+    (at, radius): (Point, f32),
+    is_highlighted: bool,
+    sizes: &Sizes,
+) {
+    let Some(host) = input.world.host(process) else { return };
+    if input.selection == Selection::Process(process) || input.hover == Some(HitTarget::Process(process.0)) {
+        list.circle(at, 1.3 * radius, None, Some(Stroke::new(Tone::Focus, 2.5)));
+    }
+    let is_down = host.status() == ProcessStatus::Crashed;
+    let (fill, edge) = match input.world.style(process) {
+        _ if is_down => (Tone::Raised, Stroke::new(Tone::Ink2, 1.75).dash(Dash::Of(3.0, 3.0))),
+        RoleStyle::Leader => (Tone::Tint(Hue::Amber), Stroke::new(Tone::Hue(Hue::Amber), 2.5)),
+        RoleStyle::Holder => (Tone::Tint(Hue::Magenta), Stroke::new(Tone::Hue(Hue::Magenta), 2.5)),
+        _ => (Tone::Canvas, Stroke::new(Tone::Ink0, 1.75)),
+    };
+    list.circle(at, radius, Some(Fill::Solid(if is_highlighted { Tone::Selection } else { fill })), Some(edge));
+    // A long name is written out at the start of its lane, so its disc gets the first and the last letter.
+    let name: Vec<char> = process.to_string().chars().collect();
+    let name: String =
+        if name.len() > 3 { [name[0], name[name.len() - 1]].iter().collect() } else { name.iter().collect() };
+    let font = Font::new((0.9 * radius).max(sizes.small().size)).weight(FontWeight::Id);
+    let (font, name) = fit_name(input.measure, &name, font, 1.75 * radius);
+    if radius >= 0.5 * font.size {
+        let tone = if is_down { Tone::Ink1 } else { Tone::Ink0 };
+        list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, tone).middle());
+    }
+    let symbol = match host.status() {
+        ProcessStatus::Crashed => Some((GlyphKind::Crash, Hue::Red)),
+        ProcessStatus::Paused => Some((GlyphKind::Pause, Hue::Amber)),
+        ProcessStatus::Up => {
+            (input.viewpoint().is_none() && host.is_byzantine()).then_some((GlyphKind::Bolt, Hue::Red))
+        }
+    };
+    if let Some((kind, hue)) = symbol {
+        let center = at + pt(0.8, -0.8) * radius;
+        list.circle(center, 0.4 * radius, Some(Fill::Solid(Tone::Panel)), None);
+        list.glyph(Glyph::new(kind, center, Tone::Hue(hue)).size(0.65 * radius));
+    }
+}

@@ -1,0 +1,114 @@
+//! Finds the key steps of a run, at which playback stops: once at each phase, and never twice for the same news.
+
+use orrery_core::internal::with_process_names;
+
+use super::outline::{Outline, StepNote};
+use crate::model::{IndicationKind, Set};
+use crate::scene::words::sentence::capital;
+use crate::sim::{EventKind, EventRow, flags};
+use crate::trace::Recording;
+
+/// More stops than this would be tiresome, and wouldn't fit on the timeline.
+const MAX_KEY_STEPS: usize = 12;
+
+/// A stop on the timeline.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyStep {
+    pub event: u32,
+    pub label: String,
+}
+
+/// Why a step is a key step. If there are too many, the first of these reasons are given up first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Importance {
+    RoleChange,
+    NewPhase,
+    Request,
+    News,
+    Fault,
+    Violation,
+}
+
+/// The key steps after `start` and up to `end`, in order. The outline must cover these events.
+pub fn key_steps(recording: &Recording, outline: &Outline, (start, end): (u32, u32)) -> Vec<KeyStep> {
+    let mut found: Vec<(Importance, KeyStep)> = Vec::new();
+    let mut told: Set<String> = Set::new();
+    let is_narrated = !recording.algorithm().view_spec().messages.is_empty();
+    with_process_names(recording.plan().process_names(), || {
+        for (event, row) in recording.rows(start + 1, end) {
+            let Some(step) = outline.step(event) else { break };
+            let disturbance = disturbance(row, step);
+            if disturbance.is_some() {
+                told.clear();
+            }
+            let is_new_phase = !step.is_routine
+                && outline.step(event - 1).is_none_or(|earlier| earlier.phases != step.phases)
+                && told.insert(format!("{}: {}", step.phases.scope, step.phases.current));
+            let phase = is_new_phase.then(|| (Importance::NewPhase, phase_label(step)));
+            let news =
+                if step.key.is_empty() && !is_narrated { unnarrated_news(row, step) } else { declared_news(row, step) };
+            let news = news.filter(|(_, label)| told.insert(label.clone()));
+            let best = [phase, disturbance, news].into_iter().flatten().max_by_key(|(importance, _)| *importance);
+            let Some((importance, label)) = best else { continue };
+            // Several faults or requests at one instant are a single piece of news.
+            let is_same_instant = |earlier: &mut (Importance, KeyStep)| {
+                let is_adjacent =
+                    earlier.1.event + 1 == event && recording.row(event - 1).is_some_and(|last| last.at == row.at);
+                is_adjacent && earlier.0 == importance && matches!(importance, Importance::Fault | Importance::Request)
+            };
+            found.pop_if(is_same_instant);
+            found.push((importance, KeyStep { event, label }));
+        }
+    });
+    // Of equally important steps, the first ones show the mechanism and the last one shows the outcome.
+    let last = found.last().map(|(_, step)| step.event);
+    found.sort_by_key(|(importance, step)| (Some(step.event) != last, std::cmp::Reverse(*importance), step.event));
+    let mut steps: Vec<KeyStep> = found.into_iter().take(MAX_KEY_STEPS).map(|(_, step)| step).collect();
+    steps.sort_by_key(|step| step.event);
+    steps
+}
+
+/// A fault or a request.
+fn disturbance(row: &EventRow, step: &StepNote) -> Option<(Importance, String)> {
+    let caption = &step.caption;
+    Some(match row.kind {
+        EventKind::CrashArmed => return None,
+        EventKind::Request if step.is_routine => return None,
+        EventKind::Request if !row.has(flags::CRASHED) => (
+            Importance::Request,
+            if step.is_timestamp { format!("{} at {caption}", row.process) } else { capital(caption) },
+        ),
+        EventKind::Crash | EventKind::Recover | EventKind::Pause | EventKind::Resume | EventKind::Slow => {
+            (Importance::Fault, format!("{} {caption}", row.process))
+        }
+        _ if row.has(flags::CRASHED) => (Importance::Fault, format!("{} crashes", row.process)),
+        kind if kind.is_injected_fault() => (Importance::Fault, capital(caption)),
+        _ => return None,
+    })
+}
+
+fn declared_news(row: &EventRow, step: &StepNote) -> Option<(Importance, String)> {
+    let importance = if row.has(flags::VIOLATION) { Importance::Violation } else { Importance::News };
+    (!step.key.is_empty()).then(|| (importance, step.key.clone()))
+}
+
+/// For a program or a log, which marks no key steps: decisions and changes of role.
+fn unnarrated_news(row: &EventRow, step: &StepNote) -> Option<(Importance, String)> {
+    let process = row.at_process()?;
+    Some(match row.mark {
+        _ if row.has(flags::VIOLATION) => (Importance::Violation, "Violation".to_owned()),
+        Some(IndicationKind::Decide | IndicationKind::Learn) => (Importance::News, "Decision".to_owned()),
+        Some(IndicationKind::Deliver) => (Importance::RoleChange, "Delivery".to_owned()),
+        Some(mark) if mark != IndicationKind::Note => (Importance::News, format!("{process} {}", step.caption)),
+        _ if row.has(flags::ROLE) => (Importance::RoleChange, format!("{process} changes role")),
+        _ => return None,
+    })
+}
+
+/// The phase without its number, or the scope if there are no phases.
+fn phase_label(step: &StepNote) -> String {
+    match step.phases.current {
+        "" => step.phases.scope.to_string(),
+        phase => phase.split_once(": ").map_or(phase, |(_, name)| name).to_owned(),
+    }
+}

@@ -1,0 +1,162 @@
+//! Draws the legend, which explains only what is on screen.
+
+use super::diagram::arrows::{Arrow, Ending};
+use super::geometry::Geometry;
+use super::rich_text::{Span, TextBlock};
+use super::sizes::Sizes;
+use super::table::beside::draw_disk;
+use super::table::model::StateTable;
+use super::table::plan::TablePlan;
+use super::table::strips::{ItemForm, is_committed, tint_of};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::text::FontWeight;
+use crate::scene::draw::theme::{Hue, Tone};
+
+/// Something on screen that the legend explains.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Symbol {
+    /// Arrows of one color, with the names of their messages.
+    Messages(Hue, Vec<String>),
+    Reply,
+    Rejection,
+    InFlight,
+    Lost,
+    Blocked,
+    /// An event's symbol, with its meaning.
+    Event(GlyphKind, Tone, &'static str),
+    ThisStep,
+    Compared,
+    Committed,
+    /// The number in a crowded log's box, with the note that it stands for.
+    Tint(u32, String),
+    Awaited,
+    OnDisk,
+}
+
+impl Symbol {
+    fn words(&self) -> String {
+        match self {
+            Symbol::Messages(_, names) => return names.join(", "),
+            Symbol::Tint(_, note) => return format!("entry from {note}"),
+            Symbol::Event(_, _, meaning) => meaning,
+            Symbol::Reply => "reply",
+            Symbol::Rejection => "rejection",
+            Symbol::InFlight => "in flight",
+            Symbol::Lost => "lost",
+            Symbol::Blocked => "blocked",
+            Symbol::ThisStep => "this step",
+            Symbol::Compared => "being compared",
+            Symbol::Committed => "known to be committed",
+            Symbol::Awaited => "reply in flight",
+            Symbol::OnDisk => "on disk",
+        }
+        .to_owned()
+    }
+
+    /// Draws a sample to the right of a point, and returns its width.
+    fn draw_sample(&self, list: &mut DisplayList, left: Point, sizes: &Sizes) -> f32 {
+        let (scale, length) = (sizes.scale, 24.0 * sizes.scale);
+        let arrow = Arrow::sample(left, left + pt(length, 0.0));
+        let (center, area) =
+            (left + pt(9.0 * scale, 0.0), Rect::centred(left + pt(9.0 * scale, 0.0), 16.0 * scale, 14.0 * scale));
+        let sample = match self {
+            Symbol::Messages(hue, _) => Some(Arrow { hue: *hue, ..arrow }),
+            Symbol::Reply => Some(Arrow { is_reply: true, ..arrow }),
+            Symbol::Rejection => Some(Arrow { hue: Hue::Magenta, is_reply: true, is_rejection: true, ..arrow }),
+            Symbol::InFlight => {
+                Some(Arrow { tip: left + pt(0.55 * length, 0.0), ending: Ending::InFlight(arrow.tip), ..arrow })
+            }
+            Symbol::Lost => Some(Arrow { tip: left + pt(0.75 * length, 0.0), ending: Ending::Lost, ..arrow }),
+            Symbol::Blocked => Some(Arrow { ending: Ending::Blocked(pt(0.0, 1.0)), ..arrow }),
+            _ => None,
+        };
+        match self {
+            Symbol::Event(kind, tone, _) => {
+                list.glyph(Glyph::new(*kind, center, *tone).size(16.0 * scale).on(Tone::Panel))
+            }
+            Symbol::ThisStep => list.rect(area, 3.0, Some(Fill::Solid(Tone::Selection)), None),
+            Symbol::Compared => list.rect(area, 3.0, None, Some(Stroke::new(Tone::Ink0, 2.0))),
+            Symbol::Committed => list.fill_rect(Rect::centred(center, area.w, 3.0), Fill::Solid(Tone::Ink0)),
+            Symbol::Tint(number, _) => {
+                let fill = tint_of(*number).map(|hue| Fill::Solid(Tone::Tint(hue)));
+                list.rect(area.inflate(2.0 * scale), 3.0, fill, Some(Stroke::new(Tone::Hairline, 1.0)));
+                let font = sizes.small().weight(FontWeight::Strong);
+                TextBlock::line([Span::new(number.to_string(), font, Tone::Ink0)]).draw_centered(list, center);
+            }
+            Symbol::Awaited => {
+                list.circle(center, 7.0, None, Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Of(2.5, 2.0))))
+            }
+            Symbol::OnDisk => draw_disk(list, center, scale),
+            _ => {}
+        }
+        sample.map_or(18.0 * scale, |arrow| {
+            arrow.draw(list, scale);
+            length
+        })
+    }
+}
+
+/// The symbols that the table shows.
+fn table_symbols(table: &StateTable, plan: &TablePlan, geometry: &Geometry) -> Vec<Symbol> {
+    let cells = || table.rows.iter().flat_map(|row| row.cells.iter().chain(row.pairs.iter().map(|(_, cell)| cell)));
+    let crowded =
+        plan.columns.iter().enumerate().filter(|(_, planned)| matches!(planned.strip, Some((ItemForm::Compact, ..))));
+    let mut items =
+        crowded.flat_map(|(index, _)| table.rows.iter().flat_map(move |row| row.cells[index].content.items()));
+    let has_discs = !geometry.is_vertical() && !geometry.sizes.is_projector();
+    let symbols = [
+        cells().any(|cell| cell.was.is_some()).then_some(Symbol::ThisStep),
+        cells().any(|cell| !cell.compared.is_empty()).then_some(Symbol::Compared),
+        cells().any(|cell| is_committed(&cell.content, 1)).then_some(Symbol::Committed),
+        items
+            .find(|item| item.tint > 0 && !item.note.is_empty())
+            .map(|item| Symbol::Tint(item.tint, item.note.clone())),
+        (has_discs && cells().any(|cell| !cell.awaited.is_empty())).then_some(Symbol::Awaited),
+        table.columns.iter().any(|column| column.column.is_on_disk).then_some(Symbol::OnDisk),
+    ];
+    symbols.into_iter().flatten().collect()
+}
+
+/// Draws as many entries as fit, followed by "More" if some don't. Returns all of them in words.
+pub fn draw(
+    list: &mut DisplayList,
+    mut symbols: Vec<Symbol>,
+    (table, plan): (&StateTable, &TablePlan),
+    geometry: &Geometry,
+) -> Vec<String> {
+    symbols.extend(table_symbols(table, plan, geometry));
+    let sizes = geometry.sizes;
+    let area = Rect::new(0.0, geometry.height - sizes.legend, geometry.width, sizes.legend);
+    list.fill_rect(area, Fill::Solid(Tone::Panel));
+    list.line(pt(0.0, area.y), pt(area.right(), area.y), Stroke::new(Tone::Hairline, 1.0));
+    let line_count: u8 = if geometry.is_vertical() { 2 } else { 1 };
+    let line_height = (area.h - 4.0) / f32::from(line_count);
+    let more = TextBlock::line([Span::new("More", sizes.small().weight(FontWeight::Strong), Tone::TextHue(Hue::Blue))]);
+    let (gap, end) = (14.0 * sizes.scale, area.right() - sizes.margin);
+    let (mut x, mut line, mut left_out) = (sizes.margin, 0, Vec::new());
+    for symbol in &symbols {
+        let mut entry = DisplayList::new(0.0, 0.0);
+        let sample_width = symbol.draw_sample(&mut entry, pt(0.0, 0.0), sizes) + 6.0;
+        let words = TextBlock::line([Span::new(symbol.words(), sizes.small(), Tone::Ink1)]);
+        words.draw_after(&mut entry, pt(sample_width, 0.0));
+        let width = sample_width + words.width();
+        if x + width > end && line + 1 < line_count && x > sizes.margin {
+            (x, line) = (sizes.margin, line + 1);
+        }
+        if x + width + if line + 1 == line_count { more.width() + gap } else { 0.0 } > end {
+            left_out.push(symbol.words());
+            continue;
+        }
+        list.place(entry, pt(x, area.y + 2.0 + (f32::from(line) + 0.5) * line_height));
+        x += width + gap;
+    }
+    if !left_out.is_empty() {
+        let left = pt(end - more.width(), area.bottom() - 2.0 - 0.5 * line_height);
+        more.draw_after(list, left);
+        let button = Rect::new(left.x - 8.0, left.y - 0.5 * line_height, more.width() + 16.0, line_height);
+        list.hit(HitShape::Rect(button), HitTarget::Tray(0), format!("Also on screen: {}.", left_out.join("; ")));
+    }
+    symbols.iter().map(Symbol::words).collect()
+}

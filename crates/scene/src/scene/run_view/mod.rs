@@ -1,0 +1,126 @@
+//! The run view, which shows an algorithm's roles, messages, state, and phases in one picture.
+//!
+//! The diagram before the now line is what has happened, and the table after it is what each process holds now. On a
+//! phone, time runs down instead of to the right. Nothing in the picture depends on later events, except that the
+//! table is sized for everything that its [`Outline`] covers.
+
+// In reading order. (Empty lines keep rustfmt from sorting them.)
+
+pub mod options;
+
+mod sizes;
+
+mod rich_text;
+
+mod rows;
+
+pub mod outline;
+
+pub mod key_steps;
+
+pub mod table;
+
+mod time_axis;
+
+pub mod geometry;
+
+pub mod diagram;
+
+mod discs;
+
+mod picture;
+
+mod phases;
+
+mod legend;
+
+pub mod heading;
+
+pub mod moments;
+
+use orrery_core::internal::with_process_names;
+
+use crate::scene::draw::display_list::{DisplayList, Fill, Stroke, Text};
+use crate::scene::draw::path::{Rect, pt};
+use crate::scene::draw::text::{Font, FontTable, FontWeight};
+use crate::scene::draw::theme::Tone;
+use crate::scene::input::scene_input::SceneInput;
+use crate::sim::StateColumn;
+use crate::trace::Recording;
+use geometry::Geometry;
+use options::{RunOptions, Screen};
+use outline::Outline;
+use table::beside::TableFrame;
+use table::model::{StateTable, table_of};
+
+/// A drawn run view, with what the page needs in order to put controls on it and to describe it.
+pub struct RunPicture {
+    pub list: DisplayList,
+    pub geometry: Geometry,
+    /// The rows and columns that were drawn.
+    pub table: StateTable,
+    /// Every entry of the legend in words, including those that didn't fit.
+    pub legend: Vec<String>,
+    /// Whether the run has a ring, a tree, or a grid of all processes.
+    pub has_shape: bool,
+    /// On a phone, the width that the lanes need. The page scrolls sideways if the window is narrower.
+    pub min_width: f32,
+    /// Whether some of the table's text didn't fit.
+    pub is_cut: bool,
+}
+
+/// Draws the run up to the current step at this width and height. The outline must cover that step.
+pub fn run_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
+    with_process_names(input.recording.plan().process_names(), || draw(input, outline, options, size))
+}
+
+fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width, height): (f32, f32)) -> RunPicture {
+    let overview = picture::Overview::of(input).filter(|_| options.screen != Screen::Card);
+    let (geometry, plan) = Geometry::new(input, outline, options, overview.is_some(), (width, height));
+    let mut list = DisplayList::new(width, height);
+    list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
+    list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
+    let (has_shape, min_width) = (overview.is_some(), geometry.min_width());
+    if options.screen == Screen::Card {
+        diagram::draw(&mut list, input, outline, options, &geometry);
+        let (table, legend) = (StateTable::default(), Vec::new());
+        return RunPicture { list, geometry, table, legend, has_shape, min_width, is_cut: false };
+    }
+    let processes: Vec<_> = geometry.lanes.iter().map(|(process, _)| *process).collect();
+    let columns: Vec<StateColumn> = plan.columns.iter().map(|planned| planned.column).collect();
+    let table = table_of(input, outline, &processes, &columns);
+    let is_cut = if geometry.is_vertical() {
+        table::below::draw(&mut list, &table, &plan, &geometry)
+    } else {
+        let rows: Vec<f32> = geometry.lanes.iter().map(|(_, across)| *across).collect();
+        let left = geometry.table.x + geometry.disc_radius() + 10.0 * geometry.sizes.scale;
+        let frame =
+            TableFrame { area: geometry.table, left, rows: &rows, pitch: geometry.pitch, sizes: geometry.sizes };
+        table::beside::draw(&mut list, &table, &plan, &frame)
+    };
+    let is_swapped = geometry.is_vertical() && geometry.shape.is_some();
+    let symbols = if is_swapped { Vec::new() } else { diagram::draw(&mut list, input, outline, options, &geometry) };
+    discs::draw(&mut list, input, options, &geometry, &table);
+    if let (Some(overview), Some(area)) = (&overview, geometry.shape) {
+        overview.draw(&mut list, input, &geometry, area);
+    }
+    if let Some(fault) = &options.preview {
+        diagram::preview::draw(&mut list, input, &geometry, fault);
+    }
+    phases::draw(&mut list, &outline.phases(input.event), &geometry);
+    let legend = legend::draw(&mut list, symbols, (&table, &plan), &geometry);
+    list.line(pt(0.0, 0.5), pt(width, 0.5), Stroke::new(Tone::Hairline, 1.0));
+    RunPicture { list, geometry, table, legend, has_shape, min_width, is_cut }
+}
+
+/// The run up to the event of its question, followed by a question mark. It has no labels or hit areas, so that a page
+/// can hold a hundred.
+pub fn thumbnail(recording: &Recording, event: u32, width: f32, height: f32) -> DisplayList {
+    let input = SceneInput::at(recording, event, &FontTable);
+    let options = RunOptions { screen: Screen::Card, ..RunOptions::default() };
+    let mut list = run_view(&input, &Outline::default(), &options, (width, height)).list;
+    list.hits.clear();
+    let font = Font::new(0.36 * height).weight(FontWeight::Strong);
+    list.text(Text::new("?", pt(0.875 * width, height / 2.0 + font.baseline_offset()), font, Tone::Ink2).middle());
+    list
+}

@@ -1,0 +1,90 @@
+//! The options of the run view: everything that it shows besides the run itself.
+
+use crate::faults::Fault;
+use crate::model::{Map, ProcessId, Set};
+use crate::scene::draw::display_list::HitTarget;
+
+/// Kind of screen.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Screen {
+    #[default]
+    Laptop,
+    /// Narrow and tall: time runs down.
+    Phone,
+    /// A projector, read from the last row of a lecture room: no text is smaller than 22 px.
+    Room,
+    /// A thumbnail on a card of the Explore page, without text.
+    Card,
+}
+
+/// What the picture shows besides the run. The default shows the run up to the current step.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct RunOptions {
+    pub screen: Screen,
+    /// Captions that replace the algorithm's, by event. An empty one removes the caption.
+    pub notes: Map<u32, String>,
+    pub question: Option<QuestionMarks>,
+    /// Events that are highlighted besides the current one. They stay in view.
+    pub highlighted: Set<u32>,
+    /// Events that stay in view, even if others have to be left out to make room.
+    pub kept_in_view: Set<u32>,
+    /// Processes that keep their lane in a run with too many processes to show them all.
+    pub pinned_lanes: Vec<ProcessId>,
+    pub cuts: Vec<Cut>,
+    /// A fault that the user is about to inject. The picture marks what it would hit.
+    pub preview: Option<Fault>,
+    /// How much of the scroll that follows a step is still to come, from 1 down to 0.
+    pub scroll_lag: f32,
+    /// On a phone, whether the ring, tree, or grid takes the place of the diagram.
+    pub shows_shape: bool,
+    /// For a figure, the first event. The diagram then shows everything from there on, and nothing earlier.
+    pub first_event: Option<u32>,
+    /// Messages that a figure leaves out, by serial.
+    pub hidden_messages: Set<u32>,
+}
+
+/// What a question adds to the picture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct QuestionMarks {
+    /// The event at which the question is asked. It stays in view when the run goes on.
+    pub stop: u32,
+    pub is_answered: bool,
+    /// The process that the question is about.
+    pub about: Option<ProcessId>,
+    /// The question and its answers. A column that they mention is the last to be dropped.
+    pub text: String,
+    /// Events and messages that stand for answers, each with the number of its answer.
+    pub choices: Vec<(HitTarget, u16)>,
+    pub chosen: Option<HitTarget>,
+}
+
+impl RunOptions {
+    pub(super) fn open_question(&self) -> Option<&QuestionMarks> {
+        self.question.as_ref().filter(|question| !question.is_answered)
+    }
+
+    pub(super) fn choices(&self) -> &[(HitTarget, u16)] {
+        self.question.as_ref().map_or(&[], |question| &question.choices)
+    }
+}
+
+/// A cut through all lanes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cut {
+    /// For each process, its last event before the cut; 0 where there is none.
+    pub last: Vec<u32>,
+    /// Text at the upper end.
+    pub label: String,
+    pub kind: CutKind,
+    /// Can it be moved?
+    pub handles: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CutKind {
+    Consistent,
+    /// Inconsistent: it has messages that were received and not sent, which are red.
+    Inconsistent,
+    /// Not judged yet.
+    Open,
+}

@@ -1,0 +1,91 @@
+//! Reads a process's role and cells from a world, whatever the algorithm has declared.
+
+use crate::model::{ProcessId, Time, Variable};
+use crate::scene::words::short::short_duration;
+use crate::sim::{
+    CellItem, ColumnStyle, DynValue, HandlerEffects, HandlerEnv, Host, LocalEnv, StateCell, StateColumn, StateRow,
+    World,
+};
+
+/// The name of the column for an algorithm that describes a process in one piece.
+const SUMMARY_COLUMN: &str = "State";
+
+/// What one process shows: the row that its algorithm declares, and its variables for the other columns.
+pub struct Reading {
+    pub row: StateRow,
+    pub variables: Vec<Variable>,
+}
+
+impl Reading {
+    /// The state of a process that is up, with its clock read at `true_time`.
+    pub fn of(world: &World, process: ProcessId, true_time: Time) -> Option<Reading> {
+        let host = world.host(process)?;
+        Some(Reading::of_state(world, process, &**host.state.as_ref()?, host.clock(true_time)))
+    }
+
+    /// The state that a crashed process would have if it recovered now.
+    pub fn after_recovery(world: &World, process: ProcessId) -> Option<Reading> {
+        let (host, plan) = (world.host(process)?, world.plan());
+        let now = host.clock(world.true_time());
+        let has_legacy_rules = plan.rules_version() <= 2;
+        let env = HandlerEnv { me: process, count: plan.processes, now, seed: plan.seed, has_legacy_rules };
+        let state = world.algorithm().recover(host.stable.as_deref(), &env, &mut HandlerEffects::default());
+        Some(Reading::of_state(world, process, &*state, now))
+    }
+
+    fn of_state(world: &World, process: ProcessId, state: &dyn DynValue, clock: Time) -> Reading {
+        let algorithm = world.algorithm();
+        let env = LocalEnv { me: process, process_count: world.plan().processes, clock };
+        let mut row = algorithm.state_row(state, &env);
+        if algorithm.view_spec().columns.is_empty()
+            && row.cells.is_empty()
+            && let Some(holdings) = algorithm.holdings(state, &env)
+        {
+            row = row.cell(SUMMARY_COLUMN, StateCell::value(holdings.state_or_cells_text()));
+        }
+        Reading { row, variables: algorithm.variables(state) }
+    }
+
+    pub fn variable(&self, name: &str) -> Option<&Variable> {
+        self.variables.iter().find(|variable| variable.name == name)
+    }
+
+    /// The names of everything that could be a column, for an algorithm that declares none.
+    pub fn names(&self) -> Vec<&'static str> {
+        let own_variables = self.variables.iter().filter(|variable| variable.layer == 0);
+        match self.row.cells.is_empty() {
+            true => own_variables.map(|variable| variable.name).collect(),
+            false => self.row.cells.iter().map(|(name, _)| *name).collect(),
+        }
+    }
+
+    /// The cell in a column that isn't a timer's. It is blank in a row that has pairs instead.
+    pub fn cell(&self, column: &StateColumn) -> StateCell {
+        let declared = self.row.cells.iter().find(|(name, _)| *name == column.name);
+        match (declared, self.variable(column.name)) {
+            _ if !self.row.pairs.is_empty() => StateCell::Blank,
+            (Some((_, cell)), _) => cell.clone(),
+            (None, Some(variable)) => StateCell::of_variable(&variable.value, column.style),
+            (None, None) => StateCell::Blank,
+        }
+    }
+
+    /// Like [`Reading::cell`], for any column.
+    pub fn cell_or_timer(&self, column: &StateColumn, world: &World, process: ProcessId) -> StateCell {
+        match (column.style, world.host(process)) {
+            (ColumnStyle::Timer(names), Some(host)) if self.row.pairs.is_empty() => timer_cell(world, host, names),
+            _ => self.cell(column),
+        }
+    }
+}
+
+/// The time left on the next of these timers. The timer is named unless the column has only one.
+fn timer_cell(world: &World, host: &Host, names: &[&str]) -> StateCell {
+    let name_of = |timer: u32| world.algorithm().timer_name(timer);
+    let timers = host.timers.iter().filter(|armed| names.is_empty() || names.contains(&name_of(armed.timer)));
+    let Some(next) = timers.min_by_key(|armed| armed.due) else { return StateCell::Blank };
+    let (left, whole) = (next.due.since(world.now()), next.due.since(next.set).max(1));
+    let rounded = left.div_ceil(1_000).saturating_mul(1_000);
+    let item = CellItem::new(short_duration(rounded)).note(if names.len() == 1 { "" } else { name_of(next.timer) });
+    StateCell::Gauge(item, (left.saturating_mul(100) / whole).min(100) as u8)
+}

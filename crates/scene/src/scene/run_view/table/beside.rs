@@ -1,0 +1,149 @@
+//! Draws the state table to the right of the now line, with one row at the end of each lane.
+
+use super::cells::{PADDING, cell_picture, pairs_picture, was_text};
+use super::model::{StateTable, TableCell, TableColumn};
+use super::plan::{ColumnPlan, TablePlan, column_gap};
+use super::strips::{ItemForm, Slot, draw_slot, is_committed, is_strip, last_index, slot_heading, visible_slots};
+use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::{Path, Point, Rect, pt};
+use crate::scene::draw::theme::Tone;
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::sizes::Sizes;
+use crate::sim::StateCell;
+
+/// Where the table is drawn.
+pub struct TableFrame<'a> {
+    /// The whole table with its headings. The rows' backgrounds fill its width.
+    pub area: Rect,
+    /// The left edge of the first column.
+    pub left: f32,
+    /// The middle of each row.
+    pub rows: &'a [f32],
+    pub pitch: f32,
+    pub sizes: &'static Sizes,
+}
+
+/// Draws the table, and returns whether anything had to be cut.
+pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame: &TableFrame<'_>) -> bool {
+    let (sizes, area, mut is_cut) = (frame.sizes, frame.area, false);
+    for (row, middle) in table.rows.iter().zip(frame.rows) {
+        let band = Rect::new(area.x, middle - 0.5 * frame.pitch, area.w, frame.pitch);
+        if row.is_acting {
+            list.fill_rect(band, Fill::Solid(Tone::Canvas));
+        }
+        list.line(pt(band.x, band.y), pt(band.right(), band.y), Stroke::new(Tone::Hairline, 0.75));
+        list.hit(HitShape::Rect(band), HitTarget::Cell(row.process.0, 0), format!("the state of {}", row.process));
+    }
+    let mut x = frame.left;
+    for (index, (column, planned)) in table.columns.iter().zip(&plan.columns).enumerate() {
+        let slots = planned.strip.map_or(Vec::new(), |(_, _, capacity)| visible_slots(table, index, capacity));
+        let has_numbers = draw_slot_headings(list, (table, index), (planned, &slots), pt(x, area.y), sizes);
+        draw_heading(list, column, planned, (pt(x, area.y), has_numbers), sizes);
+        for (row, middle) in table.rows.iter().zip(frame.rows).filter(|(row, _)| row.pairs.is_empty()) {
+            let (cell, left) = (&row.cells[index], pt(x, *middle));
+            let is_empty_queue = matches!(&cell.content, StateCell::Queue(items) if items.is_empty());
+            if let Some((form, width, _)) = planned.strip.filter(|_| is_strip(&cell.content) && !is_empty_queue) {
+                draw_strip(list, cell, &slots, (form, width, planned.extent), left, frame);
+                continue;
+            }
+            let picture = cell_picture(cell, "", (planned.extent, frame.pitch - 4.0), sizes, planned.anchor);
+            let indent =
+                if planned.anchor == Anchor::Middle { 0.5 * (planned.extent - picture.list.width) } else { 0.0 };
+            let at = left + pt(indent, -0.5 * picture.list.height);
+            is_cut |= picture.is_cut;
+            list.place(picture.list, at);
+        }
+        x += planned.extent + column_gap(sizes);
+    }
+    for (row, middle) in table.rows.iter().zip(frame.rows).filter(|(row, _)| !row.pairs.is_empty()) {
+        let picture = pairs_picture(&row.pairs, (area.right() - frame.left - 4.0, frame.pitch - 4.0), sizes);
+        let at = pt(frame.left, middle - 0.5 * picture.list.height);
+        is_cut |= picture.is_cut;
+        list.place(picture.list, at);
+    }
+    is_cut
+}
+
+fn draw_heading(
+    list: &mut DisplayList,
+    column: &TableColumn,
+    planned: &ColumnPlan,
+    (corner, has_numbers): (Point, bool),
+    sizes: &Sizes,
+) {
+    let heading = TextBlock::line([Span::new(planned.heading, sizes.heading(), Tone::Ink0)]);
+    let icon_width = if column.column.is_on_disk { 20.0 * sizes.scale } else { 0.0 };
+    let start_of = |width: f32| {
+        corner.x + if planned.anchor == Anchor::Middle { 0.5 * (planned.extent - width) } else { PADDING.x }
+    };
+    let left = pt(start_of(heading.width() + icon_width), corner.y + 0.32 * sizes.header);
+    heading.draw_after(list, left);
+    if column.column.is_on_disk {
+        draw_disk(list, left + pt(heading.width() + 11.0 * sizes.scale, 0.0), sizes.scale);
+    }
+    let note = TextBlock::line([Span::new(column.note.clone(), sizes.small(), Tone::Ink1)]);
+    if !has_numbers && note.width() <= planned.extent - PADDING.x {
+        note.draw_after(list, pt(start_of(note.width()), corner.y + 0.75 * sizes.header));
+    }
+}
+
+/// Writes the indexes or the process names over a column of boxes, and returns whether there were any.
+fn draw_slot_headings(
+    list: &mut DisplayList,
+    (table, column): (&StateTable, usize),
+    (planned, slots): (&ColumnPlan, &[Slot]),
+    corner: Point,
+    sizes: &Sizes,
+) -> bool {
+    let (width, item_count) = (planned.strip.map_or(0.0, |(_, width, _)| width), list.items.len());
+    for (slot, position) in slots.iter().zip(0u16..) {
+        let center = corner + pt(PADDING.x + (f32::from(position) + 0.5) * width, 0.75 * sizes.header);
+        slot_heading(table, column, *slot, width, sizes).draw_centered(list, center);
+    }
+    list.items.len() > item_count
+}
+
+fn draw_strip(
+    list: &mut DisplayList,
+    cell: &TableCell,
+    slots: &[Slot],
+    (form, width, extent): (ItemForm, f32, f32),
+    left: Point,
+    frame: &TableFrame<'_>,
+) {
+    let sizes = frame.sizes;
+    let text_height = 1.2 * (sizes.label().size + if form == ItemForm::TwoLines { sizes.small().size } else { 0.0 });
+    let height = (text_height + 8.0).max(28.0 * sizes.scale).min(frame.pitch - 12.0);
+    let was = was_text(cell).filter(|_| !matches!(cell.content, StateCell::Log { .. }));
+    let was = TextBlock::line(was.map(|was| Span::new(was, sizes.small(), Tone::Ink0)));
+    let was = Some(was)
+        .filter(|was| height + was.height() + 10.0 <= frame.pitch && was.width() <= extent)
+        .unwrap_or_default();
+    // The boxes stay in place when the old value appears under them, if the row is high enough.
+    let top = (left.y - 0.5 * height - 1.0).min(left.y + 0.5 * frame.pitch - height - was.height() - 5.0);
+    let boxes = slots.iter().zip(0u16..).map(|(slot, position)| {
+        (*slot, Rect::new(left.x + PADDING.x + f32::from(position) * width + 1.0, top, width - 2.0, height))
+    });
+    for (slot, area) in boxes.clone() {
+        draw_slot(list, cell, slot, (area, form), sizes);
+    }
+    if let Some((_, last)) = boxes.take_while(|(slot, _)| is_committed(&cell.content, last_index(*slot))).last() {
+        let (y, x) = (top + height + 4.0, left.x + PADDING.x + 1.0);
+        list.fill_rect(Rect::new(x, y - 1.0, last.right() - x, 3.0 * sizes.scale.min(1.3)), Fill::Solid(Tone::Ink0));
+    }
+    was.draw(list, pt(left.x + PADDING.x, top + height + 4.0), Anchor::Start);
+}
+
+/// Draws the symbol for data that is on disk.
+pub fn draw_disk(list: &mut DisplayList, center: Point, scale: f32) {
+    let (stroke, radius) = (Stroke::new(Tone::Ink1, 1.0), 5.0 * scale);
+    let ellipse = |y: f32, start: f32, sweep: f32| {
+        Path::arc(pt(0.0, 0.0), radius, start, sweep).map(|point| center + pt(point.x, 0.4 * point.y + y * scale))
+    };
+    for path in [ellipse(-3.6, 0.75, 0.5), ellipse(-3.6, 0.25, 0.5), ellipse(0.0, 0.25, 0.5), ellipse(3.6, 0.25, 0.5)] {
+        list.stroke_path(path, stroke);
+    }
+    for side in [-radius, radius] {
+        list.line(center + pt(side, -3.6 * scale), center + pt(side, 3.6 * scale), stroke);
+    }
+}

@@ -1,0 +1,288 @@
+//! Draws one cell of the state table, or a row of named values, as a small picture that fits a given room.
+
+use super::model::TableCell;
+use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, DrawItem, Fill, Stroke, Text};
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::text::{Font, FontWeight};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::sizes::Sizes;
+use crate::sim::{CellItem, StateCell};
+
+/// The room between a cell's content and the edge of its highlight.
+pub const PADDING: Point = pt(6.0, 3.0);
+/// A value up to this many characters long is set in large type.
+const MAX_LARGE_CHARS: usize = 7;
+/// An old value that is longer than this is left to the popover.
+const MAX_WAS_CHARS: usize = 18;
+/// A quorum of more processes than this is written as a count.
+const MAX_DISCS: u16 = 9;
+
+/// The width and height that a picture may take.
+pub type Room = (f32, f32);
+
+/// A drawn cell. Its size includes the padding.
+#[derive(Default)]
+pub struct CellPicture {
+    pub list: DisplayList,
+    /// Whether some of the content had to be left out.
+    pub is_cut: bool,
+}
+
+impl CellPicture {
+    fn of_text(block: &TextBlock, anchor: Anchor) -> CellPicture {
+        let mut list = DisplayList::new(block.width() + 2.0 * PADDING.x, block.height() + 2.0 * PADDING.y);
+        let x = if anchor == Anchor::Middle { 0.5 * list.width } else { PADDING.x };
+        block.draw(&mut list, pt(x, PADDING.y), anchor);
+        CellPicture { list, is_cut: block.is_cut }
+    }
+
+    /// Puts the yellow of a change, or the outline of a comparison, behind the content.
+    pub fn marked(mut self, is_changed: bool, is_compared: bool) -> CellPicture {
+        if is_changed || is_compared {
+            let rect = Rect::new(0.0, 0.0, self.list.width, self.list.height);
+            let (fill, stroke) = (
+                is_changed.then_some(Fill::Solid(Tone::Selection)),
+                is_compared.then_some(Stroke::new(Tone::Ink0, 2.0)),
+            );
+            self.list.items.insert(0, DrawItem::Rect { rect, radius: 5.0, fill, stroke });
+        }
+        self
+    }
+}
+
+/// Draws any cell but a log, slots, or a queue as boxes; those it writes as text. `name` goes before the value.
+pub fn cell_picture(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor) -> CellPicture {
+    let picture = match &cell.content {
+        StateCell::Blank => return CellPicture::default(),
+        StateCell::Quorum { .. } if name.is_empty() => quorum(cell, room, sizes),
+        StateCell::Gauge(item, percent) if name.is_empty() => gauge(item, *percent, room, sizes),
+        StateCell::Versions(items) if name.is_empty() && !items.is_empty() => Some(versions(items, room, sizes)),
+        _ => None,
+    };
+    let picture = picture.unwrap_or_else(|| text(cell, name, room, sizes, anchor));
+    picture.marked(cell.was.is_some(), !cell.compared.is_empty())
+}
+
+/// "was 0", if the old content is short enough.
+pub fn was_text(cell: &TableCell) -> Option<String> {
+    let was = match cell.was.as_ref()? {
+        StateCell::Blank | StateCell::Quorum { .. } => return None,
+        StateCell::Value(item) | StateCell::Gauge(item, _) => item.value.clone(),
+        other => other.to_string(),
+    };
+    let is_same_value = matches!(&cell.content, StateCell::Value(item) if item.value == was);
+    (!was.is_empty() && !is_same_value && was.chars().count() <= MAX_WAS_CHARS).then(|| format!("was {was}"))
+}
+
+/// A value and its note.
+fn item_spans(item: &CellItem, font: Font, sizes: &Sizes) -> [Span; 2] {
+    let is_absent = matches!(item.value.as_str(), "none" | "empty" | "lost");
+    let (font, tone) =
+        if is_absent { (Font::new(font.size.min(sizes.body().size)), Tone::Ink1) } else { (font, Tone::Ink0) };
+    let value = if item.value.is_empty() { String::new() } else { format!("{} ", item.value) };
+    let note = if item.note.is_empty() { String::new() } else { format!("{} ", item.note) };
+    [Span { is_struck: item.is_struck, ..Span::new(value, font, tone) }, Span::new(note, sizes.small(), Tone::Ink1)]
+}
+
+fn content_spans(content: &StateCell, font: Font, sizes: &Sizes) -> Vec<Span> {
+    match content {
+        StateCell::Value(item) | StateCell::Gauge(item, _) => item_spans(item, font, sizes).into(),
+        StateCell::Quorum { members, total, subject, .. } => {
+            let count = CellItem::new(format!("{} of {total}", members.len())).note(subject.clone());
+            item_spans(&count, font, sizes).into()
+        }
+        StateCell::Queue(items) | StateCell::Versions(items) | StateCell::Log { entries: items, .. }
+            if !items.is_empty() =>
+        {
+            let listed = |(index, item): (usize, &CellItem)| {
+                let mut item = item.clone();
+                if index + 1 < items.len() {
+                    if item.note.is_empty() { &mut item.value } else { &mut item.note }.push(',');
+                }
+                item_spans(&item, font, sizes)
+            };
+            items.iter().enumerate().flat_map(listed).collect()
+        }
+        other => item_spans(&CellItem::new(other), font, sizes).into(),
+    }
+}
+
+/// Writes the cell in the largest type that fits, with its old value under it or after it if there is room.
+fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor) -> CellPicture {
+    let inner = (room.0 - 2.0 * PADDING.x, room.1 - 2.0 * PADDING.y);
+    let is_short = matches!(&cell.content, StateCell::Value(item) if item.value.chars().count() <= MAX_LARGE_CHARS);
+    let weight = if cell.was.is_some() { FontWeight::Strong } else { FontWeight::Label };
+    let fonts = [is_short.then(|| sizes.value()), Some(sizes.body()), Some(sizes.small())];
+    let spans = |font: Font| {
+        let name = (!name.is_empty()).then(|| Span::new(format!("{name}  "), sizes.label(), Tone::Ink1));
+        name.into_iter().chain(content_spans(&cell.content, font.weight(weight), sizes)).collect::<Vec<Span>>()
+    };
+    let was: Vec<Span> = was_text(cell).map(|was| Span::new(was, sizes.small(), Tone::Ink0)).into_iter().collect();
+    let with_was = fonts.into_iter().flatten().flat_map(|font| {
+        let under = TextBlock::wrapped(&spans(font), inner.0).above(TextBlock::wrapped(&was, inner.0));
+        [under, TextBlock::wrapped(&[spans(font), was.clone()].concat(), inner.0)]
+    });
+    let without_was = fonts.into_iter().flatten().map(|font| TextBlock::wrapped(&spans(font), inner.0));
+    let fits = |block: &TextBlock| !block.is_cut && (block.height() <= inner.1 || block.line_count() == 1);
+    let block = with_was.chain(without_was).find(fits).unwrap_or_else(|| abridged(cell, name, inner, sizes));
+    CellPicture::of_text(&block, anchor)
+}
+
+/// As much of a cell as fits. A list says how many of its entries are missing, and a value gives up its note first.
+fn abridged(cell: &TableCell, name: &str, inner: Room, sizes: &Sizes) -> TextBlock {
+    let block = |content: &StateCell, more: usize| {
+        let name =
+            Span::new(if name.is_empty() { String::new() } else { format!("{name}  ") }, sizes.small(), Tone::Ink1);
+        let more =
+            Span::new(if more == 0 { String::new() } else { format!("+{more} more") }, sizes.small(), Tone::Ink1);
+        TextBlock::wrapped(&[vec![name], content_spans(content, sizes.small(), sizes), vec![more]].concat(), inner.0)
+    };
+    let items = cell.content.items();
+    let shorter: Vec<TextBlock> = match &cell.content {
+        StateCell::Value(item) | StateCell::Gauge(item, _) => vec![block(&StateCell::value(&item.value), 0)],
+        StateCell::Quorum { members, total, .. } => {
+            vec![block(&StateCell::value(format!("{} of {total}", members.len())), 0)]
+        }
+        _ => {
+            let first = |count: usize| block(&StateCell::queue(items[..count].iter().cloned()), items.len() - count);
+            let count = block(&StateCell::value(format!("{} entries", items.len())), 0);
+            (1..items.len().min(12)).rev().map(first).chain([count]).collect()
+        }
+    };
+    let fits = |block: &TextBlock| !block.is_cut && (block.height() <= inner.1 || block.line_count() == 1);
+    shorter.into_iter().find(fits).unwrap_or_else(|| block(&cell.content, 0).cut_to(inner))
+}
+
+/// Versions on top of each other, the newest first.
+fn versions(items: &[CellItem], room: Room, sizes: &Sizes) -> CellPicture {
+    let inner = (room.0 - 2.0 * PADDING.x, room.1 - 2.0 * PADDING.y);
+    let stacked = |count: usize, font: Font| {
+        let line = |(index, item): (usize, &CellItem)| {
+            let mut spans = item_spans(item, font.weight(FontWeight::Label), sizes).to_vec();
+            if index + 1 == count && count < items.len() {
+                spans.push(Span::new(format!("+{} more", items.len() - count), sizes.small(), Tone::Ink1));
+            }
+            TextBlock::wrapped(&spans, inner.0)
+        };
+        items[..count].iter().enumerate().map(line).fold(TextBlock::default(), TextBlock::above)
+    };
+    let mut blocks =
+        (1..=items.len().min(4)).rev().flat_map(|count| [sizes.body(), sizes.small()].map(|font| stacked(count, font)));
+    let block = blocks.find(|block| !block.is_cut && (block.height() <= inner.1 || block.line_count() == 1));
+    CellPicture::of_text(&block.unwrap_or_else(|| stacked(1, sizes.small()).cut_to(inner)), Anchor::Start)
+}
+
+/// One disc for each reply, with a line at the threshold. Returns `None` if there is no room for discs.
+fn quorum(cell: &TableCell, room: Room, sizes: &Sizes) -> Option<CellPicture> {
+    let StateCell::Quorum { members, needed, total, .. } = &cell.content else { return None };
+    let (radius, pitch, line_gap) = (9.5, 22.0, if (1..*total).contains(needed) { 7.0 } else { 0.0 });
+    let discs_width = f32::from(*total) * pitch + line_gap - 3.0;
+    let has_short_names = members.iter().chain(&cell.awaited).all(|process| process.to_string().len() == 1);
+    if sizes.is_projector() || *total > MAX_DISCS || !has_short_names || discs_width + 2.0 * PADDING.x > room.0 {
+        return None;
+    }
+    let caption = TextBlock::line([Span::new(cell.content.to_string(), sizes.small(), Tone::Ink1)]);
+    let has_room =
+        2.0 * (radius + PADDING.y) + caption.height() + 2.0 <= room.1 && caption.width() + 2.0 * PADDING.x <= room.0;
+    let caption = if has_room { caption } else { TextBlock::default() };
+    let height = 2.0 * (radius + PADDING.y) + caption.height() + 2.0;
+    let mut list = DisplayList::new(discs_width.max(caption.width()) + 2.0 * PADDING.x, height);
+    let fill = if *needed > 0 && members.len() >= usize::from(*needed) { Hue::Green } else { Hue::Slate };
+    let font = Font::new(11.0).weight(FontWeight::Id);
+    let mut names = members.iter().chain(&cell.awaited);
+    for index in 0..*total {
+        let x = PADDING.x + radius + f32::from(index) * pitch + if index >= *needed { line_gap } else { 0.0 };
+        let (center, is_member) = (pt(x, PADDING.y + radius + 1.0), usize::from(index) < members.len());
+        let name = names.next();
+        let edge = Stroke::new(Tone::Ink2, 1.0).dash(if name.is_some() { Dash::Of(2.5, 2.0) } else { Dash::None });
+        list.circle(center, radius, is_member.then_some(Fill::Solid(Tone::Hue(fill))), (!is_member).then_some(edge));
+        if let Some(name) = name {
+            let tone = if is_member { Tone::OnHue(fill) } else { Tone::Ink1 };
+            list.text(Text::new(name.to_string(), center + pt(0.0, font.baseline_offset()), font, tone).middle());
+        }
+        if index == *needed && line_gap > 0.0 {
+            let x = x - radius - 5.0;
+            list.line(pt(x, PADDING.y - 1.0), pt(x, PADDING.y + 2.0 * radius + 3.0), Stroke::new(Tone::Ink0, 1.5));
+        }
+    }
+    caption.draw(&mut list, pt(PADDING.x, PADDING.y + 2.0 * radius + 3.0), Anchor::Start);
+    Some(CellPicture { list, is_cut: false })
+}
+
+/// A value over a bar, with its note above it if there is room.
+fn gauge(item: &CellItem, percent: u8, room: Room, sizes: &Sizes) -> Option<CellPicture> {
+    let (bar_width, bar_height) = ((64.0 * sizes.scale).min(room.0 - 2.0 * PADDING.x), 4.0 * sizes.scale);
+    let value = Span::new(format!("{} ", item.value), sizes.label(), Tone::Ink0);
+    let note = Span::new(item.note.clone(), sizes.small(), Tone::Ink1);
+    let forms = [
+        TextBlock::line([note.clone()]).above(TextBlock::line([value.clone()])),
+        TextBlock::line([value.clone(), note]),
+        TextBlock::line([value]),
+    ];
+    let fits = |block: &TextBlock| {
+        block.width() + 2.0 * PADDING.x <= room.0 && block.height() + bar_height + 2.0 * PADDING.y <= room.1
+    };
+    let mut picture = CellPicture::of_text(&forms.into_iter().find(fits)?, Anchor::Start);
+    let bar = Rect::new(PADDING.x, picture.list.height - PADDING.y + 1.0, bar_width, bar_height);
+    picture.list.rect(bar, 2.0, Some(Fill::Solid(Tone::Hairline)), None);
+    picture.list.rect(
+        Rect { w: bar.w * f32::from(percent.min(100)) / 100.0, ..bar },
+        2.0,
+        Some(Fill::Solid(Tone::Ink1)),
+        None,
+    );
+    picture.list.width = picture.list.width.max(bar_width + 2.0 * PADDING.x);
+    picture.list.height += bar_height;
+    Some(picture)
+}
+
+/// Named values side by side, on as many lines as the room allows.
+pub fn pairs_picture(pairs: &[(&str, TableCell)], room: Room, sizes: &Sizes) -> CellPicture {
+    let line_height = 1.2 * sizes.body().size + 2.0 * PADDING.y;
+    let attempt = |room_for_each: Room, shows_was: bool| {
+        let draw = |(name, cell): &(&str, TableCell)| {
+            let was = cell.was.clone().map(|was| if shows_was { was } else { StateCell::Blank });
+            let picture = text(&TableCell { was, ..cell.clone() }, name, room_for_each, sizes, Anchor::Start);
+            picture.marked(cell.was.is_some(), !cell.compared.is_empty())
+        };
+        flow(pairs.iter().map(draw).collect(), room, sizes)
+    };
+    let (one_line, equal_share) = ((room.0, line_height), (room.0 / pairs.len() as f32 - 4.0 * sizes.scale, room.1));
+    let attempts = [(room, true), (one_line, true), (one_line, false), (equal_share, true)];
+    let mut pictures = attempts.into_iter().map(|(room_for_each, shows_was)| attempt(room_for_each, shows_was));
+    pictures.find(|picture| !picture.is_cut).unwrap_or_else(|| attempt(one_line, false))
+}
+
+/// Places pictures like words. Those that don't fit are left out.
+fn flow(pictures: Vec<CellPicture>, room: Room, sizes: &Sizes) -> CellPicture {
+    let mut lines: Vec<Vec<CellPicture>> = Vec::new();
+    let (gap, mut used) = (4.0 * sizes.scale, f32::INFINITY);
+    for picture in pictures {
+        if used + picture.list.width > room.0 + 0.5 {
+            lines.push(Vec::new());
+            used = 0.0;
+        }
+        used += picture.list.width + gap;
+        if let Some(line) = lines.last_mut() {
+            line.push(picture);
+        }
+    }
+    let mut flowed = CellPicture::default();
+    for line in lines {
+        let (top, height) = (flowed.list.height, line.iter().map(|picture| picture.list.height).fold(0.0, f32::max));
+        if top > 0.0 && top + height > room.1 + 0.5 {
+            return CellPicture { is_cut: true, ..flowed };
+        }
+        let mut x = 0.0;
+        for picture in line {
+            let (at, width) = (pt(x, top + 0.5 * (height - picture.list.height)), picture.list.width);
+            flowed.is_cut |= picture.is_cut;
+            flowed.list.place(picture.list, at);
+            flowed.list.width = flowed.list.width.max(x + width);
+            x += width + gap;
+        }
+        flowed.list.height += height;
+    }
+    flowed
+}

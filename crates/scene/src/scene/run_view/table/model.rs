@@ -1,0 +1,334 @@
+//! The content of the state table at one step. The picture draws it, and screen readers get it as a real table.
+
+use orrery_core::internal::with_process_names;
+
+use super::samples::ColumnSamples;
+use crate::model::{ProcessId, ReplyVerdict};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::outline::Outline;
+use crate::scene::run_view::rows::Reading;
+use crate::scene::words::recorded;
+use crate::sim::{
+    Action, Cause, ColumnStyle, EventKind, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, Step, World,
+    flags,
+};
+
+/// The columns for a log that records no state.
+const LAST_EVENT: &str = "Last event";
+const VECTOR_CLOCK: &str = "Vector clock";
+/// A vector clock is shown only up to this many processes.
+const MAX_VECTOR_LENGTH: u16 = 12;
+/// Replies in flight are looked for only while at most this many events are pending.
+const MAX_PENDING_SEARCHED: usize = 200;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct StateTable {
+    pub columns: Vec<TableColumn>,
+    pub rows: Vec<TableRow>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct TableColumn {
+    pub column: StateColumn,
+    /// The words under the heading, such as "kept by A".
+    pub note: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct TableRow {
+    pub process: ProcessId,
+    pub role: String,
+    pub role_note: String,
+    pub is_down: bool,
+    /// Whether this process took the current step.
+    pub is_acting: bool,
+    /// One cell for each column.
+    pub cells: Vec<TableCell>,
+    /// Named values that fill the row instead of its cells.
+    pub pairs: Vec<(&'static str, TableCell)>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct TableCell {
+    pub content: StateCell,
+    /// The content before the current step, if that step changed it.
+    pub was: Option<StateCell>,
+    /// What the step's rule compares: the whole cell (`None`), or the entries with these indexes.
+    pub compared: Vec<Option<u32>>,
+    /// For a quorum, the processes whose replies are in flight.
+    pub awaited: Vec<ProcessId>,
+}
+
+impl TableCell {
+    pub fn new(content: StateCell, was: Option<StateCell>) -> TableCell {
+        let was = was.filter(|was| *was != content && content != StateCell::Blank);
+        TableCell { content, was, ..TableCell::default() }
+    }
+}
+
+impl StateTable {
+    /// Each change of the current step in words, such as "commitIndex of B: 2, was 0".
+    pub fn changes(&self) -> Vec<String> {
+        let of_row = |row: &TableRow| {
+            let in_columns = self.columns.iter().map(|column| column.column.heading).zip(&row.cells);
+            let named = in_columns.chain(row.pairs.iter().map(|(name, cell)| (*name, cell)));
+            let change = |(name, cell): (&str, &TableCell)| {
+                let was = cell.was.as_ref()?.to_string();
+                let (name, was) =
+                    (if name.is_empty() { "state" } else { name }, if was.is_empty() { "blank" } else { &was });
+                Some(format!("{name} of {}: {}, was {was}", row.process, cell.content))
+            };
+            named.filter_map(change).collect::<Vec<_>>()
+        };
+        self.rows.iter().flat_map(of_row).collect()
+    }
+}
+
+/// The table for these processes with all of its columns, however little room there is.
+pub fn state_table(input: &SceneInput<'_>, outline: &Outline, processes: &[ProcessId]) -> StateTable {
+    let wanted = wanted_columns(input, outline);
+    let columns: Vec<StateColumn> = wanted.iter().map(|samples| samples.column).collect();
+    with_process_names(input.recording.plan().process_names(), || table_of(input, outline, processes, &columns))
+}
+
+/// The columns that the table shows if there is room.
+pub fn wanted_columns(input: &SceneInput<'_>, outline: &Outline) -> Vec<ColumnSamples> {
+    let wanted: Vec<ColumnSamples> = outline.samples.wanted().into_iter().cloned().collect();
+    if !wanted.is_empty() || input.recording.algorithm().recorded().is_none() {
+        return wanted;
+    }
+    let sampled = |name: &'static str, largest: StateCell| {
+        let mut samples = ColumnSamples::new(StateColumn::new(name), false);
+        samples.add(largest, None);
+        samples
+    };
+    let vector = StateCell::slots((0..input.process_count()).map(|_| input.recording.last().min(999)));
+    let vector = (input.process_count() <= MAX_VECTOR_LENGTH).then(|| sampled(VECTOR_CLOCK, vector));
+    [sampled(LAST_EVENT, StateCell::value("a line of the log, about this"))].into_iter().chain(vector).collect()
+}
+
+pub fn table_of(
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    processes: &[ProcessId],
+    columns: &[StateColumn],
+) -> StateTable {
+    let acting = input.acting_process().filter(|_| input.event > 0);
+    let earlier = acting.map(|process| (process, input.recording.world_at(input.event - 1)));
+    let before = earlier.and_then(|(process, world)| Reading::of(&world, process, input.world.true_time()));
+    let is_known = |process: ProcessId| input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process);
+    let read = |process: &ProcessId| {
+        Reading::of(&input.world, *process, input.world.true_time()).filter(|_| is_known(*process))
+    };
+    let readings: Vec<Option<Reading>> = processes.iter().map(read).collect();
+    let reader = TableReader { input, outline, columns };
+    let row = |(&process, reading): (&ProcessId, &Option<Reading>)| match reading {
+        _ if !is_known(process) => reader.unknown_row(process),
+        Some(reading) => reader.live_row(process, reading, before.as_ref().filter(|_| acting == Some(process))),
+        None => reader.crashed_row(process),
+    };
+    let mut table = StateTable {
+        columns: columns.iter().map(|column| TableColumn { column: *column, note: column.note.to_owned() }).collect(),
+        rows: processes.iter().zip(&readings).map(row).collect(),
+    };
+    // Of several leaders, the newest one's cells are shown.
+    let keepers = processes.iter().zip(&readings).filter_map(|(process, reading)| Some((*process, reading.as_ref()?)));
+    let keepers = keepers.filter(|(_, reading)| !reading.row.cells_about.is_empty());
+    if let Some((keeper, reading)) =
+        keepers.max_by_key(|(process, _)| (badge(&input.world, *process), acting == Some(*process)))
+    {
+        add_kept_cells(&mut table, keeper, reading, before.as_ref().filter(|_| acting == Some(keeper)));
+    }
+    add_thresholds(&mut table);
+    for (process, name, index) in outline.step(input.event).iter().flat_map(|step| &step.compared) {
+        let column = columns.iter().position(|column| column.name == *name);
+        let row = table.rows.iter_mut().find(|row| row.process == *process && is_known(*process));
+        let Some(row) = row else { continue };
+        let pair = row.pairs.iter_mut().find(|(other, _)| other == name).map(|(_, cell)| cell);
+        if let Some(cell) = pair.or_else(|| row.cells.get_mut(column?)) {
+            cell.compared.push(*index);
+        }
+    }
+    table
+}
+
+fn badge(world: &World, process: ProcessId) -> Option<u32> {
+    Some(world.algorithm().badge(&**world.host(process)?.state.as_ref()?)?.number)
+}
+
+/// Spreads the cells that one process keeps about the others over their rows.
+fn add_kept_cells(table: &mut StateTable, keeper: ProcessId, reading: &Reading, before: Option<&Reading>) {
+    for (name, process, content) in &reading.row.cells_about {
+        let Some(index) = table.columns.iter().position(|column| column.column.name == *name) else { continue };
+        table.columns[index].note = format!("kept by {keeper}");
+        let was = before.map(|before| {
+            let same = before.row.cells_about.iter().find(|(other, about, _)| other == name && about == process);
+            same.map(|(.., cell)| cell.clone()).unwrap_or_default()
+        });
+        if let Some(row) = table.rows.iter_mut().find(|row| row.process == *process) {
+            row.cells[index] = TableCell::new(content.clone(), was);
+        }
+    }
+}
+
+/// Writes under the heading of a quorum how many replies are needed, unless the column has a note of its own.
+fn add_thresholds(table: &mut StateTable) {
+    for (index, column) in table.columns.iter_mut().enumerate().filter(|(_, column)| column.note.is_empty()) {
+        let threshold = table.rows.iter().find_map(|row| match row.cells[index].content {
+            StateCell::Quorum { needed: needed @ 1.., total, .. } => Some(format!("needs {needed} of {total}")),
+            _ => None,
+        });
+        column.note = threshold.unwrap_or_default();
+    }
+}
+
+struct TableReader<'a> {
+    input: &'a SceneInput<'a>,
+    outline: &'a Outline,
+    columns: &'a [StateColumn],
+}
+
+impl TableReader<'_> {
+    fn empty_row(&self, process: ProcessId, role: &str, role_note: String) -> TableRow {
+        let is_acting = self.input.event > 0 && self.input.acting_process() == Some(process);
+        let cells = vec![TableCell::default(); self.columns.len()];
+        TableRow { process, role: role.to_owned(), role_note, is_down: false, is_acting, cells, pairs: Vec::new() }
+    }
+
+    /// The row of a process while the run is limited to what another one knows.
+    fn unknown_row(&self, process: ProcessId) -> TableRow {
+        let viewer = self.input.viewpoint().map_or(process, |viewpoint| viewpoint.process);
+        let pairs = vec![("", TableCell::new(StateCell::noted("", format!("unknown to {viewer}")), None))];
+        TableRow { pairs, is_acting: false, ..self.empty_row(process, "", String::new()) }
+    }
+
+    fn live_row(&self, process: ProcessId, reading: &Reading, before: Option<&Reading>) -> TableRow {
+        let (world, event) = (&self.input.world, self.input.event);
+        let content = |reading: &Reading, column: &StateColumn, event: u32| match reading.cell(column) {
+            StateCell::Blank if reading.row.pairs.is_empty() => self.derived_cell(process, column, event),
+            cell => cell,
+        };
+        let cell = |column: &StateColumn| match column.style {
+            ColumnStyle::Timer(_) => TableCell::new(reading.cell_or_timer(column, world, process), None),
+            _ => {
+                let was = before.map(|before| content(before, column, event - 1));
+                self.with_awaited(TableCell::new(content(reading, column, event), was), process, column)
+            }
+        };
+        let pair = |(name, content): &(&'static str, StateCell)| {
+            let earlier = |before: &Reading| {
+                before.row.pairs.iter().find(|(other, _)| other == name).map(|(_, cell)| cell.clone())
+            };
+            (*name, TableCell::new(content.clone(), before.map(|before| earlier(before).unwrap_or_default())))
+        };
+        let host = world.host(process);
+        let note = match reading.row.role_note.clone() {
+            _ if host.is_some_and(|host| host.status() == ProcessStatus::Paused) => "paused".to_owned(),
+            _ if self.input.viewpoint().is_none() && host.is_some_and(|host| host.is_byzantine()) => {
+                "Byzantine".to_owned()
+            }
+            note => note,
+        };
+        TableRow {
+            cells: self.columns.iter().map(cell).collect(),
+            pairs: reading.row.pairs.iter().filter(|(_, cell)| *cell != StateCell::Blank).map(pair).collect(),
+            ..self.empty_row(process, &reading.row.role, note)
+        }
+    }
+
+    /// The content of a cell that the process's state doesn't have.
+    fn derived_cell(&self, process: ProcessId, column: &StateColumn, event: u32) -> StateCell {
+        let recording = self.input.recording;
+        if recording.algorithm().recorded().is_none() {
+            return self.outline.finished_quorum(event, process, column.name);
+        }
+        let order = recording.causal_order();
+        let lane = order.events_of(process);
+        let last = lane[..lane.partition_point(|own| *own <= event)].last().copied().filter(|last| *last > 0);
+        drop(order);
+        let cell = last.and_then(|last| match column.name {
+            LAST_EVENT => recorded::short_label(recording, recording.row(last)?).map(StateCell::value),
+            VECTOR_CLOCK => {
+                Some(StateCell::slots(self.outline.timestamps.borrow_mut().read(recording, last)?.vector.0.clone()))
+            }
+            _ => None,
+        });
+        cell.unwrap_or_default()
+    }
+
+    /// Adds the replies in flight that would count toward a quorum.
+    fn with_awaited(&self, mut cell: TableCell, process: ProcessId, column: &StateColumn) -> TableCell {
+        let (world, kinds) = (&self.input.world, self.input.recording.algorithm().kinds());
+        let StateCell::Quorum { members, .. } = &cell.content else { return cell };
+        if self.input.viewpoint().is_some() || world.pending().len() > MAX_PENDING_SEARCHED {
+            return cell;
+        }
+        for pending in world.pending() {
+            let PendingEvent::Message(message) = &pending.what else { continue };
+            let from = message.id.from;
+            let is_counted =
+                kinds.get(usize::from(message.kind)).is_some_and(|kind| column.counted_kinds.contains(&kind.name));
+            let is_new = message.id.to == process && !members.contains(&from) && !cell.awaited.contains(&from);
+            if is_counted && is_new && message.sign != Some(ReplyVerdict::No) && self.would_count(message, column) {
+                cell.awaited.push(from);
+            }
+        }
+        cell
+    }
+
+    /// Whether the sender would join the quorum, or finish it, if this message arrived now.
+    fn would_count(&self, message: &InFlight, column: &StateColumn) -> bool {
+        let world = &self.input.world;
+        let mut later = World::clone(world);
+        let action = Action::Deliver { message: message.id };
+        let mut step = Step::default();
+        if later.apply(&action, Cause::User, &mut step).is_err() || step.row.has(flags::IGNORED) {
+            return false;
+        }
+        let cell_in =
+            |world: &World| Reading::of(world, message.id.to, world.true_time()).map(|reading| reading.cell(column));
+        match (cell_in(world), cell_in(&later)) {
+            (_, Some(StateCell::Quorum { members, .. })) => members.contains(&message.id.from),
+            (Some(StateCell::Quorum { .. }), Some(_)) => true,
+            _ => false,
+        }
+    }
+
+    /// A crashed process keeps the cells that are on its disk. The others read "lost".
+    fn crashed_row(&self, process: ProcessId) -> TableRow {
+        let (recording, world) = (self.input.recording, &self.input.world);
+        let is_crash = |event: &&u32| {
+            let row = recording.row(**event).filter(|row| row.process == process && **event <= self.input.event);
+            row.is_some_and(|row| row.kind == EventKind::Crash || row.has(flags::CRASHED))
+        };
+        let crash = recording.interesting().iter().rfind(is_crash).copied();
+        let last_world = crash.map(|crash| recording.world_at(crash.saturating_sub(1)));
+        let last = last_world.as_ref().and_then(|last| Reading::of(last, process, last.true_time()));
+        let Some(last) = last else {
+            return TableRow { is_down: true, ..self.empty_row(process, "crashed", String::new()) };
+        };
+        let stored = world.algorithm().stable_variables(world.host(process).and_then(|host| host.stable.as_deref()));
+        // The disk differs from the last state if a write wasn't synced, or if the crash came in the middle of a step.
+        let is_outdated =
+            stored.iter().any(|variable| last.variable(variable.name).is_some_and(|live| live.value != variable.value));
+        let recovered = is_outdated.then(|| Reading::after_recovery(world, process)).flatten();
+        let on_disk = recovered.as_ref().unwrap_or(&last);
+        let cell = |column: &StateColumn| match (column.is_on_disk, on_disk.cell(column)) {
+            (true, StateCell::Log { first, entries, .. }) => StateCell::Log { first, entries, committed: 0 },
+            (true, cell) => cell,
+            (false, _) if last.cell(column) == StateCell::Blank => StateCell::Blank,
+            (false, _) => StateCell::value("lost"),
+        };
+        let pair = |(name, cell): &(&'static str, StateCell)| {
+            let is_stored = on_disk.variable(name).is_some_and(|variable| variable.durable);
+            is_stored.then(|| (*name, TableCell::new(cell.clone(), None)))
+        };
+        let mut pairs: Vec<(&'static str, TableCell)> = on_disk.row.pairs.iter().filter_map(pair).collect();
+        if pairs.is_empty() && !last.row.pairs.is_empty() {
+            pairs.push(("", TableCell::new(StateCell::noted("", "down"), None)));
+        }
+        let note = if last.row.role.is_empty() { String::new() } else { format!("was {}", last.row.role) };
+        let cells = self.columns.iter().map(|column| TableCell::new(cell(column), None)).collect();
+        TableRow { is_down: true, cells, pairs, ..self.empty_row(process, "crashed", note) }
+    }
+}

@@ -1,0 +1,251 @@
+//! Decides which columns the table shows and how much room each one gets.
+//!
+//! When space is short, logs lose their commands first, then headings are shortened, then logs show fewer entries, and
+//! only then are columns dropped from the end.
+
+use super::cells::{PADDING, Room, cell_picture, pairs_picture};
+use super::model::TableCell;
+use super::samples::{ColumnSamples, Pairs};
+use super::strips::{ItemForm, is_strip, item_text};
+use crate::model::ProcessId;
+use crate::scene::draw::display_list::Anchor;
+use crate::scene::run_view::rich_text::text_width;
+use crate::scene::run_view::sizes::Sizes;
+use crate::sim::{StateCell, StateColumn};
+
+/// The widths that a column of text is offered in turn, until its cells fit.
+const TEXT_WIDTHS: [f32; 4] = [150.0, 210.0, 280.0, 380.0];
+const MAX_STRIP_LENGTH: u32 = 13;
+/// On a phone, the heights of a heading, of an entry in a log, and of a process's role.
+pub const HEADING_HEIGHT: f32 = 18.0;
+pub const ENTRY_HEIGHT: f32 = 24.0;
+pub const ROLE_HEIGHT: f32 = 32.0;
+
+#[derive(Clone, Debug)]
+pub struct ColumnPlan {
+    pub column: StateColumn,
+    pub heading: &'static str,
+    /// The column's width, or on a phone its height without the heading.
+    pub extent: f32,
+    /// For a column of boxes: what each box shows, its width, and how many fit.
+    pub strip: Option<(ItemForm, f32, u32)>,
+    pub anchor: Anchor,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct TablePlan {
+    pub columns: Vec<ColumnPlan>,
+    /// On a phone, the processes whose named values get a line of their own, with its height.
+    pub pair_lines: Vec<(ProcessId, f32)>,
+    /// The table's width, or on a phone its height.
+    pub extent: f32,
+}
+
+/// What a plan is made from.
+pub struct Planner<'a> {
+    pub columns: &'a [ColumnSamples],
+    pub pairs: Vec<&'a (ProcessId, Pairs)>,
+    /// A text whose columns are the last to be dropped.
+    pub mentioned: &'a str,
+    pub max_columns: usize,
+    /// The distance between two lanes.
+    pub pitch: f32,
+    pub sizes: &'static Sizes,
+}
+
+/// How far a table has given way.
+#[derive(Clone, Copy)]
+struct Squeeze {
+    is_compact: bool,
+    has_short_headings: bool,
+    max_length: u32,
+}
+
+const fn squeeze(is_compact: bool, has_short_headings: bool, max_length: u32) -> Squeeze {
+    Squeeze { is_compact, has_short_headings, max_length }
+}
+
+const SQUEEZES: [Squeeze; 6] = [
+    squeeze(false, false, MAX_STRIP_LENGTH),
+    squeeze(false, true, MAX_STRIP_LENGTH),
+    squeeze(true, false, MAX_STRIP_LENGTH),
+    squeeze(true, true, MAX_STRIP_LENGTH),
+    squeeze(true, true, 8),
+    squeeze(true, true, 5),
+];
+
+pub fn column_gap(sizes: &Sizes) -> f32 {
+    8.0 * sizes.scale
+}
+
+impl Planner<'_> {
+    /// The columns in the order in which they are dropped.
+    fn expendable(&self) -> Vec<usize> {
+        let mentioned = self.mentioned.to_lowercase();
+        let is_needed = |samples: &ColumnSamples| {
+            let heading = samples.column.heading;
+            samples.is_pinned || heading.len() > 2 && mentioned.contains(&heading.to_lowercase())
+        };
+        let mut order: Vec<usize> = (0..self.columns.len()).rev().collect();
+        order.sort_by_key(|index| is_needed(&self.columns[*index]));
+        order
+    }
+
+    /// Tries ever fewer columns, each time with all the variants of `plan`, until the table is at most `room` large.
+    fn first_that_fits(&self, room: f32, plan: impl Fn(&[usize]) -> Vec<TablePlan>) -> TablePlan {
+        let expendable = self.expendable();
+        let mut smallest = TablePlan::default();
+        for dropped in self.columns.len().saturating_sub(self.max_columns)..self.columns.len().max(1) {
+            let kept: Vec<usize> =
+                (0..self.columns.len()).filter(|index| !expendable[..dropped].contains(index)).collect();
+            for variant in plan(&kept) {
+                if variant.extent <= room {
+                    return variant;
+                }
+                smallest = variant;
+            }
+        }
+        smallest
+    }
+
+    /// The plan for a table to the right of the now line that is at most `room` wide, if that is possible.
+    pub fn beside(&self, room: f32) -> TablePlan {
+        let height = self.pitch - 4.0;
+        let text_widths: Vec<f32> =
+            self.columns.iter().map(|samples| self.text_width(samples, (room, height))).collect();
+        let mut plan = self.first_that_fits(room, |kept| {
+            // A short log is more useful with its commands than a last column is.
+            let is_long = kept.iter().any(|index| self.columns[*index].max_length > 4);
+            let squeezes = SQUEEZES.iter().filter(|squeeze| is_long || kept.len() <= 2 || !squeeze.is_compact);
+            let plan = |squeeze: &Squeeze| {
+                let column = |index: &usize| self.column_beside(&self.columns[*index], text_widths[*index], *squeeze);
+                let columns: Vec<ColumnPlan> = kept.iter().map(column).collect();
+                let extent = columns.iter().map(|column| column.extent + column_gap(self.sizes)).sum();
+                TablePlan { columns, pair_lines: Vec::new(), extent }
+            };
+            squeezes.map(plan).collect()
+        });
+        for (_, pairs) in &self.pairs {
+            let pairs = unchanged(pairs);
+            let widths = [plan.extent, 0.5 * (plan.extent + room), room].into_iter().filter(|width| *width > 60.0);
+            let mut pictures = widths.map(|width| pairs_picture(&pairs, (width - 24.0, height), self.sizes));
+            let width = pictures.find(|picture| !picture.is_cut).map_or(room, |picture| picture.list.width + 24.0);
+            plan.extent = plan.extent.max(width);
+        }
+        plan
+    }
+
+    /// The width that the cells which aren't boxes need.
+    fn text_width(&self, samples: &ColumnSamples, (room, height): Room) -> f32 {
+        let cells = samples.cells.iter().filter(|(cell, _)| !is_strip(cell));
+        let width = |(cell, was): &(StateCell, Option<StateCell>)| {
+            // A change is set in heavier type, so every cell is measured as one.
+            let cell = TableCell { was: Some(was.clone().unwrap_or_default()), ..TableCell::new(cell.clone(), None) };
+            let widths = TEXT_WIDTHS.map(|width| (width * self.sizes.scale).min(room - column_gap(self.sizes)));
+            let full_height = if let StateCell::Quorum { .. } = cell.content { &widths[1..] } else { &widths[..] };
+            let mut pictures = full_height
+                .iter()
+                .map(|width| (width, cell_picture(&cell, "", (*width, 4.0 * height), self.sizes, Anchor::Start)));
+            let fitting = pictures.find(|(_, picture)| {
+                !picture.is_cut && picture.list.height <= height.min(2.9 * self.sizes.value().size)
+            });
+            fitting.map_or_else(|| self.low_width(&cell, &widths, height), |(_, picture)| picture.list.width + 1.0)
+        };
+        cells.map(width).fold(0.0, f32::max)
+    }
+
+    /// The width of a cell that is too high for its row in its usual form.
+    fn low_width(&self, cell: &TableCell, widths: &[f32], height: f32) -> f32 {
+        let mut pictures =
+            widths[1..].iter().map(|width| cell_picture(cell, "", (*width, height), self.sizes, Anchor::Start));
+        pictures.find(|picture| !picture.is_cut).map_or(widths[widths.len() - 1], |picture| picture.list.width + 1.0)
+    }
+
+    fn column_beside(&self, samples: &ColumnSamples, text_extent: f32, squeeze: Squeeze) -> ColumnPlan {
+        let (column, sizes) = (samples.column, self.sizes);
+        let heading = if squeeze.has_short_headings { column.short_heading } else { column.heading };
+        let has_boxes = samples.cells.iter().any(|(cell, _)| is_strip(cell));
+        let strip = has_boxes.then(|| {
+            let has_room = self.pitch >= 1.2 * (sizes.small().size + sizes.label().size) + 16.0;
+            let form = match samples.items.iter().any(|item| !item.note.is_empty()) {
+                true if squeeze.is_compact => ItemForm::Compact,
+                true if has_room => ItemForm::TwoLines,
+                _ => ItemForm::OneLine,
+            };
+            let widest = samples.items.iter().map(|item| item_text(item, form, sizes).width()).fold(0.0, f32::max);
+            let width = (widest + 12.0).clamp(29.0 * sizes.scale, 150.0 * sizes.scale);
+            let is_slots = samples.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Slots(_)));
+            let max_length = if width > 70.0 * sizes.scale && !is_slots {
+                squeeze.max_length.min(8) / 2 + 1
+            } else {
+                squeeze.max_length
+            };
+            (form, width, samples.max_length.clamp(1, max_length))
+        });
+        let strip_extent = strip.map_or(0.0, |(_, width, length)| width * length as f32 + 2.0 * PADDING.x);
+        let heading_extent =
+            text_width(heading, sizes.heading()) + if column.is_on_disk { 20.0 * sizes.scale } else { 0.0 };
+        let has_quorum = samples.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Quorum { .. }));
+        let note = match column.note {
+            _ if samples.is_kept_by_another => "kept by W",
+            "" if has_quorum => "needs 0 of 0",
+            note if !squeeze.has_short_headings => note,
+            _ => "",
+        };
+        let label_extent = heading_extent.max(text_width(note, sizes.small())).max(text_width("empty", sizes.body()))
+            + 2.0 * PADDING.x;
+        let is_narrow = strip.is_none() && text_extent <= label_extent.max(70.0 * sizes.scale) && !has_quorum;
+        let is_plain =
+            samples.cells.iter().all(|(cell, _)| matches!(cell, StateCell::Value(item) if item.note.is_empty()));
+        let anchor = if is_narrow && is_plain { Anchor::Middle } else { Anchor::Start };
+        ColumnPlan { column, heading, extent: text_extent.max(strip_extent).max(label_extent), strip, anchor }
+    }
+
+    /// The plan for a phone's table, which is under the now line and at most `room` high if that is possible.
+    pub fn below(&self, width: f32, room: f32) -> TablePlan {
+        let line = |(process, pairs): &&(ProcessId, Pairs)| {
+            let picture = pairs_picture(&unchanged(pairs), (width - 60.0, 3.0 * ENTRY_HEIGHT), self.sizes);
+            (*process, picture.list.height.max(ENTRY_HEIGHT) + 4.0)
+        };
+        let pair_lines: Vec<(ProcessId, f32)> = self.pairs.iter().map(line).collect();
+        let text_heights: Vec<f32> = self.columns.iter().map(|samples| self.text_height(samples)).collect();
+        self.first_that_fits(room, |kept| {
+            let plan = |max_length: u32| {
+                let column = |index: &usize| self.column_below(&self.columns[*index], text_heights[*index], max_length);
+                let columns: Vec<ColumnPlan> = kept.iter().map(column).collect();
+                let rows = columns.iter().map(|column| HEADING_HEIGHT + column.extent);
+                let extent = ROLE_HEIGHT + rows.chain(pair_lines.iter().map(|(_, height)| *height)).sum::<f32>();
+                TablePlan { columns, pair_lines: pair_lines.clone(), extent }
+            };
+            [6, 4, 3].map(plan).into()
+        })
+    }
+
+    fn text_height(&self, samples: &ColumnSamples) -> f32 {
+        let height = |(cell, _): &(StateCell, Option<StateCell>)| {
+            let cell = TableCell { was: Some(StateCell::Blank), ..TableCell::new(cell.clone(), None) };
+            let pictures = [36.0, 52.0, 66.0]
+                .map(|height| cell_picture(&cell, "", (self.pitch - 2.0, height), self.sizes, Anchor::Middle));
+            let is_list = cell.content.items().len() > 1;
+            pictures
+                .iter()
+                .skip(usize::from(is_list))
+                .find(|picture| !picture.is_cut)
+                .map_or(66.0, |picture| picture.list.height)
+        };
+        samples.cells.iter().filter(|(cell, _)| !matches!(cell, StateCell::Log { .. })).map(height).fold(26.0, f32::max)
+            + 2.0
+    }
+
+    fn column_below(&self, samples: &ColumnSamples, text_height: f32, max_length: u32) -> ColumnPlan {
+        let is_log = samples.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Log { .. }));
+        let strip = is_log.then_some((ItemForm::OneLine, ENTRY_HEIGHT, samples.max_length.clamp(1, max_length)));
+        let extent = strip.map_or(text_height, |(_, height, length)| height * length as f32 + 4.0);
+        ColumnPlan { column: samples.column, heading: samples.column.heading, extent, strip, anchor: Anchor::Middle }
+    }
+}
+
+fn unchanged(pairs: &Pairs) -> Vec<(&'static str, TableCell)> {
+    let filled = pairs.iter().filter(|(_, cell)| *cell != StateCell::Blank);
+    filled.map(|(name, cell)| (*name, TableCell::new(cell.clone(), None))).collect()
+}

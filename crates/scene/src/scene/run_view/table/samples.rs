@@ -1,0 +1,135 @@
+//! The largest cells that each column has in a run. The table is sized so that these fit.
+
+use crate::model::{ProcessId, Set};
+use crate::scene::run_view::rows::Reading;
+use crate::sim::{CellItem, StateCell, StateColumn, World};
+
+const MAX_COLUMNS: usize = 5;
+/// A program or a log gets this many columns, chosen from at most `MAX_CANDIDATES` variables.
+const MAX_FOUND_COLUMNS: usize = 4;
+const MAX_CANDIDATES: usize = 32;
+/// Texts are compared by their length, which only estimates their width, so several are kept.
+const SAMPLE_COUNT: usize = 4;
+const MAX_ROLES: usize = 32;
+
+#[derive(Clone, Debug)]
+pub struct ColumnSamples {
+    pub column: StateColumn,
+    pub is_pinned: bool,
+    /// The longest cells, each with the cell that it replaced if it is a change.
+    pub cells: Vec<(StateCell, Option<StateCell>)>,
+    /// The longest entries of its lists.
+    pub items: Vec<CellItem>,
+    /// The greatest number of entries, or the greatest index in a log.
+    pub max_length: u32,
+    pub is_kept_by_another: bool,
+    has_changed: bool,
+}
+
+pub type Pairs = Vec<(&'static str, StateCell)>;
+
+#[derive(Clone, Debug, Default)]
+pub struct Samples {
+    pub columns: Vec<ColumnSamples>,
+    /// Whether the columns are found among the variables because the algorithm declares none.
+    is_searching: bool,
+    /// The longest row of pairs of each process that has one.
+    pub pairs: Vec<(ProcessId, Pairs)>,
+    /// Every role with its note.
+    pub roles: Set<(String, String)>,
+}
+
+impl ColumnSamples {
+    pub fn new(column: StateColumn, is_pinned: bool) -> ColumnSamples {
+        let (cells, items) = (Vec::new(), Vec::new());
+        ColumnSamples { column, is_pinned, cells, items, max_length: 0, is_kept_by_another: false, has_changed: false }
+    }
+
+    pub fn add(&mut self, cell: StateCell, was: Option<StateCell>) {
+        let was = was.filter(|was| *was != cell);
+        self.has_changed |= was.is_some();
+        if cell == StateCell::Blank {
+            return;
+        }
+        let skipped = if let StateCell::Log { first, .. } = cell { first.saturating_sub(1) } else { 0 };
+        self.max_length = self.max_length.max(skipped + cell.items().len() as u32);
+        // Only the newest entries of a long log can be new.
+        for item in cell.items().iter().rev().take(16) {
+            keep_longest(&mut self.items, item.clone(), |item| item.value.len() + item.note.len());
+        }
+        keep_longest(&mut self.cells, (cell, was), |(cell, was)| {
+            length(cell) + was.as_ref().map_or(0, |was| 1 + length(was).min(16) / 4)
+        });
+    }
+}
+
+impl Samples {
+    pub fn new((usual, pinned): (Vec<StateColumn>, Vec<StateColumn>)) -> Samples {
+        let is_pinned = |column: &StateColumn| pinned.iter().any(|other| other.name == column.name);
+        let added = pinned.iter().filter(|column| !usual.iter().any(|other| other.name == column.name));
+        let columns = usual.iter().chain(added).map(|column| ColumnSamples::new(*column, is_pinned(column))).collect();
+        Samples { columns, is_searching: usual.is_empty(), ..Samples::default() }
+    }
+
+    /// Takes note of a process's state after a step.
+    pub fn add(&mut self, world: &World, process: ProcessId, before: Option<&Reading>, after: &Reading) {
+        for name in if self.is_searching { after.names() } else { Vec::new() } {
+            if self.columns.len() < MAX_CANDIDATES && !self.columns.iter().any(|known| known.column.name == name) {
+                self.columns.push(ColumnSamples::new(StateColumn::new(name), false));
+            }
+        }
+        for samples in &mut self.columns {
+            if after.variable(samples.column.name).is_some_and(|variable| variable.durable) {
+                samples.column = samples.column.on_disk();
+            }
+            let column = samples.column;
+            samples.add(after.cell_or_timer(&column, world, process), before.map(|before| before.cell(&column)));
+            for (_, _, cell) in after.row.cells_about.iter().filter(|(name, ..)| *name == column.name) {
+                samples.is_kept_by_another = true;
+                samples.add(cell.clone(), None);
+            }
+        }
+        if self.roles.len() < MAX_ROLES {
+            self.roles.insert((after.row.role.clone(), after.row.role_note.clone()));
+        }
+        let total = |pairs: &Pairs| pairs.iter().map(|(name, cell)| name.len() + length(cell)).sum::<usize>();
+        let has_room = self.pairs.len() < MAX_ROLES;
+        match self.pairs.iter_mut().find(|(owner, _)| *owner == process) {
+            Some((_, longest)) if total(&after.row.pairs) > total(longest) => longest.clone_from(&after.row.pairs),
+            None if !after.row.pairs.is_empty() && has_room => self.pairs.push((process, after.row.pairs.clone())),
+            _ => {}
+        }
+    }
+
+    /// The columns that the table shows if there is room, the most important first.
+    pub fn wanted(&self) -> Vec<&ColumnSamples> {
+        let filled = || self.columns.iter().filter(|samples| !samples.cells.is_empty() && !samples.is_pinned);
+        let usual: Vec<&ColumnSamples> = match self.is_searching {
+            true if filled().any(|samples| samples.has_changed) => {
+                filled().filter(|samples| samples.has_changed).take(MAX_FOUND_COLUMNS).collect()
+            }
+            true => filled().take(MAX_FOUND_COLUMNS).collect(),
+            false => filled().take(MAX_COLUMNS).collect(),
+        };
+        let is_wanted =
+            |samples: &&ColumnSamples| samples.is_pinned || usual.iter().any(|other| std::ptr::eq(*other, *samples));
+        self.columns.iter().filter(is_wanted).collect()
+    }
+}
+
+/// About how many characters the cell takes.
+fn length(cell: &StateCell) -> usize {
+    match cell {
+        StateCell::Value(item) | StateCell::Gauge(item, _) => item.value.len() + item.note.len(),
+        StateCell::Quorum { subject, total, .. } => 6 + subject.len() + usize::from(*total),
+        _ => 5 + cell.items().iter().take(16).map(|item| item.value.len() + item.note.len() + 2).sum::<usize>(),
+    }
+}
+
+fn keep_longest<T: PartialEq>(kept: &mut Vec<T>, candidate: T, length: impl Fn(&T) -> usize) {
+    let position = kept.partition_point(|other| length(other) >= length(&candidate));
+    if position < SAMPLE_COUNT && !kept.contains(&candidate) {
+        kept.insert(position, candidate);
+        kept.truncate(SAMPLE_COUNT);
+    }
+}

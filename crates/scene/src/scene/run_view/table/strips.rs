@@ -1,0 +1,176 @@
+//! Draws logs, slots, and queues as strips of boxes that line up from row to row.
+
+use super::model::{StateTable, TableCell};
+use crate::model::ProcessId;
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Stroke};
+use crate::scene::draw::path::Rect;
+use crate::scene::draw::text::FontWeight;
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::sizes::Sizes;
+use crate::sim::{CellItem, StateCell};
+
+/// Terms take these tints in turn. Every entry also shows its term as a number.
+const TINTS: [Hue; 6] = [Hue::Blue, Hue::Green, Hue::Amber, Hue::Magenta, Hue::Slate, Hue::Red];
+
+/// How much of an entry its box shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ItemForm {
+    /// The note over the value.
+    TwoLines,
+    OneLine,
+    /// Only the term, or only the value if there is no term.
+    Compact,
+}
+
+/// One position in a strip.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slot {
+    /// The entry with this index, counted from 1.
+    Entry(u32),
+    /// All entries from the first index to the second, folded into one box.
+    Earlier(u32, u32),
+    /// The entries from this index on.
+    Later(u32),
+}
+
+pub fn is_strip(cell: &StateCell) -> bool {
+    matches!(cell, StateCell::Log { .. } | StateCell::Slots(_) | StateCell::Queue(_))
+}
+
+pub fn tint_of(number: u32) -> Option<Hue> {
+    number.checked_sub(1).map(|index| TINTS[index as usize % TINTS.len()])
+}
+
+/// The indexes of the first and the last entry.
+fn index_range(cell: &StateCell) -> (u32, u32) {
+    let first = if let StateCell::Log { first, .. } = cell { (*first).max(1) } else { 1 };
+    (first, first + cell.items().len() as u32 - 1)
+}
+
+fn entry(cell: &StateCell, index: u32) -> Option<&CellItem> {
+    cell.items().get(index.checked_sub(index_range(cell).0)? as usize)
+}
+
+pub fn is_committed(cell: &StateCell, index: u32) -> bool {
+    matches!(cell, StateCell::Log { committed, .. } if index <= *committed)
+}
+
+/// Whether the current step wrote or removed this entry. If it changed no entry, those that it committed count.
+pub fn is_changed(cell: &TableCell, index: u32) -> bool {
+    let Some(was) = &cell.was else { return false };
+    let differs = entry(was, index) != entry(&cell.content, index);
+    differs || was.items() == cell.content.items() && is_committed(was, index) != is_committed(&cell.content, index)
+}
+
+/// The positions that a column shows in every row. If there are too many, they follow the entry that matters now.
+pub fn visible_slots(table: &StateTable, column: usize, capacity: u32) -> Vec<Slot> {
+    let strips = || table.rows.iter().map(|row| &row.cells[column]).filter(|cell| is_strip(&cell.content));
+    let ends =
+        |cell: &TableCell| index_range(&cell.content).1.max(cell.was.as_ref().map_or(0, |was| index_range(was).1));
+    let (last, capacity) = (strips().map(ends).max().unwrap_or(0).max(1), capacity.max(3));
+    if last <= capacity {
+        return (1..=last).map(Slot::Entry).collect();
+    }
+    let compared = strips().flat_map(|cell| cell.compared.iter().flatten().copied());
+    let changed = strips().filter_map(|cell| (1..=ends(cell)).rfind(|index| is_changed(cell, *index)));
+    let is_log = strips().any(|cell| matches!(cell.content, StateCell::Log { .. }));
+    let focus = compared.max().or(changed.max()).unwrap_or(if is_log { last } else { 1 });
+    let (from, to) = match focus {
+        _ if focus < capacity => (1, capacity - 1),
+        _ if focus + capacity >= last + 2 => (last + 2 - capacity, last),
+        _ => (focus + 3 - capacity, focus),
+    };
+    let earlier = (from > 1).then_some(Slot::Earlier(1, from.saturating_sub(1)));
+    earlier.into_iter().chain((from..=to).map(Slot::Entry)).chain((to < last).then_some(Slot::Later(to + 1))).collect()
+}
+
+/// The text in an entry's box.
+pub fn item_text(item: &CellItem, form: ItemForm, sizes: &Sizes) -> TextBlock {
+    let strong = sizes.label().weight(FontWeight::Strong);
+    let value = |text: String| Span { is_struck: item.is_struck, ..Span::new(text, strong, Tone::Ink0) };
+    let note = |text: String| Span::new(text, sizes.small(), Tone::Ink1);
+    let initial = item.note.chars().next().filter(|initial| item.tint > 0 && initial.is_alphabetic());
+    match (form, initial) {
+        (ItemForm::TwoLines, _) => {
+            TextBlock::line([note(item.note.clone())]).above(TextBlock::line([value(item.value.clone())]))
+        }
+        (ItemForm::OneLine, Some(initial)) => TextBlock::line([
+            note(format!("{}{} ", initial.to_ascii_uppercase(), item.tint)),
+            value(item.value.clone()),
+        ]),
+        (ItemForm::OneLine, None) if !item.note.is_empty() => {
+            TextBlock::line([value(format!("{} ", item.value)), note(item.note.clone())])
+        }
+        (ItemForm::Compact, Some(_)) => TextBlock::line([value(item.tint.to_string())]),
+        _ => TextBlock::line([value(item.value.clone())]),
+    }
+}
+
+/// Draws one position of a strip in this box.
+pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, form): (Rect, ItemForm), sizes: &Sizes) {
+    let (first, last) = index_range(&cell.content);
+    let (indexes, placeholder) = match slot {
+        Slot::Entry(index) => (index..=index, (index < first).then(|| "·".to_owned())),
+        Slot::Earlier(from, to) => (from..=to, (last >= from).then(|| "…".to_owned())),
+        Slot::Later(from) => (from..=from.max(last), (last >= from).then(|| format!("+{}", last + 1 - from))),
+    };
+    let is_changed = indexes.clone().any(|index| is_changed(cell, index));
+    let is_compared = cell.compared.iter().any(|index| index.is_none_or(|index| indexes.contains(&index)));
+    let item = if let Slot::Entry(index) = slot { entry(&cell.content, index) } else { None };
+    let tint = item.and_then(|item| tint_of(item.tint));
+    if is_changed || is_compared {
+        list.rect(area.inflate(3.0), 5.0, Some(Fill::Solid(Tone::Selection)), None);
+    }
+    let fill = match (tint, item) {
+        (Some(hue), _) => Some(Tone::Tint(hue)),
+        _ if is_changed => Some(Tone::Selection),
+        (None, Some(_)) => Some(Tone::Canvas),
+        (None, None) => placeholder.as_ref().map(|_| Tone::Raised),
+    };
+    let edge = match item {
+        _ if is_compared => Stroke::new(Tone::Ink0, 2.0),
+        _ if is_changed => Stroke::new(Tone::Ink0, 1.25),
+        Some(item) if item.is_pending => Stroke::new(Tone::Ink1, 1.0),
+        _ => Stroke::new(Tone::Hairline, 1.0),
+    };
+    let edge = if item.is_some_and(|item| item.is_pending) { edge.dash(Dash::Of(3.0, 2.0)) } else { edge };
+    // A queue has no fixed positions, so its empty ones aren't drawn.
+    if fill.is_some() || is_compared || !matches!(cell.content, StateCell::Queue(_)) {
+        list.rect(area, 3.0, fill.map(Fill::Solid), Some(edge));
+    }
+    let text = match (item, placeholder) {
+        (Some(item), _) => {
+            let mut texts = [form, ItemForm::Compact].into_iter().map(|form| item_text(item, form, sizes));
+            texts.find(|text| text.width() <= area.w - 2.0).unwrap_or_else(|| {
+                TextBlock::wrapped(&[Span::new(item.value.clone(), sizes.small(), Tone::Ink0)], area.w - 2.0)
+                    .cut_to((area.w - 2.0, area.h))
+            })
+        }
+        (None, text) => TextBlock::line(text.map(|text| Span::new(text, sizes.small(), Tone::Ink1))),
+    };
+    text.draw_centered(list, area.centre());
+}
+
+/// The index that a position stands for when the committed prefix is underlined.
+pub fn last_index(slot: Slot) -> u32 {
+    match slot {
+        Slot::Entry(index) | Slot::Earlier(_, index) | Slot::Later(index) => index,
+    }
+}
+
+/// The number or the name over a position. It is bold if the current step is about that position.
+pub fn slot_heading(table: &StateTable, column: usize, slot: Slot, max_width: f32, sizes: &Sizes) -> TextBlock {
+    let cells = || table.rows.iter().map(|row| &row.cells[column]);
+    let kind = cells().map(|cell| &cell.content).find(|content| is_strip(content));
+    let text = match (kind, slot) {
+        (Some(StateCell::Log { .. }), Slot::Entry(index)) => index.to_string(),
+        (Some(StateCell::Log { .. }), Slot::Earlier(from, to)) => format!("{from}–{to}"),
+        (Some(StateCell::Slots(_)), Slot::Entry(index)) => ProcessId(index as u16 - 1).to_string(),
+        _ => String::new(),
+    };
+    let is_current = matches!(slot, Slot::Entry(index) if cells().any(|cell| is_changed(cell, index) || cell.compared.contains(&Some(index))));
+    let (font, tone) =
+        if is_current { (sizes.small().weight(FontWeight::Id), Tone::Ink0) } else { (sizes.small(), Tone::Ink1) };
+    Some(TextBlock::line([Span::new(text, font, tone)])).filter(|text| text.width() <= max_width).unwrap_or_default()
+}

@@ -1,0 +1,250 @@
+//! Places events along time, working back from the now line.
+//!
+//! Distances follow causality and not the clock: a message needs room for its label, and events at the same instant
+//! share a column. Recent messages get more room than older ones. Positions depend only on the past.
+
+use super::options::RunOptions;
+use super::outline::Outline;
+use super::sizes::Sizes;
+use crate::model::{Map, ProcessId, Set};
+use crate::scene::draw::display_list::HitTarget;
+use crate::scene::input::scene_input::SceneInput;
+use crate::sim::{DeliveryStatus, EventKind, EventRow};
+use crate::trace::{MessageRow, Recording};
+
+/// The diagram looks this many events back, or up to `MAX_KEPT_AGE` for one that has to stay in view.
+const LOOKBACK: u32 = 160;
+const MAX_KEPT_AGE: u32 = 2_000;
+/// Older messages get this share of the room that recent ones get.
+const OLD_HOP_SHARE: f32 = 0.5;
+/// The least number of events that a fold stands for.
+const MIN_FOLDED: u32 = 3;
+
+/// Which events are left out to make room.
+#[derive(Clone, Copy, PartialEq)]
+enum Omission {
+    Nothing,
+    /// Heartbeats and other routine steps.
+    Routine,
+    /// Everything but the events that must stay in view.
+    Unnamed,
+}
+
+/// The attempts to fit the diagram, in order: what is left out, and the factors on the usual distances.
+const ATTEMPTS: [(Omission, &[f32]); 3] = [
+    (Omission::Nothing, &[1.0, 0.82, 0.66, 0.52]),
+    (Omission::Routine, &[0.82, 0.66, 0.52, 0.4]),
+    (Omission::Unnamed, &[1.0, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1]),
+];
+const FACTORS_FOR_A_SHORT_RUN: [f32; 4] = [1.2, 1.0, 0.82, 0.66];
+const FACTORS_FOR_A_FIGURE: [f32; 12] = [2.0, 1.6, 1.3, 1.1, 0.95, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1];
+
+/// The distance of each drawn event from the now line.
+#[derive(Clone, Debug, Default)]
+pub struct TimeAxis {
+    /// In the order of the events.
+    events: Vec<(u32, f32)>,
+    /// The stretches that are left out: the distance of each one's middle, and its number of events.
+    pub folds: Vec<(f32, u32)>,
+    /// The room that a recent message has.
+    pub hop: f32,
+}
+
+/// What an axis is laid out from.
+pub struct AxisPlanner<'a> {
+    pub input: &'a SceneInput<'a>,
+    pub outline: &'a Outline,
+    pub options: &'a RunOptions,
+    pub has_lane: &'a dyn Fn(ProcessId) -> bool,
+    /// The length of the lanes.
+    pub room: f32,
+    pub sizes: &'static Sizes,
+}
+
+impl TimeAxis {
+    /// An event that isn't drawn counts as the one before it.
+    pub fn distance(&self, event: u32) -> f32 {
+        match self.events.partition_point(|(drawn, _)| *drawn <= event).checked_sub(1) {
+            Some(index) => self.events[index].1,
+            None => self.events.first().map_or(0.0, |(_, distance)| *distance) + self.hop,
+        }
+    }
+
+    /// Whether the event was left out although older ones are drawn.
+    pub fn is_omitted(&self, event: u32) -> bool {
+        self.events.binary_search_by_key(&event, |(drawn, _)| *drawn).is_err_and(|index| index > 0)
+    }
+
+    pub fn events(&self) -> &[(u32, f32)] {
+        &self.events
+    }
+
+    /// The axis while it scrolls from `before` to its own positions. A new event appears at `entry`.
+    pub fn scrolled(&self, before: &TimeAxis, entry: f32, lag: f32) -> TimeAxis {
+        let newest = before.events.last().map_or(0, |(event, _)| *event);
+        let moved = |&(event, distance): &(u32, f32)| {
+            let earlier = if event > newest { entry } else { before.distance(event) };
+            (event, distance + (earlier - distance) * lag.min(1.0))
+        };
+        TimeAxis { events: self.events.iter().map(moved).collect(), folds: Vec::new(), hop: self.hop }
+    }
+}
+
+/// The message that arrives in this event.
+pub fn arriving<'a>(recording: &'a Recording, event: u32, row: &EventRow) -> Option<&'a MessageRow> {
+    let is_arrival = |message: &&MessageRow| {
+        message.ended == event && message.sent < event && message.fate != DeliveryStatus::InFlight
+    };
+    recording.message(row.message).filter(is_arrival)
+}
+
+impl AxisPlanner<'_> {
+    /// The axis right after the event `now`.
+    pub fn plan(&self, now: u32) -> TimeAxis {
+        let named = self.named_events(now);
+        let first_named = named.first().copied().unwrap_or(now);
+        let first = self.options.first_event.unwrap_or(now.saturating_sub(LOOKBACK).min(first_named));
+        let rows = self.input.recording.rows(first, now);
+        let events: Vec<(u32, &EventRow)> = rows.filter(|(event, row)| self.is_drawn(*event, row)).collect();
+        let fits = |axis: &TimeAxis, event: u32| {
+            axis.events.first().is_none_or(|(oldest, _)| *oldest <= event && axis.distance(event) <= self.room)
+        };
+        let oldest = events.first().map_or(now, |(event, _)| *event);
+        let showing = |event: u32, events: &[(u32, &EventRow)], factors: &[f32]| {
+            let needed = events.iter().map(|(drawn, _)| *drawn).find(|drawn| *drawn >= event).unwrap_or(now);
+            factors.iter().map(|factor| self.lay_out(events, now, *factor)).find(|axis| fits(axis, needed))
+        };
+        // A cut may be moved to any event, so none is left out.
+        if self.options.first_event.is_some() || !self.options.cuts.is_empty() {
+            return showing(oldest, &events, &FACTORS_FOR_A_FIGURE).unwrap_or_else(|| self.lay_out(&events, now, 0.1));
+        }
+        let whole = showing(oldest, &events, &FACTORS_FOR_A_SHORT_RUN);
+        let with_omissions = |(omission, factors): &(Omission, &[f32])| {
+            let is_kept = |(event, row): &&(u32, &EventRow)| {
+                named.contains(event) || !self.is_omitted(*event, row, *omission, now)
+            };
+            showing(first_named, &events.iter().filter(is_kept).copied().collect::<Vec<_>>(), factors)
+        };
+        whole.or_else(|| ATTEMPTS.iter().find_map(with_omissions)).unwrap_or_else(|| self.lay_out(&events, now, 0.66))
+    }
+
+    fn is_drawn(&self, event: u32, row: &EventRow) -> bool {
+        let is_hidden =
+            arriving(self.input.recording, event, row).is_some() && self.options.hidden_messages.contains(&row.message);
+        row.kind != EventKind::CrashArmed
+            && self.input.shows(row)
+            && row.at_process().is_none_or(self.has_lane)
+            && !is_hidden
+    }
+
+    fn is_omitted(&self, event: u32, row: &EventRow, omission: Omission, now: u32) -> bool {
+        match omission {
+            Omission::Nothing => false,
+            Omission::Routine => self.outline.is_routine(event) && !row.kind.is_injected_fault(),
+            Omission::Unnamed => event + 2 < now,
+        }
+    }
+
+    /// The events that must stay in view: the last request and its reply, and whatever the options name.
+    fn named_events(&self, now: u32) -> Set<u32> {
+        let (recording, options) = (self.input.recording, self.options);
+        let sender = |event: &u32| Some(arriving(recording, *event, recording.row(*event)?)?.sent);
+        let mut named: Set<u32> = std::iter::successors(Some(now), sender).take(3).collect();
+        named.extend(options.kept_in_view.iter().chain(&options.highlighted).copied());
+        named.extend(options.notes.iter().filter(|(_, note)| !note.is_empty()).map(|(event, _)| *event));
+        named.extend(options.question.as_ref().map(|question| question.stop));
+        for (choice, _) in options.choices() {
+            match choice {
+                HitTarget::Event(event) => named.extend([*event]),
+                HitTarget::Message(serial) => {
+                    named.extend(recording.message(*serial).into_iter().flat_map(|row| [row.sent, row.ended]))
+                }
+                _ => {}
+            }
+        }
+        named.retain(|event| *event <= now && event + MAX_KEPT_AGE >= now);
+        named
+    }
+
+    /// Splits the events into columns: events at one instant, on different lanes, with no message between them.
+    fn columns<'e>(&self, events: &'e [(u32, &'e EventRow)]) -> Vec<&'e [(u32, &'e EventRow)]> {
+        let (mut columns, mut start) = (Vec::new(), 0);
+        for (index, (event, row)) in events.iter().enumerate().skip(1) {
+            let (column, (first, first_row)) = (&events[start..index], events[start]);
+            let is_caused_within =
+                arriving(self.input.recording, *event, row).is_some_and(|message| message.sent >= first);
+            let shares_lane =
+                column.iter().any(|(_, other)| other.process == row.process || other.at_process().is_none());
+            let is_adjacent = events[index - 1].0 + MIN_FOLDED >= *event;
+            if row.at != first_row.at || row.at_process().is_none() || shares_lane || is_caused_within || !is_adjacent {
+                columns.push(column);
+                start = index;
+            }
+        }
+        columns.extend(events.get(start..).filter(|rest| !rest.is_empty()));
+        columns
+    }
+
+    fn lay_out(&self, events: &[(u32, &EventRow)], now: u32, factor: f32) -> TimeAxis {
+        let (recording, scale, hop) = (self.input.recording, self.sizes.scale, self.sizes.hop * factor);
+        let lane_gap = (15.0 * factor.sqrt()).clamp(7.0, 16.0) * scale;
+        let mut axis = TimeAxis { hop, ..TimeAxis::default() };
+        let mut on_lane: Map<ProcessId, f32> = Map::new();
+        let mut for_arrivals: Map<u32, f32> = Map::new();
+        let mut later: Option<(u32, &EventRow, f32)> = None;
+        for column in self.columns(events).into_iter().rev() {
+            let (last, last_row) = column[column.len() - 1];
+            let omitted = later.map_or(0, |(next, ..)| self.omitted_between(last, next));
+            let mut distance = match later {
+                None => self.sizes.disc_radius + (0.2 * hop).max(22.0 * scale),
+                Some((_, _, distance)) if omitted >= MIN_FOLDED => distance + 40.0 * scale,
+                Some((_, next, distance)) if next.at == last_row.at && next.at_process().is_some() => distance,
+                Some((next, next_row, distance)) if arriving(recording, next, next_row).is_some() => {
+                    distance + 0.35 * lane_gap
+                }
+                Some((_, _, distance)) => distance + lane_gap.max(0.2 * hop),
+            };
+            for (event, row) in column {
+                let has_caption = self.outline.step(*event).is_some_and(|step| !step.caption.is_empty());
+                let gap = if has_caption { lane_gap.max(0.3 * hop) } else { lane_gap };
+                let sent = recording.sent_between(*event, *event);
+                let is_under_way = sent.take(8).any(|serial| {
+                    recording
+                        .message(serial)
+                        .is_some_and(|message| message.ended > now || message.ended == message.sent)
+                });
+                distance = distance
+                    .max(on_lane.get(&row.process).map_or(0.0, |next| next + gap))
+                    .max(for_arrivals.get(event).copied().unwrap_or(0.0))
+                    .max(if is_under_way { self.sizes.disc_radius + 0.85 * hop } else { 0.0 });
+            }
+            if let Some((_, _, next)) = later.filter(|_| omitted >= MIN_FOLDED) {
+                axis.folds.push((next + 20.0 * scale, omitted));
+            }
+            for (event, row) in column.iter().rev() {
+                axis.events.push((*event, distance));
+                on_lane.insert(row.process, distance);
+                if let Some(message) = arriving(recording, *event, row) {
+                    let room = if distance < 1.6 * hop { hop } else { OLD_HOP_SHARE * hop };
+                    let needed = for_arrivals.get_or_insert_with(message.sent, || 0.0);
+                    *needed = needed.max(distance + room);
+                }
+            }
+            later = Some((column[0].0, column[0].1, distance));
+            if distance > self.room + hop {
+                break;
+            }
+        }
+        axis.events.reverse();
+        axis
+    }
+
+    /// The number of events between two drawn ones that could have been drawn too.
+    fn omitted_between(&self, earlier: u32, later: u32) -> u32 {
+        if later - earlier <= MIN_FOLDED {
+            return 0;
+        }
+        self.input.recording.rows(earlier + 1, later - 1).filter(|(event, row)| self.is_drawn(*event, row)).count()
+            as u32
+    }
+}

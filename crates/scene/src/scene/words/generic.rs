@@ -1,0 +1,229 @@
+//! Narrates the events that any run can have, such as faults, and steps that an algorithm says nothing about.
+
+use super::sentence;
+use super::telling::has_new_disk;
+use crate::faults::{ByzantineStrategy, Fault};
+use crate::links::CutPolicy;
+use crate::model::{IndicationKind, ProcessId};
+use crate::sim::{Action, DynAlgorithm, EventKind, EventRow, NO_PROCESS, Narration, flags};
+use crate::trace::{Recording, ReplayedEvent};
+
+/// A sentence names at most this many processes, and counts them if there are more.
+const MAX_NAMED: usize = 5;
+
+const LOSES_MEMORY: &str = "It loses its in-memory state, but the data on its disk survives.";
+const LOSES_EVERYTHING: &str = "It stores nothing on disk, so all of its state is lost.";
+
+/// The name under which the run view shows this kind of message.
+pub fn message_name(algorithm: &dyn DynAlgorithm, kind: u16) -> &str {
+    let name = algorithm.kinds().get(usize::from(kind)).map_or("a message", |kind| kind.name);
+    algorithm.view_spec().message(name).map_or(name, |label| label.name)
+}
+
+pub(super) fn narrate(recording: &Recording, event: u32, row: &EventRow, replayed: &ReplayedEvent) -> Narration {
+    let specific = match row.kind {
+        _ if row.has(flags::CRASHED) => Some(crash_in_handler(recording, row)),
+        EventKind::Cut | EventKind::Heal => network_fault(recording, event),
+        EventKind::Byzantine => byzantine_fault(recording, event),
+        _ => process_fault(recording, event, row)
+            .or_else(|| message_fault(recording, row))
+            .or_else(|| ignored(recording, row, replayed)),
+    };
+    specific.unwrap_or_else(|| Narration::new(sentence::event(recording, event), ""))
+}
+
+/// A word or two for an event that the algorithm has no caption for.
+pub(super) fn caption(recording: &Recording, event: u32, row: &EventRow) -> String {
+    let caption = match row.kind {
+        _ if row.has(flags::CRASHED) => "crashes",
+        EventKind::Crash => "crashes",
+        EventKind::Recover if has_new_disk(recording, event) => "gets a new disk",
+        EventKind::Recover => "recovers",
+        EventKind::Pause => "pauses",
+        EventKind::Resume => "resumes",
+        EventKind::Slow => "changes speed",
+        EventKind::Clock => "clock changes",
+        EventKind::Byzantine => "Byzantine",
+        EventKind::Omission => "omissions",
+        EventKind::Cut if row.peer == NO_PROCESS => "partition",
+        EventKind::Heal if row.peer == NO_PROCESS => "network heals",
+        EventKind::Cut => "link cut",
+        EventKind::Heal => "link restored",
+        EventKind::Drop => "dropped",
+        EventKind::Hold => "held back",
+        EventKind::Release => "released",
+        EventKind::Delay => "delayed",
+        EventKind::Duplicate => "duplicated",
+        EventKind::Forge => "forged",
+        EventKind::Corrupt => "corrupted",
+        _ => match row.mark {
+            Some(IndicationKind::Elected) => "elected",
+            Some(IndicationKind::Enter) => "enters",
+            Some(IndicationKind::Leave) => "leaves",
+            Some(IndicationKind::Abort) => "aborts",
+            Some(IndicationKind::Snapshot) => "records its state",
+            _ => "",
+        },
+    };
+    caption.to_owned()
+}
+
+/// "A, B, and C", or "7 processes".
+fn names(processes: &[ProcessId]) -> String {
+    match processes {
+        [one] => one.to_string(),
+        [one, other] => format!("{one} and {other}"),
+        [first @ .., last] if processes.len() <= MAX_NAMED => format!("{}, and {last}", sentence::names(first)),
+        _ => format!("{} processes", processes.len()),
+    }
+}
+
+fn process_fault(recording: &Recording, event: u32, row: &EventRow) -> Option<Narration> {
+    let process = row.at_process()?;
+    let has_disk = recording.algorithm().uses_storage(process);
+    let by_user = row.has(flags::USER);
+    let (headline, reason) = match row.kind {
+        EventKind::Crash => (
+            if by_user { format!("You crash {process}.") } else { format!("{process} crashes.") },
+            if has_disk { LOSES_MEMORY } else { LOSES_EVERYTHING },
+        ),
+        EventKind::Recover if has_new_disk(recording, event) => {
+            (format!("{process} restarts with a new, empty disk."), "Everything that it had stored is gone.")
+        }
+        EventKind::Recover if has_disk => {
+            (format!("{process} recovers."), "It rebuilds its state from the data on its disk.")
+        }
+        EventKind::Recover => (format!("{process} recovers."), "It had stored nothing, so it starts from scratch."),
+        EventKind::Pause => (
+            if by_user { format!("You pause {process}.") } else { format!("{process} pauses.") },
+            "It keeps its state, but it handles no messages or timers until it resumes. The others can't tell a pause from a crash.",
+        ),
+        EventKind::Resume => {
+            (format!("{process} resumes."), "It continues where it stopped, and doesn't know that it was paused.")
+        }
+        EventKind::Slow if matches!(recording.act(event), Some(Action::Fault(Fault::Slow { percent: 100, .. }))) => {
+            (format!("{process} returns to its normal speed."), "")
+        }
+        EventKind::Slow => {
+            (format!("{process} starts running at a different speed."), "Its timers change speed with it.")
+        }
+        EventKind::Clock => (format!("{process}’s clock changes."), "The process doesn't notice the change."),
+        EventKind::CrashArmed => {
+            return Some(Narration::routine(format!("{process} is set to crash partway through a later step.")));
+        }
+        _ => return None,
+    };
+    Some(Narration::new(headline, reason))
+}
+
+fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
+    let message = recording.message(row.message)?;
+    let (from, to, name) = (message.id.from, message.id.to, message_name(&**recording.algorithm(), message.kind));
+    let (fate, reason) = match row.kind {
+        EventKind::LostAtCrashed => {
+            return Some(Narration::routine(format!("{from}’s {name} to {to} is lost because {to} is down.")));
+        }
+        EventKind::Omitted => {
+            ("is never handled", "This is an omission failure: the receiver is up, but it misses the message.")
+        }
+        EventKind::Corrupted => ("arrives corrupted", "Its checksum doesn't match, so the receiver discards it."),
+        EventKind::Drop => ("is lost", "Neither the sender nor the receiver is told about the loss."),
+        EventKind::Hold => ("is held back", "It stays in the network until it is released."),
+        EventKind::Release => ("is released", "It can now reach its receiver."),
+        EventKind::Delay => ("is delayed", "Until it arrives, the receiver can't tell a late message from a lost one."),
+        EventKind::Duplicate => ("is duplicated", "The receiver will get the same message twice."),
+        EventKind::Corrupt => ("is corrupted in transit", "The receiver's checksum will detect the damage."),
+        EventKind::Forge => ("is forged", "Its content is no longer what the algorithm sent."),
+        _ => return None,
+    };
+    Some(Narration::new(format!("{from}’s {name} to {to} {fate}."), reason))
+}
+
+fn ignored(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> Option<Narration> {
+    let (process, reason) = (row.at_process()?, replayed.step.effects.ignored?.reason);
+    let headline = match (row.kind, recording.message(row.message)) {
+        (EventKind::Deliver, Some(message)) => {
+            let name = message_name(&**recording.algorithm(), message.kind);
+            let copy = if message.id.copy > 0 { "a duplicate of " } else { "" };
+            format!("{process} ignores {copy}{}’s {name}.", message.id.from)
+        }
+        (EventKind::Request, _) => format!("{process} refuses the request."),
+        (EventKind::Fire, _) if row.sent == 0 => format!("{process}’s timer expires, but it has nothing to do."),
+        _ => return None,
+    };
+    let mut narration = Narration::routine(headline);
+    narration.reason = sentence::with_full_stop(sentence::capital(reason));
+    Some(narration)
+}
+
+fn crash_in_handler(recording: &Recording, row: &EventRow) -> Narration {
+    let (process, sent) = (row.process, sentence::sent_by(recording, row));
+    let Some(first) = sent.first() else {
+        let reason = "It crashes in the middle of a step, before any of that step's messages have left.";
+        return Narration::new(format!("{process} crashes before it can send anything."), reason);
+    };
+    let mut receivers: Vec<ProcessId> = sent.iter().map(|message| message.id.to).collect();
+    receivers.sort();
+    receivers.dedup();
+    let is_one_kind = sent.iter().all(|message| message.kind == first.kind);
+    let what = if is_one_kind { message_name(&**recording.algorithm(), first.kind) } else { "messages" };
+    Narration::new(
+        format!("{process} crashes right after sending {what} to {}.", names(&receivers)),
+        "It crashes in the middle of a step. The messages that have left can still arrive, but the rest are never sent.",
+    )
+}
+
+fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
+    let Action::Fault(fault) = recording.act(event)? else { return None };
+    let sides = |group: &[ProcessId]| {
+        let all = ProcessId::all(recording.plan().processes);
+        (names(group), names(&all.filter(|process| !group.contains(process)).collect::<Vec<_>>()))
+    };
+    let partition =
+        |group: &[ProcessId]| format!("The network splits, separating {} from {}.", sides(group).0, sides(group).1);
+    let fate = |policy: &CutPolicy| match policy {
+        CutPolicy::Lose => {
+            "Messages that try to cross the partition are lost. Neither side can tell a partition from a crash."
+        }
+        CutPolicy::Arrive => {
+            "Messages that are already in flight still arrive, but new ones that try to cross the partition are lost."
+        }
+        CutPolicy::Wait => "Messages that try to cross the partition wait until the network heals.",
+    };
+    let one_way_reason = "Messages in the other direction still get through.";
+    let (headline, reason) = match fault {
+        Fault::Isolate { group } => (partition(group), fate(&CutPolicy::Lose)),
+        Fault::Partition { groups, one_way: true, in_transit } => {
+            let (group, others) = sides(groups.first()?);
+            let outcome = if *in_transit == CutPolicy::Wait { "are held up" } else { "stop getting through" };
+            (format!("Messages from {group} to {others} {outcome}."), one_way_reason)
+        }
+        Fault::Partition { groups, in_transit, .. } => (partition(groups.first()?), fate(in_transit)),
+        Fault::Cut { from, to, both: true } => {
+            (format!("The link between {from} and {to} fails."), "Messages on it are lost in both directions.")
+        }
+        Fault::Cut { from, to, both: false } => {
+            (format!("Messages from {from} to {to} stop getting through."), one_way_reason)
+        }
+        Fault::Heal { from, to, .. } => (format!("The link between {from} and {to} works again."), ""),
+        Fault::HealAll => {
+            ("The network heals.".to_owned(), "All links work again, but messages that were lost stay lost.")
+        }
+        _ => return None,
+    };
+    Some(Narration::new(headline, reason))
+}
+
+fn byzantine_fault(recording: &Recording, event: u32) -> Option<Narration> {
+    let Action::Fault(Fault::Byzantine { processes, to, strategy, .. }) = recording.act(event)? else { return None };
+    let (who, targets) = (names(processes), if to.is_empty() { "the others".to_owned() } else { names(to) });
+    let reason =
+        "Byzantine processes don't have to follow the algorithm, and the others aren't told which ones they are.";
+    Some(match strategy {
+        ByzantineStrategy::Honest => Narration::new(format!("From now on, {who} will follow the algorithm again."), ""),
+        ByzantineStrategy::Silent => {
+            Narration::new(format!("From now on, {who} may withhold messages from {targets}."), reason)
+        }
+        _ => Narration::new(format!("From now on, {who} may lie to {targets}."), reason),
+    })
+}

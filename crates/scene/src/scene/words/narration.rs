@@ -1,0 +1,84 @@
+//! Chooses the narration of a step: the algorithm's own, that of a violation, or a generic one.
+
+use orrery_core::internal::with_process_names;
+
+use super::telling::{MAX_SENTENCE_CHARS, has_new_disk, with_process_step};
+use super::{generic, recorded, sentence};
+use crate::sim::{Action, EventKind, EventRow, Narration, flags};
+use crate::trace::{Recording, ReplayedEvent};
+
+/// What happened in this event, and why.
+pub fn narration(recording: &Recording, event: u32) -> Narration {
+    if recording.row(event).is_none() {
+        return Narration::default();
+    }
+    with_process_names(recording.plan().process_names(), || {
+        narrate_replayed(recording, event, &recording.replayed(event))
+    })
+}
+
+/// Like [`narration`], for an event that has been replayed already.
+pub(in crate::scene) fn narrate_replayed(recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
+    let Some(row) = recording.row(event) else { return Narration::default() };
+    if recorded::event(recording, row).is_some() {
+        return logged_event(recording, event, row);
+    }
+    // An algorithm doesn't know about a new disk, or that it crashed halfway through its handler.
+    let is_undisturbed = !has_new_disk(recording, event) && !row.has(flags::CRASHED);
+    let own = with_process_step(recording, row, replayed, |step| recording.algorithm().narrate(step)).flatten();
+    let mut narration =
+        own.filter(|_| is_undisturbed).unwrap_or_else(|| generic::narrate(recording, event, row, replayed));
+    if narration.caption.is_empty() {
+        narration.caption = generic::caption(recording, event, row);
+    }
+    if row.kind == EventKind::Request && narration.caption.is_empty() {
+        narration.caption = request_caption(recording, event);
+    }
+    with_violation(narration, recording, event, replayed)
+}
+
+/// A line of a log can be long, so its end goes on the second line.
+fn logged_event(recording: &Recording, event: u32, row: &EventRow) -> Narration {
+    let text = sentence::event(recording, event);
+    let caption = recorded::short_label(recording, row).unwrap_or_default();
+    let Some((limit, _)) = text.char_indices().nth(MAX_SENTENCE_CHARS - 1).filter(|_| !fits(&text)) else {
+        return Narration::new(text, "").caption(caption);
+    };
+    let (start, rest) = text.split_at(text[..limit].rfind(' ').unwrap_or(limit));
+    let rest: String = rest.trim_start().chars().take(3 * MAX_SENTENCE_CHARS).collect();
+    Narration::new(format!("{start}…"), format!("…{rest}")).caption(caption)
+}
+
+/// Puts the first violation of this event in the headline, and what the process did on the second line.
+fn with_violation(mut narration: Narration, recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
+    let Some(first) = replayed.after.violations().iter().find(|violated| violated.event == event) else {
+        return narration;
+    };
+    let properties = recording.algorithm().properties();
+    let name = properties.get(usize::from(first.property)).map_or("", |property| property.name);
+    let label = replayed.after.evidence(first.property, replayed.step.row.at_process()).label;
+    let property = if label.is_empty() { name } else { label };
+    let what = sentence::with_full_stop(sentence::capital(&first.violation.sentence));
+    let step = std::mem::take(&mut narration.headline);
+    (narration.headline, narration.reason) = match fits(&what) {
+        true => (what, format!("{step} This violates the property “{property}.”")),
+        false => (format!("The property “{property}” is violated."), what),
+    };
+    narration.is_routine = false;
+    narration.key("Violation")
+}
+
+fn fits(headline: &str) -> bool {
+    headline.chars().count() <= MAX_SENTENCE_CHARS
+}
+
+/// A client's request, such as "write 5". Only a name of one letter is kept before the value, as in "write x=1".
+fn request_caption(recording: &Recording, event: u32) -> String {
+    let Some(Action::Request { offer, argument, .. }) = recording.act(event) else { return String::new() };
+    let Some(kind) = recording.algorithm().offers().get(usize::from(*offer)) else { return String::new() };
+    match kind.argument {
+        Some(named) if named.name.chars().count() == 1 => format!("{} {}={argument}", kind.name, named.name),
+        Some(_) => format!("{} {argument}", kind.name),
+        None => kind.name.to_owned(),
+    }
+}

@@ -1,0 +1,32 @@
+//! What the symbols in the run view's diagram mean, for tooltips.
+
+use crate::model::{IndicationKind, ReplyVerdict};
+use crate::scene::draw::display_list::HitTarget;
+use crate::sim::{EventKind, flags};
+use crate::trace::Recording;
+
+/// The meaning of an event's or a message's symbol, as a sentence. A plain dot or arrow has none.
+pub fn sign_meaning(recording: &Recording, mark: HitTarget) -> Option<&'static str> {
+    let row = match mark {
+        HitTarget::Event(event) => recording.row(event)?,
+        HitTarget::Message(serial) => {
+            let is_rejection = recording.message(serial)?.sign? == ReplyVerdict::No;
+            return is_rejection.then_some("The minus sign marks a rejection.");
+        }
+        _ => return None,
+    };
+    Some(match (row.kind, row.mark) {
+        (kind, _) if kind == EventKind::Crash || row.has(flags::CRASHED) => {
+            "The cross marks a crash. The lane is dotted while the process is down."
+        }
+        (kind, _) if kind.is_lost_arrival() => "The thin cross marks a lost message.",
+        (_, Some(IndicationKind::Decide | IndicationKind::Learn)) => "The star marks a final decision.",
+        (_, Some(IndicationKind::Elected)) => {
+            "The crown marks an election. The lane is gold while the process is the leader."
+        }
+        (_, Some(IndicationKind::Enter)) => "The lane is thick while the process is in the critical section.",
+        (EventKind::Fire, _) => "The hexagon marks a timer that expires.",
+        _ if row.has(flags::IGNORED) => "The hollow dot marks a message that is ignored.",
+        _ => return None,
+    })
+}

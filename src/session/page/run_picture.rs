@@ -1,0 +1,69 @@
+//! The options of the run view for a question, a lesson, and a run that is watched.
+
+use orrery_scene::internal::{QuestionMarks, RunOptions, Screen};
+
+use crate::session::page::calm_picture::{answer_target, is_playhead_away_from, lesson_cut, question_cut};
+use crate::session::questions::exercise;
+use crate::session::session::Session;
+use crate::session::shown::Shown;
+use crate::session::watch::marks::story_milestones;
+use crate::session::watch::touch::selection_menu;
+use crate::session::watch::view::is_violated_at;
+use crate::session::{Phase, QuestionView};
+
+/// The options for the picture of [`Session::calm_run`].
+pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
+    let shown = session.calm_run();
+    if let Some(question) = shown.question_view() {
+        return question_options(shown, &question, screen);
+    }
+    let mut options =
+        RunOptions { screen, notes: exercise::notes(shown).into_iter().collect(), ..RunOptions::default() };
+    // In one process's view the events are renumbered, so what names them doesn't apply.
+    if shown.lens.viewpoint().is_some() {
+        return options;
+    }
+    let (learning, event) = (&session.workspace.learning, shown.playback.event);
+    options.highlighted = learning.beat_highlights(session).iter().copied().filter(|other| *other <= event).collect();
+    options.cuts = learning.beat_cut(session).map(lesson_cut).into_iter().collect();
+    if session.is_watched() {
+        options.preview = shown.selection.previewed_fault.clone().filter(|_| selection_menu(shown).is_some());
+        options.kept_in_view.extend(events_to_keep(shown));
+    }
+    options
+}
+
+/// The user's change until its outcome is reached, and the key steps that led to a violation.
+fn events_to_keep(shown: &Shown) -> Vec<u32> {
+    let event = shown.playback.event;
+    let change = shown.run.branches.get(shown.run.branch).parent.map(|(_, shared)| shared + 1);
+    let change = change.filter(|change| (change + 1..=shown.story_end()).contains(&event));
+    let mut causes = if is_violated_at(shown, event) { story_milestones(shown) } else { Vec::new() };
+    causes.retain(|cause| (1..event).contains(cause));
+    causes.into_iter().rev().take(MAX_CAUSES).chain(change).collect()
+}
+
+/// A violation is shown with this many of the key steps before it.
+const MAX_CAUSES: usize = 4;
+
+fn question_options(shown: &Shown, question: &QuestionView, screen: Screen) -> RunOptions {
+    let answers = question.answers.iter().map(|answer| answer.text.as_str());
+    let marks = QuestionMarks {
+        stop: question.stop,
+        // In a presentation the run may go on without an answer.
+        is_answered: matches!(question.phase, Phase::Running | Phase::Told),
+        about: question.about,
+        text: [question.situation.as_str(), &question.ask].into_iter().chain(answers).collect::<Vec<_>>().join(" "),
+        choices: question.answer_marks(),
+        chosen: question.answers.iter().find(|answer| answer.chosen).and_then(answer_target),
+    };
+    let is_shown = |event: &u32| *event <= shown.playback.event && !is_playhead_away_from(shown, question);
+    RunOptions {
+        screen,
+        notes: question.notes.iter().cloned().collect(),
+        question: Some(marks),
+        cuts: question.cut.iter().map(|cut| question_cut(cut, question.phase)).collect(),
+        highlighted: question.lit.iter().copied().filter(is_shown).collect(),
+        ..RunOptions::default()
+    }
+}
