@@ -12,8 +12,9 @@ impl Appearance for LeaseLock {
         .columns(&[
             StateColumn::new("state"),
             StateColumn::new("token").shown_as("fencing token").short("token"),
-            StateColumn::new("value").note("read or written"),
-            StateColumn::new("lease until").note("by its own clock"),
+            StateColumn::new("file"),
+            StateColumn::new("greatest token").shown_as("highest token").short("highest"),
+            StateColumn::new("Lease").note("time left").timer(&["lease"]),
         ])
         .messages(&[
             MessageLabel::new("ACQUIRE", "").phase(ACQUIRING),
@@ -55,25 +56,36 @@ impl Appearance for LeaseLock {
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
-        match self {
-            Self::Service(service) => {
-                let holder = match service.lease {
-                    Lease::None => StateCell::value("none"),
-                    Lease::HeldBy(client) => StateCell::value(client),
+        let (role, state) = match self {
+            Self::Service(service) => (
+                "lock service",
+                match service.lease {
+                    Lease::None => StateCell::value("free"),
+                    Lease::HeldBy(client) => StateCell::value(format!("held by {client}")),
                     Lease::Unknown => StateCell::value("unknown"),
-                };
-                StateRow::new("lock service").pair("holder", holder).pair("token", StateCell::value(service.token))
+                },
+            ),
+            Self::Storage(_) => ("storage", StateCell::Blank),
+            Self::Client(client) => (
+                "client",
+                match client.state {
+                    ClientState::Idle => StateCell::value("idle"),
+                    ClientState::Asking => StateCell::value("acquiring"),
+                    ClientState::Reading(_) => StateCell::value("reading"),
+                    ClientState::Working(_, value) => StateCell::noted("working", format!("read {value}")),
+                    ClientState::Writing(_, value) => StateCell::noted("writing", format!("value {value}")),
+                },
+            ),
+        };
+        StateRow::new(role).cell("state", state)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        match *message {
+            Message::Reply { token, stored } => {
+                vec![("token", token.into()), ("stored", Value::text(if stored { "stored" } else { "rejected" }))]
             }
-            Self::Storage(storage) => StateRow::new("storage")
-                .pair("file", StateCell::value(storage.value))
-                .pair("highest token", StateCell::value(storage.greatest_token)),
-            Self::Client(client) if client.state == ClientState::Asking => {
-                StateRow::new("client").cell("state", StateCell::value("acquiring")).cell("lease until", None)
-            }
-            Self::Client(client) if client.state == ClientState::Idle => {
-                StateRow::new("client").cell("lease until", None)
-            }
-            Self::Client(_) => StateRow::new("client"),
+            _ => crate::sim::Message::fields(message),
         }
     }
 

@@ -118,7 +118,7 @@ fn storage(step: &Step<'_>, before: &Storage, after: &Storage) -> Option<Narrati
             format!("{me} has already seen token {highest}, so a newer lease exists. The storage rejects any token that is lower than the highest one it has seen."),
         )
         .key(format!("{from} fenced off"))
-        .caption("rejects")
+        .caption("rejects").compares(me, "greatest token", None).compares(from, "token", None)
     } else if step.ran_line(label::REPEAT) {
         Narration::new(
             format!("{me} acknowledges {from}’s WRITE without changing the file."),
