@@ -1,12 +1,41 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use words::{ACKNOWLEDGING, LEASING, STORING, WORKING};
 
 impl Appearance for WorkQueue {
-    const TAKEAWAY: &'static str =
-        "A task that is given out for a limited time outlives its worker, but may be done twice.";
+    const TAKEAWAY: &'static str = "Leases give at-least-once execution, so a task’s side effects must be idempotent.";
     const NEXT: &'static str = "primary-backup";
     const CHARTED: &'static [&'static str] = &["open tasks"];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("tasks").note("the queue").queue(),
+            StateColumn::new("task").note("current lease"),
+            StateColumn::new("outputs").queue(),
+            StateColumn::new("Lease").note("time left").timer(&["lease"]),
+            StateColumn::new("on its disk").shown_as("local outputs").optional(),
+        ])
+        .messages(&[
+            MessageLabel::new("PULL", "").phase(LEASING),
+            MessageLabel::new("TASK", "{task} · token {token}").phase(LEASING).reply(),
+            MessageLabel::new("EXTEND", "task {task} · token {token}").phase(WORKING),
+            MessageLabel::new("PUT", "task {task} · token {token}").phase(STORING),
+            MessageLabel::new("REPLY", "{stored}").phase(STORING).reply(),
+            MessageLabel::new("DONE", "task {task} · token {token}").phase(ACKNOWLEDGING),
+            MessageLabel::new("ACK", "task {task}").phase(ACKNOWLEDGING).reply(),
+        ])
+        .phases(&[&[LEASING, WORKING, STORING, ACKNOWLEDGING]])
+        .parameters(&[("lease", "lease"), ("work", "task")])
+        .meanings(&[
+            ("task", "the task’s number"),
+            ("token", "the fencing token, which increases with each lease of a task"),
+            ("stored", "whether the storage accepted the output"),
+            ("tasks", "every task, with its lease or its result"),
+            ("idle", "the workers that are waiting for a task"),
+            ("outputs", "the stored output of each task"),
+            ("on its disk", "tasks whose output only this worker has"),
+        ])
+        .scenarios(&[ScenarioView::of(&["output-on-disk"]).columns(&["tasks", "task", "on its disk", "Lease"])]);
 
     fn role(&self) -> Role {
         let (name, style) = match self {
@@ -22,8 +51,39 @@ impl Appearance for WorkQueue {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let task_item = |id: &TaskId| CellItem::new(format!("task {id}"));
+        match self {
+            Self::Supervisor(supervisor) => {
+                let tasks = supervisor.tasks.iter().map(|(id, task)| match task.state {
+                    TaskState::Ready => task_item(id).note("ready").pending(true),
+                    TaskState::Leased(worker) => task_item(id).note(format!("at {worker}")).pending(true),
+                    TaskState::Done(worker, _) => task_item(id).note(format!("done: {worker}")),
+                });
+                StateRow::new("supervisor").cell("tasks", StateCell::queue(tasks))
+            }
+            Self::Storage(storage) => {
+                let outputs =
+                    storage.outputs.iter().map(|(id, output)| task_item(id).note(format!("token {}", output.token)));
+                StateRow::new("storage").cell("outputs", StateCell::queue(outputs))
+            }
+            Self::Worker(worker) => {
+                let lease = worker.lease().map(|lease| StateCell::noted(lease.task, format!("token {}", lease.token)));
+                StateRow::new("worker")
+                    .note(self.role().name)
+                    .cell("task", lease.unwrap_or_else(|| StateCell::value("none")))
+            }
+        }
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let Message::Reply { lease, stored } = message else { return sim::Message::fields(message) };
+        let verdict = Value::text(if *stored { "stored" } else { "rejected" });
+        lease.fields().into_iter().chain([("stored", verdict)]).collect()
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     /// The fencing token.

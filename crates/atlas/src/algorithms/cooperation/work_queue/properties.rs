@@ -52,25 +52,25 @@ pub fn all() -> &'static [Property<WorkQueue>] {
         &[
             Property::always(
                 "one result",
-                "The supervisor notes one result for each task, and replaces it only after its lease has run out.",
+                "The supervisor records one result per task, and replaces it only after its lease has expired.",
                 one_result,
             )
-            .with_label("one result for each task"),
+            .with_label("one result per task"),
             Property::always(
                 "no stale output",
                 "The output of an earlier lease never replaces that of a later one.",
                 no_stale_output,
             )
-            .with_label("no old result replaces a new one"),
+            .with_label("stale outputs are rejected"),
             Property::always(
                 "one payment",
-                "What cannot be undone takes place at most once for each task.",
+                "The irreversible side effect of a task happens at most once.",
                 one_payment,
             )
             .with_label("each task is paid only once"),
             Property::eventually(
                 "every task is done",
-                "Each task is done some day, if the supervisor, the storage and one worker are up.",
+                "Every task is eventually done, as long as the supervisor, the storage, and one worker are up.",
                 every_task_is_done,
             )
             .with_label("every task is done")
@@ -94,33 +94,33 @@ fn completion_bound(view: &Global<'_>, delay: u64) -> u64 {
 
 fn one_result(view: &Global<'_>) -> Option<Violation> {
     let (task, old_worker, new_worker) = view.ghost().replaced_result?;
-    let sentence =
-        format!("task {task} was done by {old_worker}, and {SUPERVISOR} replaced that result by one of {new_worker}");
+    let sentence = format!("{SUPERVISOR} replaced {old_worker}’s result for task {task} with {new_worker}’s");
     Some(Violation { process: Some(SUPERVISOR), variable: "tasks", sentence })
 }
 
 fn no_stale_output(view: &Global<'_>) -> Option<Violation> {
     let (Lease { task, token }, max_token) = view.ghost().stale_output?;
-    let sentence = format!("the output of task {task} with token {max_token} was replaced by one with token {token}");
+    let sentence =
+        format!("a stale output with token {token} overwrote the output of task {task} with token {max_token}");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }
 
 fn one_payment(view: &Global<'_>) -> Option<Violation> {
     let task = view.ghost().paid_twice?;
-    let sentence = format!("the payment of task {task} was made twice");
+    let sentence = format!("the payment for task {task} was made twice");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }
 
 fn every_task_is_done(view: &Global<'_>) -> LivenessProgress {
     let Some(WorkQueue::Supervisor(supervisor)) = view.process(SUPERVISOR) else {
-        return LivenessProgress::Blocked(format!("{SUPERVISOR}, which has the queue, is crashed"));
+        return LivenessProgress::Blocked(format!("the supervisor {SUPERVISOR} has crashed"));
     };
     let Some(task) = supervisor.first_unfinished_task() else { return LivenessProgress::Reached };
     if !view.live().any(|(_, process)| matches!(process, WorkQueue::Worker(_))) {
-        return LivenessProgress::Blocked(format!("task {task} waits, and no worker is up"));
+        return LivenessProgress::Blocked(format!("task {task} is waiting, but no worker is up"));
     }
     if !view.is_up(STORAGE) && !view.options().local_output {
-        return LivenessProgress::Blocked(format!("{STORAGE}, which takes the outputs, is crashed"));
+        return LivenessProgress::Blocked(format!("the storage {STORAGE} has crashed"));
     }
     LivenessProgress::NotYet(format!("task {task} is not done"))
 }

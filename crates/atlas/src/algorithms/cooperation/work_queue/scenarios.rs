@@ -12,80 +12,88 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "three-tasks",
             title: "Three tasks for two workers",
-            headline: "A has three tasks, and C and D do one at a time: who gets the third?",
-            look: "Whoever asks first when it has finished. Workers ask for work instead of being given it, so a fast one \
-                   does more than a slow one, and nobody has to plan that.",
+            headline: "The supervisor A has three tasks, and the workers C and D each handle one at a time. Which \
+                       worker gets the third task?",
+            look: "The third task goes to the worker whose PULL arrives first. Because workers pull tasks when they \
+                   are free, fast workers automatically do more than slow ones.",
             ..submit(submit(submit(plan(), 0), 0), 0).shows(5..27, DONE)
         },
         BuiltinScenario {
             id: "worker-crashes",
-            title: "A worker crashes at its task",
-            headline: "C crashes at task 1, and nobody tells A: when will D get the task?",
-            look: "When the lease has run out. Until then A cannot know whether C has crashed or is only slow. D gets the \
-                   task with token 2, so that what comes of it is newer than anything that C may have left.",
+            title: "A crashed worker’s task is reassigned",
+            headline: "A leases task 1 to C. Then C crashes, and A doesn’t know. Is the task lost?",
+            look: "A has to wait until the lease expires, because it can’t tell a crashed worker from a slow one. It \
+                   then reassigns the task to D with token 2, which supersedes anything that C may have written.",
             ..submit(plan(), 0).at(ms(35)).crash(C).shows(5..16, DONE)
         },
         BuiltinScenario {
             id: "long-task",
-            title: "A task longer than its lease",
-            headline: "The lease lasts 240 ms and the task 300 ms: how does C keep it?",
-            look: "It extends the lease at each third of it, so if one EXTEND is lost, the next still comes in time. A short \
-                   lease notices a crash soon, and costs more messages.",
+            title: "Extending a lease",
+            headline: "The lease lasts 240 ms, but C needs 300 ms to finish the task. How does C keep the task?",
+            look: "C sends EXTEND after every third of the lease period, so the lease survives even if one of these \
+                   messages is lost. Shorter leases detect crashes sooner but cost more messages.",
             ..submit(plan().set("work", 300), 0).shows(4..21, DONE)
         },
         BuiltinScenario {
             id: "late-worker",
-            title: "A worker comes back late",
-            headline: "C was paused for so long that D has done its task, and now goes on: what becomes of C's output?",
-            look: "The storage refuses it. C could look at its clock first, but it may also be paused between that and the \
-                   PUT. Its token is 1, and the output that is there has token 2.",
+            title: "A fencing token stops a straggler",
+            headline: "C is paused for so long that A reassigns its task to D, which finishes it. Then C resumes. What \
+                       happens to C’s output?",
+            look: "The storage rejects C’s output because it carries token 1 and the stored output has token 2. \
+                   Checking the clock wouldn’t help C, because it could be paused again between the check and the PUT.",
             ..late_worker(plan()).shows(16..23, DONE)
         },
         BuiltinScenario {
             id: "paid-and-crashed",
-            title: "A crash after the payment",
-            headline: "C's output is stored and the payment is made, but C crashes before it can say so: what will D do?",
-            look: "All of task 1 again, because A has heard nothing of it. D's token is newer, so its output replaces C's. \
-                   The payment cannot be replaced, so the storage knows tasks by their number and pays once for each.",
+            title: "An idempotent payment",
+            headline: "B has stored C’s output and made the payment for task 1. C crashes before it sends DONE, so D \
+                       runs the task again. Does B pay twice?",
+            look: "A never receives C’s DONE, so D runs the whole task again. This is at-least-once execution. D’s \
+                   output replaces C’s, but the storage uses the task number as an idempotency key and pays only once.",
             ..paid_and_crashed(plan()).shows(7..19, DONE)
         },
         BuiltinScenario {
             id: "done-twice",
-            title: "Two results of one task",
-            headline: "C's DONE is so late that D has done the task as well: which result will A keep?",
-            look: "The first that arrived, here D's. Each DONE is acknowledged, so that its worker can go on, but only the \
-                   first changes anything.",
+            title: "Two workers report the same task",
+            headline: "C finishes task 1, but its DONE is delayed for so long that D runs the task too. Whose result \
+                       does A keep?",
+            look: "A keeps the first result that arrives, which is D’s. It acknowledges every DONE so that the worker \
+                   can move on, but only the first one takes effect.",
             ..done_twice(plan()).shows(19..22, DONE)
         },
         BuiltinScenario {
             id: "output-on-disk",
-            title: "An output on a worker's disk",
-            headline: "C has done task 1 and keeps its output, as a map task does: what if C crashes now?",
-            look: "The task has to be done again, although it was done: its output is gone. The output of a reduce task is in \
-                   a storage that all can reach, so there only tasks in progress are done again.",
+            title: "Losing the output on a worker’s disk",
+            headline: "C has finished task 1 and keeps the output on its own disk, like a map task. Then C crashes. Is \
+                       task 1 still done?",
+            look: "The finished task has to run again because its output was lost with C. This is how MapReduce treats \
+                   map tasks. Reduce tasks write to shared storage, so they only run again if they were still in \
+                   progress.",
             ..submit(plan().set("local-output", 1), 0).at(ms(90)).crash(C).shows(9..18, DONE)
         },
         BuiltinScenario {
             id: "supervisor-crashes",
             title: "The supervisor crashes",
-            headline: "A is down while C finishes task 1: will the task be done again?",
-            look: "No: C says DONE until it has an answer, and A finds on its disk that C has the task. All leases begin anew, \
-                   because no worker could extend its lease while A was away.",
+            headline: "A leases task 1 to C and then crashes. C finishes the task while A is down. Does the task have \
+                       to run again?",
+            look: "C resends DONE until it gets an ACK, and the restarted A finds C’s lease on its disk. A restarts \
+                   all lease timers, because workers couldn’t extend their leases while it was down.",
             ..submit(plan(), 0).at(ms(35)).crash(A).at(ms(120)).recover(A).shows(8..23, DONE)
         },
         BuiltinScenario {
             id: "task-lost",
-            title: "A task is lost on its way",
-            headline: "The network loses the message with C's task: how long does C wait?",
-            look: "Until it asks again. A finds that C has a task already, and sends the same one with the same token.",
+            title: "A TASK message is lost",
+            headline: "A sends task 1 to C, but the network drops the message. Does C still get the task?",
+            look: "C times out and sends another PULL. A sees that C already holds a lease, so it resends the same \
+                   task with the same token.",
             ..submit(plan(), 0).at(ms(11)).drop(nth_message(A, C, 0)).shows(4..16, DONE)
         },
         BuiltinScenario {
             id: "no-worker",
-            title: "A task that crashes its workers",
-            headline: "Task 1 makes C crash, and then D: who will do it?",
-            look: "Nobody, until a worker is there again. The queue loses no task, but it would give this one to every worker \
-                   that comes. Real queues put such a task aside after some attempts.",
+            title: "A poison task crashes every worker",
+            headline: "Task 1 crashes C. It is reassigned to D and crashes D too. Which worker completes task 1?",
+            look: "The queue never loses the task, but it would hand it to every new worker in turn. Real systems move \
+                   such a task to a dead-letter queue after a few attempts.",
             ..submit(plan(), 0)
                 .at(ms(35))
                 .crash(C)
@@ -95,10 +103,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "no-lease",
-            title: "A task without a lease",
-            headline: "C crashes at a task that it may keep for as long as it likes: what does D do?",
-            look: "It asks for work again and again, and there is none. With the rule on, A takes the task back when the \
-                   lease runs out.",
+            title: "Tasks without leases",
+            headline: "In this scenario, leases never expire. C gets task 1 and crashes. Does D get the task?",
+            look: "D keeps sending PULL, but A has no task for it. With leases, A would take the task back from C and \
+                   reassign it.",
             ..submit(plan().set("lease", 60).variant("no-lease"), 0)
                 .at(ms(35))
                 .crash(C)
@@ -106,26 +114,29 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "overwrite-done",
-            title: "The last result counts",
-            headline: "A has D's result, and here comes C's, which is late: what will A keep?",
-            look: "C's. Whoever has read the first result has another one than whoever asks now. With the rule on, A acknowledges \
-                   the late one and keeps the first.",
+            title: "A late DONE overwrites the result",
+            headline: "In this scenario, every DONE overwrites the recorded result. A already has D’s result for task \
+                       1 when C’s delayed DONE arrives. Whose result does A keep?",
+            look: "A replaces D’s result with C’s, so clients that read it before and after get different answers. \
+                   Normally A would acknowledge the late DONE but keep the first result.",
             ..done_twice(plan().variant("overwrite-done")).shows(19..22, ExpectedOutcome::Violates("one result"))
         },
         BuiltinScenario {
             id: "no-fencing",
-            title: "A storage that takes every output",
-            headline: "C, whose lease ran out long ago, stores its output after D: which one stays?",
-            look: "C's, the older one. A lease alone protects nothing: who has lost it may not know. With the rule on, the \
-                   storage compares the tokens.",
+            title: "A stale output without fencing",
+            headline: "In this scenario, the storage B doesn’t check fencing tokens. C is paused, D finishes its task, \
+                       and then C resumes. Whose output does B keep?",
+            look: "C’s stale output overwrites D’s. Leases alone don’t protect the storage, because a worker may not \
+                   know that its lease has expired. With fencing, the storage would reject the lower token.",
             ..late_worker(plan().variant("no-fencing")).shows(16..25, ExpectedOutcome::Violates("no stale output"))
         },
         BuiltinScenario {
             id: "no-idempotency-key",
-            title: "Fencing and a payment",
-            headline: "C has paid and crashed, and D does the task again with a newer token: what will the storage do?",
-            look: "Pay again. The fence stops what is older, and D is newer. With the rule on, the storage knows that this \
-                   task is paid.",
+            title: "Fencing doesn’t prevent a double payment",
+            headline: "In this scenario, the storage B doesn’t check whether it has already paid for a task. C crashes \
+                       after the payment, so D runs task 1 again. Does B pay twice?",
+            look: "B pays again. Fencing only stops older tokens, and D’s token is newer. With an idempotency key, B \
+                   would know that it has already paid for this task.",
             ..paid_and_crashed(plan().variant("no-idempotency-key"))
                 .shows(7..19, ExpectedOutcome::Violates("one payment"))
         },

@@ -1,147 +1,233 @@
-//! Steps of the work queue in words, for somebody who watches a run.
+//! Narrates the steps of a work queue with leases.
 
 use super::*;
-use crate::algorithms::words::{join_with_and, timer_duration};
+use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, WorkQueue>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match step.after {
-        _ if step.ignore_reason().is_some() => tell_ignored(step),
-        WorkQueue::Supervisor(_) => tell_supervisor(step, from),
-        WorkQueue::Storage(_) => tell_storage(step, from),
-        WorkQueue::Worker(after) => tell_worker(step, after),
+pub(super) const LEASING: &str = "Lease";
+pub(super) const WORKING: &str = "Work";
+pub(super) const STORING: &str = "Store output";
+pub(super) const ACKNOWLEDGING: &str = "Acknowledge";
+
+type Step<'a> = StepView<'a, WorkQueue>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    if let Some(reason) = step.ignore_reason() {
+        return ignored(step, reason).map(Narration::routine);
     }
+    Some(match (step.before, step.after) {
+        _ if matches!(step.cause, StepCause::Start) => Narration::new(
+            format!("Every worker is idle, so it sends PULL to the supervisor {SUPERVISOR}."),
+            format!(
+                "The supervisor leases tasks to workers for a limited time, and the workers store their outputs at {STORAGE}."
+            ),
+        ),
+        (None, WorkQueue::Supervisor(_)) => Narration::new(
+            format!("{me} restarts and reloads its tasks from disk."),
+            format!(
+                "Workers couldn’t extend their leases while {me} was down, so it gives every lease its full time again."
+            ),
+        ),
+        (None, WorkQueue::Storage(_)) => Narration::new(
+            format!("{me} restarts with its outputs intact."),
+            "The outputs and their fencing tokens are on disk, so they survive a crash.",
+        ),
+        (None, WorkQueue::Worker(_)) => Narration::new(
+            format!("{me} restarts and sends PULL to {SUPERVISOR}."),
+            "Workers keep no state across a crash, so it starts out idle.",
+        ),
+        (Some(WorkQueue::Supervisor(before)), WorkQueue::Supervisor(after)) => supervisor(step, before, after)?,
+        (Some(WorkQueue::Storage(before)), _) => storage(step, before)?,
+        (Some(WorkQueue::Worker(before)), WorkQueue::Worker(after)) => worker(step, before, after)?,
+        _ => return None,
+    })
 }
 
-fn tell_supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
+fn about(task: TaskId, headline: String, reason: impl Into<String>) -> Narration {
+    Narration::new(headline, reason).scope(format!("Task {task}"))
+}
+
+fn supervisor(step: &Step<'_>, before: &Supervisor, after: &Supervisor) -> Option<Narration> {
     let me = step.me;
-    // Task that is leased in this step, and to whom.
     let leased = step.sent().find_map(|(to, message)| match message {
-        Message::Task(lease) => Some((lease.task, to)),
+        Message::Task(lease) => Some((to, *lease)),
         _ => None,
     });
-    let state_before = |task: &TaskId| match step.before {
-        Some(WorkQueue::Supervisor(before)) => before.tasks.get(task).map(|task| task.state),
-        _ => None,
-    };
     Some(match (&step.cause, leased) {
-        (StepCause::Recovery, _) => format!("{me} is back with its list of tasks, which was on its disk."),
-        (StepCause::Request(_), Some((task, to))) => {
-            format!("Task {task} is new, and {to} is free: {me} lends task {task} to {to}.")
+        (StepCause::Timer { timer: Timer::LeaseDue(task), .. }, _) => expiry(step, before, *task, leased)?,
+        (StepCause::Message { from, message: Message::Done(lease) }, _) => report(step, before, *from, *lease)?,
+        (StepCause::Message { from, message: Message::Extend(Lease { task, .. }) }, _) => about(
+            *task,
+            format!("{me} receives {from}’s EXTEND for task {task}."),
+            format!("{from} is evidently still running, so {me} lets it keep the task."),
+        ),
+        (_, Some((to, Lease { task, token }))) if step.ran_line(label::AGAIN) => about(
+            task,
+            format!("{me} receives another PULL from {to} and resends TASK {task}."),
+            format!("{to} already holds this lease, so it must have missed the TASK or restarted. The token is still {token}."),
+        )
+        .key("TASK resent"),
+        (cause, Some((to, Lease { task, token }))) => about(
+            task,
+            match cause {
+                StepCause::Request(_) => format!("{me} receives a new task and sends TASK {task} to the idle worker {to}."),
+                _ => format!("{me} replies to {to}’s PULL with TASK {task}."),
+            },
+            format!("{me} leases the task with fencing token {token} and keeps it in the queue until a worker reports that it is done."),
+        )
+        .key(format!("Task {task} to {to}")),
+        (StepCause::Request(_), None) => {
+            let task = after.tasks.len() as TaskId;
+            let reason = format!("{me} doesn’t know of any idle worker yet, so the task waits for a PULL.");
+            about(task, format!("{me} adds task {task} to its queue."), reason).phase(LEASING)
         }
-        (StepCause::Request(_), None) => match step.after {
-            WorkQueue::Supervisor(after) => format!("Task {} is new: {me} puts it into the queue.", after.tasks.len()),
-            _ => return None,
-        },
-        (StepCause::Timer { timer: Timer::LeaseDue(task), .. }, leased) => {
-            let (TaskState::Leased(worker) | TaskState::Done(worker, _)) = state_before(task)? else { return None };
-            let silence = format!("No word from {worker} for {}", timer_duration(step));
-            match leased {
-                Some((leased, to)) if leased == *task => format!("{silence}: {me} lends task {task} to {to} instead."),
-                _ => format!("{silence}: {me} puts task {task} back into the queue."),
-            }
-        }
-        (_, Some((task, _))) if step.ran_line(label::AGAIN) => {
-            format!("{from} asks again and seems not to have task {task}: {me} sends it once more.")
-        }
-        (_, Some((task, to))) => format!("{from} is free: {me} lends task {task} to {to}."),
-        _ if step.ran_line(label::PULL) => format!("{from} is free, but the queue is empty: {from} must wait."),
-        (StepCause::Message { message: Message::Extend(Lease { task, .. }), .. }, _) => {
-            format!("{from} still has task {task}: {me} gives {from} more time.")
-        }
-        (StepCause::Message { message: Message::Done(Lease { task, token }), .. }, _) => match state_before(task) {
-            Some(TaskState::Done(by, known_token)) if (by, known_token) == (from, *token) => {
-                format!("{from} says once more that task {task} is done: {me} answers again.")
-            }
-            Some(TaskState::Done(..)) if step.ran_line(label::DONE) => {
-                format!("Task {task} was done already, but {me} now notes {from}’s result in its place.")
-            }
-            Some(TaskState::Done(..)) => {
-                format!("{from} has done task {task} too: the first result counts, and {me} only answers.")
-            }
-            _ => format!("{from} has done task {task}: {me} notes it and lends this task to nobody else."),
-        },
-        _ => return None,
+        _ => Narration::routine(format!("{me} has no task ready for {}’s PULL, so it lists the worker as idle.", step.sender()?)),
     })
 }
 
-fn tell_storage(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
-    let me = step.me;
-    let Some(WorkQueue::Storage(before)) = step.before else {
-        return matches!(step.cause, StepCause::Recovery)
-            .then(|| format!("{me} is back with all results, which were on its disk."));
+fn expiry(step: &Step<'_>, before: &Supervisor, task: TaskId, leased: Option<(ProcessId, Lease)>) -> Option<Narration> {
+    let (me, silence) = (step.me, timer_duration(step));
+    let (worker, consequence) = match before.tasks.get(&task)?.state {
+        TaskState::Ready => return None,
+        TaskState::Leased(worker) => {
+            (worker, "It can’t tell a crashed worker from a straggler, so the task may run twice.")
+        }
+        TaskState::Done(worker, _) => {
+            (worker, "The task was done, but its only output is on that worker’s disk, so it must run again.")
+        }
     };
-    let StepCause::Message { message: Message::Put(Lease { task, token }), .. } = &step.cause else { return None };
-    Some(match before.outputs.get(task).map(|output| output.token) {
-        _ if step.ran_line(label::REFUSE) => {
-            format!("Task {task} has a newer result already: {me} refuses the old one of {from}.")
-        }
-        None => format!("The first result of task {task} has come: {me} pays for it and stores it."),
-        Some(_) if step.ran_line(label::PAY) => {
-            format!("{me} does not look whether task {task} is paid: {me} pays a second time.")
-        }
-        Some(known_token) if known_token > *token => {
-            format!("{from}’s result is the older one, but {me} stores it in place of the newer one.")
-        }
-        Some(known_token) if known_token == *token => {
-            format!("{from} sends its result once more: {me} has stored it already.")
-        }
-        Some(_) => format!("Task {task} is paid already: {me} only stores {from}’s newer result."),
-    })
+    let action = match leased {
+        Some((to, lease)) if lease.task == task => format!("sends TASK {task} to {to} with token {}", lease.token),
+        _ => format!("puts task {task} back in the queue"),
+    };
+    let reason = format!("{worker} hasn’t renewed its lease for {silence}, so {me} reassigns the task. {consequence}");
+    let narration = about(task, format!("{worker}’s lease expires, so {me} {action}."), reason);
+    Some(narration.phase(LEASING).key("Lease expires").caption("lease expires"))
 }
 
-fn tell_worker(step: &StepView<'_, WorkQueue>, after: &Worker) -> Option<String> {
+fn report(step: &Step<'_>, before: &Supervisor, from: ProcessId, Lease { task, token }: Lease) -> Option<Narration> {
     let me = step.me;
-    let task = after.lease().map(|lease| lease.task);
-    Some(match &step.cause {
-        StepCause::Start => format!("The workers are free: each asks {SUPERVISOR} for a task."),
-        StepCause::Recovery => format!("{me} is back and free: {me} asks {SUPERVISOR} for a task."),
-        _ if step.ran_line(label::WORK) => format!("{me} has got task {} and begins to work.", task?),
-        _ if step.ran_line(label::EXTEND) => {
-            let tasks = step.sent().filter_map(|(_, message)| match message {
-                Message::Extend(lease) => Some(lease.task.to_string()),
-                _ => None,
-            });
-            match &tasks.collect::<Vec<_>>()[..] {
-                [task] => format!("The time for task {task} is short: {me} asks {SUPERVISOR} for more."),
-                tasks => {
-                    format!("The time for tasks {} is short: {me} asks {SUPERVISOR} for more.", join_with_and(tasks))
-                }
-            }
+    Some(match before.tasks.get(&task)?.state {
+        TaskState::Done(by, known) if (by, known) == (from, token) => {
+            Narration::routine(format!("{me} receives {from}’s DONE again and sends another ACK."))
         }
-        _ if step.ran_line(label::PUT) => {
-            format!("{me} has finished task {}: {me} sends the result to {STORAGE}.", task?)
-        }
-        StepCause::Message { .. } if step.ran_line(label::REPORT) => {
-            format!("The result is stored: {me} tells {SUPERVISOR} that task {} is done.", task?)
-        }
-        _ if step.ran_line(label::REPORT) => {
-            format!("{me} has finished task {}, keeps the result and tells {SUPERVISOR}.", task?)
-        }
-        StepCause::Message { message: Message::Reply { lease, .. }, .. } if step.ran_line(label::GIVE_UP) => {
-            format!("{STORAGE} refuses the old result: {me} drops task {} and asks for another one.", lease.task)
-        }
-        _ if step.ran_line(label::IDLE) => format!("{me} is free again: {me} asks {SUPERVISOR} for the next task."),
-        _ if step.ran_line(label::RESEND) && after.state == WorkerState::Idle => {
-            format!("No task yet: {me} asks {SUPERVISOR} again.")
-        }
-        _ if step.ran_line(label::RESEND) => format!("No answer yet: {me} sends its message again."),
-        _ => return None,
+        TaskState::Done(by, _) if step.ran_line(label::DONE) => about(
+            task,
+            format!("{me} receives {from}’s late DONE and replaces {by}’s result."),
+            "The supervisor should keep the first result that it receives, but that rule is disabled.",
+        )
+        .key("Result replaced"),
+        TaskState::Done(by, _) => about(
+            task,
+            format!("{me} acknowledges {from}’s late DONE but keeps {by}’s result."),
+            "Only the first DONE for a task takes effect. The ACK just tells the worker to stop resending.",
+        )
+        .key("Late DONE"),
+        TaskState::Ready | TaskState::Leased(_) => about(
+            task,
+            format!("{me} receives {from}’s DONE, marks task {task} as done, and sends ACK."),
+            "Tasks stay in the queue until this report arrives, which is what guarantees at-least-once execution.",
+        )
+        .key(format!("Task {task} done"))
+        .caption(format!("task {task} done")),
     })
 }
 
-fn tell_ignored(step: &StepView<'_, WorkQueue>) -> Option<String> {
+fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
+    let me = step.me;
+    let StepCause::Message { from, message: &Message::Put(Lease { task, token }) } = step.cause else { return None };
+    let Some(known) = before.outputs.get(&task).map(|output| output.token) else {
+        let headline = format!("{me} stores {from}’s PUT and makes the payment for task {task}.");
+        let reason =
+            "This is the first output of the task. The payment stands for any side effect that can’t be undone.";
+        return Some(about(task, headline, reason).key(format!("Task {task} stored")).caption("pays"));
+    };
+    Some(if step.ran_line(label::REFUSE) {
+        let reason = format!("{me} already has an output with token {known}, so {from}’s lease must have expired.");
+        about(task, format!("{me} rejects {from}’s PUT because fencing token {token} is stale."), reason)
+            .key(format!("{from} fenced off"))
+            .caption("rejects")
+            .compares(me, "outputs", None)
+            .compares(from, "task", None)
+    } else if step.ran_line(label::PAY) {
+        let reason = format!(
+            "The idempotency check is disabled, so {me} doesn’t notice that it has already paid for this task."
+        );
+        about(task, format!("{me} stores {from}’s PUT and pays for task {task} a second time."), reason)
+            .key("Paid twice")
+            .caption("pays again")
+    } else if known > token {
+        let reason = format!("Token {token} is lower than {known}, so this output is stale, but fencing is disabled.");
+        about(task, format!("{me} overwrites the output of task {task} with {from}’s stale PUT."), reason)
+            .key("Stale output")
+    } else if known == token {
+        Narration::routine(format!("{me} receives {from}’s PUT again and repeats its REPLY."))
+    } else {
+        let reason = format!(
+            "Token {token} is higher than {known}, so the output is replaced. The payment is idempotent because {me} makes it once per task number."
+        );
+        about(task, format!("{me} stores {from}’s PUT but doesn’t pay for task {task} again."), reason)
+            .key("Paid only once")
+    })
+}
+
+fn worker(step: &Step<'_>, before: &Worker, after: &Worker) -> Option<Narration> {
+    let me = step.me;
+    if step.ran_line(label::RESEND) {
+        let name = match after.state {
+            WorkerState::Storing(_) => "PUT",
+            WorkerState::Reporting(_) => "DONE",
+            WorkerState::Idle | WorkerState::Working(_) => "PULL",
+        };
+        return Some(Narration::routine(format!("{me} times out and resends its {name}.")));
+    }
+    let Lease { task, token } = after.lease().or(before.lease()).or(after.local_outputs.first().copied())?;
+    let (headline, reason) = match after.state {
+        _ if step.ran_line(label::EXTEND) => (
+            format!("{me} sends EXTEND to renew its lease on task {task}."),
+            "Workers renew after every third of the lease period, so one lost EXTEND doesn’t cost them the task."
+                .to_owned(),
+        ),
+        WorkerState::Working(_) => {
+            let reason = format!(
+                "{me} must finish or extend its lease in time, or the supervisor may give the task to another worker."
+            );
+            return Some(
+                about(task, format!("{me} receives TASK {task} and starts working on it."), reason).phase(WORKING),
+            );
+        }
+        WorkerState::Storing(_) => (
+            format!("{me} finishes task {task} and sends its output to {STORAGE} in a PUT."),
+            format!("The PUT carries fencing token {token}, because {me} can’t be sure that its lease is still valid."),
+        ),
+        WorkerState::Reporting(_) if step.sender().is_some() => (
+            format!("{me} receives {STORAGE}’s REPLY and sends DONE to {SUPERVISOR}."),
+            "The worker reports a task only after its output is safely stored.".to_owned(),
+        ),
+        WorkerState::Reporting(_) => (
+            format!("{me} finishes task {task} and sends DONE to {SUPERVISOR}."),
+            format!("Like a map task in MapReduce, {me} keeps the output on its own disk."),
+        ),
+        WorkerState::Idle if step.ran_line(label::GIVE_UP) => (
+            format!("{me} learns that its PUT was rejected, drops task {task}, and sends PULL."),
+            "The storage has an output from a newer lease, so this work is no longer needed.".to_owned(),
+        ),
+        WorkerState::Idle => {
+            return Some(Narration::routine(format!("{me} receives the ACK and sends PULL for its next task.")));
+        }
+    };
+    Some(about(task, headline, reason))
+}
+
+fn ignored(step: &Step<'_>, reason: &str) -> Option<String> {
     let (me, from) = (step.me, step.sender()?);
-    Some(match step.ignore_reason()? {
-        reason::AWAITING_TASK => format!("{from} asks again: {me} knows already that {from} is free."),
-        reason::LEASE_EXPIRED => {
-            format!("{from} asks for more time too late: the task is no longer lent to {from}.")
+    Some(match reason {
+        reason::AWAITING_TASK => {
+            format!("{me} ignores {from}’s repeated PULL because it already lists {from} as idle.")
         }
-        reason::HAS_TASK => format!("{me} has a task already: the second message changes nothing."),
-        reason::DUPLICATE_ANSWER => {
-            format!("{from}’s answer comes a second time: {me} has gone on already.")
-        }
+        reason::LEASE_EXPIRED => format!("{me} ignores {from}’s EXTEND because that lease has ended."),
+        reason::HAS_TASK => format!("{me} ignores a TASK because it already has one."),
+        reason::DUPLICATE_ANSWER => format!("{me} ignores a late or duplicate reply from {from}."),
         _ => return None,
     })
 }
