@@ -1,11 +1,33 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::words::DELIVERING;
+use words::{ECHOING, READYING, SENDING};
 
 impl Appearance for Bracha {
     const TAKEAWAY: &'static str =
-        "If two of four say that they are ready, one of them is honest: so the others join in.";
+        "With 3f + 1 processes, ECHO and READY quorums keep a Byzantine sender from splitting them.";
     const NEXT: &'static str = "pbft";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("echoes").note("value from each").slots(),
+            StateColumn::new("readies").note("value from each").slots(),
+            StateColumn::new("delivered"),
+        ])
+        .messages(&[
+            MessageLabel::new("SEND", "{m}").phase(SENDING),
+            MessageLabel::new("ECHO", "{m}").phase(ECHOING),
+            MessageLabel::new("READY", "{m}").phase(READYING),
+        ])
+        .phases(&[&[SENDING, ECHOING, READYING, DELIVERING]])
+        .meanings(&[
+            ("m", "the value"),
+            ("sent", "the value that the sender broadcast"),
+            ("sentEcho", "the value of its own ECHO"),
+            ("sentReady", "the value of its own READY"),
+            ("echoes", "the value in each process’s ECHO"),
+            ("readies", "the value in each process’s READY"),
+        ]);
 
     fn role(&self) -> Role {
         let (name, style) = match (self.delivered, self.sent_ready) {
@@ -16,28 +38,29 @@ impl Appearance for Bracha {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let slots = |by_sender: &Map<ProcessId, Content>| {
+            let slot = |process| by_sender.get(&process).map_or_else(|| "–".to_owned(), Content::to_string);
+            StateCell::slots(ProcessId::all(env.process_count).map(slot))
+        };
+        StateRow::new(if self.is_sender { "sender" } else { "receiver" })
+            .cell("echoes", slots(&self.echoes))
+            .cell("readies", slots(&self.readies))
     }
 
-    fn holdings(&self, env: &LocalEnv, options: &Options) -> Option<Holdings> {
-        let m = self.shown_content()?;
-        let senders = |by_sender: &Map<ProcessId, Content>| -> Vec<ProcessId> {
-            by_sender.iter().filter(|(_, other)| **other == m).map(|(&process, _)| process).collect()
-        };
-        let count = match self.sent_ready {
-            Some(_) => {
-                HeldCount::new("ready", &senders(&self.readies), (ready_quorum(env.process_count), env.process_count))
-            }
-            None => {
-                let quorum_size = echo_quorum(env.process_count, options);
-                HeldCount::new("echo", &senders(&self.echoes), (quorum_size, env.process_count))
-            }
-        };
-        Some(match self.delivered {
-            Some(m) => Holdings { settled: true, ..Holdings::result("delivers", m) },
-            None => Holdings::state(m.to_string()).with_count(count),
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        let (count, options) =
+            (settings.processes(), <Options as crate::sim::prelude::Options>::from_settings(settings));
+        let (faulty, echoes, readies) = (max_faulty(count), echo_quorum(count, &options), ready_quorum(count));
+        Some(if options.no_ready {
+            format!("N = {count} and f = {faulty}. Delivery takes {echoes} ECHOs.")
+        } else {
+            format!("N = {count} and f = {faulty}. The quorums are {echoes} ECHOs and {readies} READYs.")
         })
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -7,28 +7,28 @@ pub fn all() -> &'static [Property<Bracha>] {
     const {
         &[
             Property::always("agreement", "No two correct processes deliver different messages.", agreement)
-                .with_label("all deliver the same")
+                .with_label("all deliver the same value")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| b.delivered.is_some_and(|m| a.delivered != Some(m)))
                 }),
             Property::always(
                 "integrity",
-                "If the sender is correct, nobody correct delivers anything but its message.",
+                "If the sender is correct, no correct process delivers anything other than its message.",
                 integrity,
             )
-            .with_label("nothing is made up"),
+            .with_label("only the sent value is delivered"),
             Property::eventually(
                 "validity",
                 "If the sender is correct, all correct processes deliver its message.",
                 validity,
             )
-            .with_label("what is sent is delivered"),
+            .with_label("the sent value is delivered"),
             Property::eventually(
                 "totality",
                 "If one correct process delivers a message, all of them do, even if the sender lies.",
                 totality,
             )
-            .with_label("all deliver it, or none"),
+            .with_label("all deliver, or none do"),
         ]
     }
 }
@@ -46,7 +46,7 @@ fn deliveries<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Cont
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, m) = deliveries(view).next()?;
     let (other, other_m) = deliveries(view).find(|(_, content)| *content != m)?;
-    let sentence = format!("{first} delivers {m}, {other} delivers {other_m}");
+    let sentence = format!("{first} delivered {m}, but {other} delivered {other_m}");
     Some(Violation { process: Some(other), variable: "delivered", sentence })
 }
 
@@ -56,7 +56,7 @@ fn integrity(view: &Global<'_>) -> Option<Violation> {
     }
     let sent = view.process(SENDER)?.sent;
     let (id, m) = deliveries(view).find(|(_, m)| Some(*m) != sent)?;
-    let sentence = format!("{id} delivers {m}, and {SENDER} has never sent that");
+    let sentence = format!("{id} delivered {m}, which {SENDER} never sent");
     Some(Violation { process: Some(id), variable: "delivered", sentence })
 }
 
@@ -76,8 +76,8 @@ fn all_deliver(view: &Global<'_>) -> LivenessProgress {
     let faulty_count = view.count() - correct_processes(view).count() as u16;
     if faulty_count > max_faulty(view.count()) {
         return LivenessProgress::Blocked(format!(
-            "{id} has delivered nothing, and too many others have crashed or are lying"
+            "{id} hasn’t delivered a value, and more than f processes are faulty"
         ));
     }
-    LivenessProgress::NotYet(format!("{id} has delivered nothing"))
+    LivenessProgress::NotYet(format!("{id} hasn’t delivered a value"))
 }

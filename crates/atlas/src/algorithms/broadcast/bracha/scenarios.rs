@@ -13,58 +13,66 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "three-rounds",
-            title: "Everybody is honest",
-            headline: "A broadcasts 7 to three others, and B receives it: why does B not deliver it at once?",
-            look: "A may have told the others something else. B waits until three of four repeat 7, and then until three are ready \
-                   for it. That takes 27 messages for one, and two more delays.",
+            title: "SEND, ECHO, and READY",
+            headline: "A broadcasts 7 to three other processes. They are all correct, but they have to assume that one \
+                       of the four could be Byzantine. When is it safe for B to deliver 7?",
+            look: "A might have sent different values to the others, so B waits for three matching ECHOs and then for \
+                   three READYs. One broadcast takes 27 messages and three message delays.",
             ..broadcast(plan(4)).shows(2..29, ALL)
         },
         BuiltinScenario {
             id: "two-stories",
-            title: "A sender that tells two stories",
-            headline: "A says 7 to B and C, and 8 to D. What will D deliver?",
-            look: "7, although A told it 8. D hears from B and C that they are ready for 7, and at most one of them can lie. So \
-                   D joins them. D can tell that A lied, but it can't prove that to the others.",
+            title: "The sender equivocates",
+            headline: "The Byzantine sender A equivocates by sending 7 to B and C, but 8 to D. Which value does D \
+                       deliver?",
+            look: "D receives READY for 7 from both B and C, and at most one of them can be Byzantine, so it joins \
+                   them and delivers 7. D can tell that A equivocated, but it can’t prove that to the others.",
             ..lies(plan(4), A, &[D]).shows(5..30, ALL)
         },
         BuiltinScenario {
             id: "liar-repeats",
-            title: "A liar among those who repeat",
-            headline: "A is honest and says 7. D tells everybody that it heard 8: whom do B and C believe?",
-            look: "The three who repeat 7. D's 8 stays alone, and it cannot keep the others from delivering, because three of four \
-                   are enough.",
+            title: "A Byzantine receiver sends a false ECHO",
+            headline: "The sender A is correct and broadcasts 7, but the Byzantine process D echoes 8. Can D mislead B \
+                       and C?",
+            look: "D’s ECHO is the only one for 8. It can’t block the broadcast either, because the three correct \
+                   processes form a quorum on their own.",
             ..lies(plan(4), D, &[]).shows(5..30, ALL)
         },
         BuiltinScenario {
             id: "half-and-half",
-            title: "Seven, half of whom were told something else",
-            headline: "A says 7 to three others, and 8 to the other three: which of the two is delivered?",
-            look: "None. Neither number is repeated by five of seven, so nobody gets ready. That is allowed: the promise is all or \
-                   none, and not that a liar is heard.",
+            title: "Neither value reaches a quorum",
+            headline: "There are seven processes. The Byzantine sender A sends 7 to three of the others and 8 to the \
+                       remaining three. Which value is delivered?",
+            look: "Neither value gets five of the seven ECHOs, so no process sends READY. This is allowed. If the \
+                   sender is Byzantine, totality only requires that all correct processes deliver or that none do.",
             ..lies(plan(7), A, &[E, F, G]).shows(8..51, ExpectedOutcome::Holds { reached: &["totality"] })
         },
         BuiltinScenario {
             id: "no-ready",
-            title: "Delivering what enough repeat",
-            headline: "B and C deliver as soon as three of four repeat 7. What about D, which A told 8?",
-            look: "D hears 7 only from B and C, and waits for ever. What B and C deliver is the same, but D delivers nothing. With \
-                   the rule on, D learns that the others are ready.",
+            title: "Skipping the READY phase",
+            headline: "In this scenario, a process delivers as soon as it has three matching ECHOs. A sends 7 to B and \
+                       C, but 8 to D. Does every correct process deliver?",
+            look: "D gets only two ECHOs for 7, so it waits forever while B and C deliver. This violates totality. \
+                   With the READY phase, D would learn that the others have a quorum.",
             ..lies(plan(4).variant("no-ready"), A, &[D]).shows(5..18, SOME)
         },
         BuiltinScenario {
             id: "half-echo",
-            title: "Half of them are enough",
-            headline: "A says 7 to B, and 8 to C and D. Two of four repeat each number: who gets ready for what?",
-            look: "B for 7, C and D for 8. With A's help C and D deliver 8, and B cannot follow, because it has said that it is \
-                   ready for 7. With the rule on, only one number can have enough.",
+            title: "An ECHO quorum that is too small",
+            headline: "In this scenario, two ECHOs out of four count as a quorum. A sends 7 to B, but 8 to C and D. \
+                       Does every correct process deliver?",
+            look: "B sends READY for 7, while C and D send READY for 8. With A’s help, C and D deliver 8, but B can’t \
+                   join them because it has already sent its READY. With a full quorum, only one value could get that \
+                   far.",
             ..lies(plan(4).variant("half-echo"), A, &[C, D]).shows(5..30, SOME)
         },
         BuiltinScenario {
             id: "no-amplification",
-            title: "Nobody joins in",
-            headline: "B and C are ready for 7, and D was told 8. Who helps D?",
-            look: "Nobody. B and C deliver 7 with A's help, and D knows of two that are ready, where three are needed. With the \
-                   rule on, D would be the third itself.",
+            title: "READY without amplification",
+            headline: "In this scenario, f + 1 READYs don’t make a process send its own. A sends 7 to B and C, but 8 \
+                       to D. Does D deliver 7 too?",
+            look: "B and C deliver 7 with A’s help, but D has only two of the three READYs that it needs. With \
+                   amplification, those two would make D send READY itself, and that would be the third.",
             ..lies(plan(4).variant("no-amplification"), A, &[D]).shows(5..27, SOME)
         },
     ]

@@ -1,96 +1,120 @@
-//! Steps of Byzantine reliable broadcast in words, for somebody who watches a run. Whether a process lies cannot be
-//! told from its own steps, so the words are true of liars too.
+//! Narrates the steps of Bracha’s broadcast.
+//!
+//! A process's own steps don't show whether it is Byzantine, so the narration doesn't name the value that it sends.
 
 use super::*;
+use crate::algorithms::broadcast::words::DELIVERING;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
+pub(super) const SENDING: &str = "Send";
+pub(super) const ECHOING: &str = "Echo";
+pub(super) const READYING: &str = "Ready";
+
+type Step<'a> = StepView<'a, Bracha>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, count) = (step.me, step.process_count);
     if let Some(reason) = step.ignore_reason() {
-        return tell_ignored(step, reason);
+        return ignored(step, reason).map(Narration::routine);
     }
-    let (from, message) = match &step.cause {
-        StepCause::Message { from, message } => (*from, (*message).clone()),
-        StepCause::Request(Request(m)) => {
-            return Some(format!("{me} wants all others to have {m}, and sends it to them."));
-        }
-        _ => return None,
-    };
-    let max_liars = max_faulty(step.process_count);
-    Some(match message {
-        Message::Send(m) if step.ran_line(label::DELIVER) => {
-            format!("{from} says {m}, as enough others do: {me} repeats it, and delivers {m}.")
-        }
-        Message::Send(m) if step.ran_line(label::READY) => {
-            format!("{from} says {m}, as enough others do: {me} repeats it, and is ready for {m}.")
-        }
-        Message::Send(m) => {
-            format!("{from} says {m}. It may say something else to others: {me} tells all what it heard.")
-        }
-        Message::Echo(m) => {
-            let sender_count = count_senders(&after.echoes, m);
-            match sender_count {
-                _ if step.ran_line(label::DELIVER) && !step.ran_line(label::READY) => {
-                    format!(
-                        "{sender_count} of {} repeat {m}: here that is enough, and {me} delivers {m}.",
-                        step.process_count
-                    )
-                }
-                _ if step.ran_line(label::DELIVER) => {
-                    format!(
-                        "{sender_count} of {} repeat {m}, and enough are ready: {me} delivers {m}.",
-                        step.process_count
-                    )
-                }
-                _ if step.ran_line(label::READY) => {
-                    format!(
-                        "{sender_count} of {} repeat {m}: {me} is ready to deliver {m}, and says so.",
-                        step.process_count
-                    )
-                }
-                _ if after.sent_ready.is_some() => {
-                    format!("{from} repeats {m}: that changes nothing, for {me} is ready already.")
-                }
-                _ if from == SENDER => {
-                    format!("{from} repeats its own {m}: that makes {sender_count} of {}.", step.process_count)
-                }
-                _ => {
-                    format!(
-                        "{from} claims that {SENDER} sent it {m}. That makes {sender_count} of {} ECHOs for {m}.",
-                        step.process_count
-                    )
-                }
-            }
-        }
-        Message::Ready(m) => {
-            let sender_count = count_senders(&after.readies, m);
-            match sender_count {
-                _ if step.ran_line(label::JOIN) && step.ran_line(label::DELIVER) => {
-                    format!("More are ready for {m} than can lie: {me} joins them, and delivers {m}.")
-                }
-                _ if step.ran_line(label::JOIN) => {
-                    format!(
-                        "{sender_count} are ready for {m}, and no more than {max_liars} can lie: {me} is ready for {m} too."
-                    )
-                }
-                _ if step.ran_line(label::DELIVER) => {
-                    format!("{sender_count} of {} are ready for {m}: {me} delivers {m}.", step.process_count)
-                }
-                _ if after.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
-                _ => {
-                    format!("{from} is ready for {m}: that makes {sender_count}, and {me} needs {}.", 2 * max_liars + 1)
-                }
-            }
-        }
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            format!("{SENDER} is the sender, and up to {} of the {count} processes may be Byzantine.", max_faulty(count)),
+            "Byzantine processes can send anything to anyone. Tolerating f of them takes at least 3f + 1 processes.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} restarts without any record of its ECHO or READY."),
+            "It may now contradict its earlier messages, so it counts as one of the f faulty processes.",
+        ),
+        StepCause::Request(Request(m)) => Narration::new(
+            format!("{me} starts to broadcast {m} with SEND and its own ECHO."),
+            "The receivers can’t trust a SEND on its own, because a Byzantine sender can equivocate by sending different \
+             values to different processes.",
+        )
+        .phase(SENDING),
+        StepCause::Message { from, message } => receipt(step, from, message),
+        StepCause::Timer { .. } => return None,
     })
 }
 
-fn tell_ignored(step: &StepView<'_, Bracha>, reason: &str) -> Option<String> {
+fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
+    let (me, after, faulty) = (step.me, step.after, max_faulty(step.process_count));
+    let (name, m) = match *message {
+        Message::Send(m) => ("SEND", m),
+        Message::Echo(m) => ("ECHO", m),
+        Message::Ready(m) => ("READY", m),
+    };
+    let receives = format!("{me} receives {name} {m} from {from}");
+    let (echoes, readies) = (count_senders(&after.echoes, m), count_senders(&after.readies, m));
+    let (echo_quorum, ready_quorum) = (*after.echo_quorum, 2 * faulty + 1);
+    let joined =
+        format!("{me} has f + 1 = {} READYs for {m}, so at least one comes from a correct process", faulty + 1);
+    if step.ran_line(label::DELIVER) {
+        let (action, reason) = if step.ran_line(label::JOIN) {
+            (
+                ", broadcasts READY,",
+                format!("{joined}. Its own READY makes {readies}, which reaches the 2f + 1 that it needs to deliver."),
+            )
+        } else if readies < ready_quorum {
+            ("", format!("{me} has a quorum of {echoes} ECHOs for {m}, and the READY phase is disabled."))
+        } else {
+            (
+                "",
+                format!(
+                    "{me} now has 2f + 1 = {ready_quorum} READYs for {m}, so at least f + 1 of them come from correct processes."
+                ),
+            )
+        };
+        let key = if step.ran_line(label::JOIN) { "Amplification".to_owned() } else { format!("{m} delivered") };
+        return Narration::new(format!("{receives}{action} and delivers {m}."), reason)
+            .phase(DELIVERING)
+            .key(key)
+            .caption(format!("delivers {m}"));
+    }
+    if step.ran_line(label::READY) {
+        let uniqueness = if 2 * echo_quorum > step.process_count + faulty {
+            "Any two such quorums share a correct process, so no other value can get one."
+        } else {
+            "The quorum is too small in this run, so another value could get one too."
+        };
+        let reason = format!("{me} now has a quorum of {echoes} ECHOs for {m}. {uniqueness}");
+        return Narration::new(format!("{receives} and broadcasts READY."), reason).key(format!("READY for {m}"));
+    }
+    if step.ran_line(label::JOIN) {
+        let reason = format!("{joined}. Joining in without an ECHO quorum is what guarantees totality.");
+        return Narration::new(format!("{receives} and broadcasts READY too."), reason).key("Amplification");
+    }
+    match message {
+        Message::Send(_) => Narration::new(
+            format!("{receives} and broadcasts its ECHO."),
+            "The ECHO messages let the processes compare what the sender told each of them. Each correct process echoes only one value.",
+        )
+        .phase(ECHOING),
+        _ if after.delivered.is_some() => Narration::routine(format!("{receives} but has already delivered a value.")),
+        Message::Echo(_) if after.sent_ready.is_some() => Narration::routine(format!("{receives} but has already sent READY.")),
+        Message::Echo(_) => Narration::new(
+            format!("{receives}, which makes {echoes} for that value."),
+            format!("{me} counts each value separately, and it needs {echo_quorum} matching ECHOs for a quorum."),
+        ),
+        Message::Ready(_) if readies > faulty && after.sent_ready.is_none() => Narration::new(
+            format!("{receives} but doesn’t send READY itself."),
+            format!("{joined}. It should join in now, but amplification is disabled."),
+        )
+        .key("No amplification"),
+        Message::Ready(_) => Narration::new(
+            format!("{receives}, which makes {readies} for that value."),
+            format!("{me} needs 2f + 1 = {ready_quorum} matching READYs before it can deliver."),
+        ),
+    }
+}
+
+fn ignored(step: &Step<'_>, reason: &str) -> Option<String> {
     let me = step.me;
     Some(match (reason, step.sender()) {
-        (reason::NOT_SENDER, _) => format!("Only {SENDER} broadcasts here: {me} repeats what {SENDER} says."),
-        (reason::SENT_ALREADY, _) => format!("{me} has sent its message already: there is only one."),
-        (_, Some(from)) => format!("{from} says this a second time: only the first time counts."),
+        (reason::NOT_SENDER, _) => format!("{me} ignores the request because only {SENDER} broadcasts."),
+        (reason::SENT_ALREADY, _) => format!("{me} ignores the request because it has already broadcast its value."),
+        (reason::DUPLICATE_ECHO, Some(from)) => format!("{me} ignores a second ECHO from {from}."),
+        (reason::DUPLICATE_READY, Some(from)) => format!("{me} ignores a second READY from {from}."),
+        (_, Some(from)) => format!("{me} ignores {from}’s SEND because only the sender’s first one counts."),
         _ => return None,
     })
 }

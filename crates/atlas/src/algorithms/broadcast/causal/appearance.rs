@@ -1,26 +1,62 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL};
 
 impl Appearance for Causal {
-    const TAKEAWAY: &'static str = "A message that waits for all that came before it is never read before its causes.";
+    const TAKEAWAY: &'static str =
+        "Vector clocks let a process hold a message back until its causes have been delivered.";
     const NEXT: &'static str = "total-order-sequencer";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("V").note("vector clock").slots(),
+            StateColumn::new("buffer").shown_as("hold-back queue").short("held back").queue(),
+            StateColumn::new("delivered").log(),
+        ])
+        .messages(&[
+            MessageLabel::new("DATA", "{message} · {vector}"),
+            MessageLabel::new("RELAY", "{message} · {vector}"),
+            PING_LABEL,
+            ACK_LABEL,
+            HEARTBEAT_LABEL,
+        ])
+        .phases(&[&[BROADCASTING, words::HOLDING, DELIVERING]])
+        .meanings(&[
+            ("message", "the original sender and its sequence number"),
+            ("vector", "the sender’s vector clock at the broadcast"),
+            ("m", "the payload"),
+            ("V", "the number of messages delivered from each process"),
+            ("buffer", "messages that have arrived but can’t be delivered yet"),
+            ("delivered", "the messages passed to the application, in order"),
+        ]);
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let held = self.buffer.iter().map(|(sender, message)| {
+            let missing = self.first_missing(*sender, message).map(|key| format!("needs {}", broadcast_name(key)));
+            CellItem::new(message.name(*sender)).note(missing.unwrap_or_default()).pending(true)
+        });
+        StateRow::new("process").cell("buffer", StateCell::queue(held))
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let delivered = self.delivered.iter().map(|key| HeldCell::new("", broadcast_name(*key)));
-        let waiting = self
-            .buffer
-            .iter()
-            .map(|(j, message)| HeldCell::pending("", broadcast_name((*j, message.stamp[j.index()]))));
-        Some(Holdings::cells(delivered.chain(waiting)))
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let (reliable::Message::Data(Data { key, payload }) | reliable::Message::Relay(Data { key, payload })) =
+            &message.0
+        else {
+            return crate::sim::Message::fields(message);
+        };
+        vec![
+            ("message", Value::text(payload.name(key.0))),
+            ("vector", payload.stamp.to_value()),
+            ("m", payload.number.into()),
+        ]
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -44,36 +44,36 @@ pub fn all() -> &'static [Property<Causal>] {
         &[
             Property::<Causal>::always(
                 "FIFO order",
-                "The messages of one sender are delivered in the order of their sending.",
+                "The messages of one sender are delivered in the order in which they were sent.",
                 |view| order_violation(view.ghost().fifo_violation),
             )
             .with_label("each sender’s messages in order"),
             Property::<Causal>::always(
                 "causal order",
-                "Nobody delivers a message before one that may have caused it.",
+                "No process delivers a message before one that happened before it.",
                 |view| order_violation(view.ghost().causal_violation),
             )
-            .with_label("no answer before its question")
+            .with_label("causes before their effects")
             .unless(|view| {
                 let is_promised = view.options().causal;
-                (!is_promised).then(|| "FIFO order looks at each sender by itself".to_owned())
+                (!is_promised).then(|| "FIFO order only covers messages from the same sender".to_owned())
             }),
-            Property::<Causal>::always("no duplication", "No message is delivered twice by a process.", |view| {
+            Property::<Causal>::always("no duplication", "No process delivers the same message twice.", |view| {
                 view.ghost().deliveries.duplication()
             })
             .with_label("no message is delivered twice"),
             Property::<Causal>::always(
                 "no creation",
-                "What is delivered was broadcast by the process that it names.",
+                "Every delivered message was broadcast by the process that it names as its sender.",
                 |view| view.ghost().deliveries.creation(),
             )
-            .with_label("no message is made up"),
+            .with_label("only sent messages are delivered"),
             Property::eventually(
                 "nothing waits for ever",
-                "Whatever is held back is delivered some day, if what it waits for reached any correct process.",
+                "Every held-back message is eventually delivered, provided that its dependencies reached a correct process.",
                 nothing_waits,
             )
-            .with_label("nothing waits without end")
+            .with_label("no message is held back forever")
             .within(|view, delay| view.options().reliable.detector.detection_bound(delay) + 2 * delay),
         ]
     }
@@ -95,11 +95,11 @@ fn nothing_waits(view: &GlobalState<'_, Causal>) -> LivenessProgress {
     for (id, process) in correct() {
         for (j, message) in &process.buffer {
             let Some(missing) = process.first_missing(*j, message) else { continue };
-            let reason = format!("{} waits at {id} for {}", message.name(*j), broadcast_name(missing));
+            let reason = format!("{id} is holding {} back until it gets {}", message.name(*j), broadcast_name(missing));
             if will_arrive(missing) {
                 return LivenessProgress::NotYet(reason);
             }
-            progress = LivenessProgress::Blocked(format!("{reason}, which nobody has who is up"));
+            progress = LivenessProgress::Blocked(format!("{reason}, which no correct process has"));
         }
     }
     progress

@@ -11,36 +11,39 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "question-answer",
             title: "An answer overtakes its question",
-            headline: "C has B's answer, and A's question is still on its way to C: what does C do with it?",
-            look: "B's message says that B had delivered one message of A; C has delivered none. So C holds the answer \
-                   back, and delivers both in order when the question arrives. A is not asked for anything.",
+            headline: "A broadcasts a question, and B broadcasts an answer. The answer reaches C before the question \
+                       does. What does C do with the answer?",
+            look: "The answer’s vector shows that B had delivered one message from A, and C hasn’t delivered any. C \
+                   puts the answer in its hold-back queue and delivers both messages in order when the question \
+                   arrives.",
             ..question_answer(1).shows(6..9, ORDERED)
         },
         BuiltinScenario {
             id: "fifo-anomaly",
-            title: "FIFO order: question and answer",
-            headline: "Each sender's messages are delivered in the order of sending: can C read B's answer before A's \
-                       question?",
-            look: "B has sent only one message, so FIFO has nothing to complain about. That the answer depends on the \
-                   question is known to nobody who counts each sender by itself. FIFO order does not promise causal \
-                   order.",
+            title: "FIFO order isn’t causal order",
+            headline: "This run guarantees only FIFO order. A broadcasts a question and B answers it, but the question \
+                       is slow to reach C. Which message does C deliver first?",
+            look: "The answer is B’s first message, so FIFO order lets C deliver it immediately. FIFO order treats \
+                   each sender separately and ignores dependencies between different senders.",
             ..question_answer(0).shows(5..9, ExpectedOutcome::Unpromised("causal order"))
         },
         BuiltinScenario {
             id: "concurrent",
-            title: "Two broadcasts at once",
-            headline: "A and C broadcast in the same instant: must everybody deliver the two in the same order?",
-            look: "A has its own message first, and C has its own. Neither had heard of the other, so neither is a cause, \
-                   and both orders are right. Causal order is no total order.",
+            title: "Concurrent broadcasts",
+            headline: "A and C broadcast at the same moment, so neither has seen the other’s message. Must every \
+                       process deliver them in the same order?",
+            look: "A and C each deliver their own message first. Neither broadcast happened before the other, so they \
+                   are concurrent, and both orders are allowed. Causal order is not a total order.",
             ..broadcast(broadcast(over_best_effort(), 0, A, 1), 0, C, 2).shows(3..7, ORDERED)
         },
         BuiltinScenario {
             id: "chat",
-            title: "A conversation over reordering links",
-            headline: "Four processes talk, and messages overtake one another: is anything ever out of order?",
-            look: "Deliver messages by hand in any order you like: what comes too early waits in the dashed cells, and \
-                   each process names the message that is missing. Below, eager reliable broadcast relays everything; \
-                   fold it away to see only the conversation.",
+            title: "A group chat on a reordering network",
+            headline: "Four processes broadcast six messages over channels that can reorder them. Is any message \
+                       delivered out of causal order?",
+            look: "Try delivering the messages in any order you like. Any message that arrives too early waits in the \
+                   hold-back queue, which shows what it is waiting for. The RELAY messages come from the eager \
+                   reliable broadcast layer below.",
             ..{
                 let reordering = Network::preset("reordering").expect("the preset is listed");
                 let plan = Plan::new(&CARD).processes(4).network(reordering);
@@ -52,41 +55,46 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "best-effort-crash",
             title: "Causal order over best-effort broadcast",
-            headline: "A asked, reached only B, and crashed; C has B's answer: when will C deliver it?",
-            look: "Never. The answer waits for a question that nobody will send again. Nothing is out of order, but \
-                   something waits for ever: that is why reliable broadcast stands below.",
+            headline: "A’s question reaches only B before A crashes, and no process relays it. C receives B’s answer. \
+                       When does C deliver the answer?",
+            look: "The answer waits forever for a question that no process will resend. Causal order still holds, but \
+                   C is stuck. This is why causal broadcast is built on top of reliable broadcast.",
             ..crash(over_best_effort()).shows(4..7, ExpectedOutcome::Unpromised("nothing waits for ever"))
         },
         BuiltinScenario {
             id: "reliable-crash",
             title: "Causal order over reliable broadcast",
-            headline: "The same crash over eager reliable broadcast: who brings C the question?",
-            look: "B has relayed it at once, before its own answer left. The layer below repairs what the crash tore, and \
-                   the layer above only puts it in order.",
+            headline: "A’s question reaches only B before A crashes, but eager reliable broadcast relays every \
+                       message. Does C get the question?",
+            look: "B relays the question as soon as it receives it, before it answers. The reliable broadcast layer \
+                   makes sure that messages arrive, and the causal layer only puts them in order.",
             ..crash(Plan::new(&CARD)).shows(4..11, ORDERED)
         },
         BuiltinScenario {
             id: "no-check",
-            title: "Delivering whatever arrives",
-            headline: "A asks, B answers, and C delivers messages as they arrive: what will C read first?",
-            look: "An answer to a question that it has never seen. With the rule on, the answer waits.",
+            title: "Delivering messages as they arrive",
+            headline: "In this scenario, processes don’t check vector clocks. A broadcasts a question and B answers \
+                       it, but the question is slow to reach C. Which message does C deliver first?",
+            look: "C delivers an answer to a question that it hasn’t seen. Normally the answer would wait in the \
+                   hold-back queue.",
             ..question_answer(1).variant("no-check").shows(5..9, ExpectedOutcome::Violates("causal order"))
         },
         BuiltinScenario {
             id: "count-received",
-            title: "Counting what was received",
-            headline: "C has A's second message and holds it back for the first; B's answer to the first arrives: is \
-                       one message of A enough?",
-            look: "One message of A has been received, but not the one that B has answered, and none was delivered. C \
-                   takes the count for the message and delivers B's answer first. With the rule on, V[A] is still 0.",
+            title: "Counting received messages",
+            headline: "In this scenario, the check counts received messages instead of delivered ones. A broadcasts A1 \
+                       and A2, and B answers A1. But A1 is slow to reach C. Which message does C deliver first?",
+            look: "B1 depends on one message from A. C has received one, but it is A2, which is still held back, so C \
+                   wrongly delivers B1. Normally C would check V[A], which counts delivered messages and is still 0.",
             ..count_received().shows(7..13, ExpectedOutcome::Violates("causal order"))
         },
         BuiltinScenario {
             id: "gaps",
-            title: "The second message before the first",
-            headline: "A's second message overtakes its first on the way to C: which one does C deliver?",
-            look: "The second, because it is newer than anything that C has seen of A. The first is older than what was \
-                   delivered when it comes, and waits for ever. With the rule on, C waits for the first.",
+            title: "Skipping a gap in the sequence",
+            headline: "In this scenario, processes don’t check for gaps in a sender’s sequence. A’s second message \
+                       reaches C before its first. Which message does C deliver?",
+            look: "C delivers A2 because it is newer than anything else from A. When A1 arrives, it looks old and is \
+                   never delivered. Normally C would hold A2 back until A1 arrives.",
             ..gaps().shows(4..8, ExpectedOutcome::Violates("FIFO order"))
         },
     ]

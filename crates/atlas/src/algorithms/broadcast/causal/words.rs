@@ -1,73 +1,102 @@
-//! Steps of causal broadcast in words, for somebody who watches a run.
+//! Narrates the steps of FIFO and causal broadcast.
 
 use super::*;
-use crate::algorithms::broadcast::words::message_names;
+use crate::algorithms::broadcast::words::{BROADCASTING, about, delivery, detector_step, message_names, restart};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Causal>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    match &step.cause {
+pub(super) const HOLDING: &str = "Hold back";
+
+type Step<'a> = StepView<'a, Causal>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    Some(match &step.cause {
+        StepCause::Start => Narration::new(
+            "Every process starts with a vector clock of zeros.",
+            "Causal order requires that if one broadcast happened before another, every process delivers them in that \
+             order. FIFO order requires this only for messages from the same sender.",
+        ),
+        StepCause::Recovery => restart(me),
         StepCause::Request(_) => {
-            let m = broadcast_name((me, after.v[me.index()]));
-            Some(match &before.delivered[..] {
-                [] => format!("{me} broadcasts {m}, its first message: {me} delivers {m} and sends it to all others."),
-                [last] => {
-                    let last = broadcast_name(*last);
-                    format!("{me} has delivered {last}, and now broadcasts {m}: {m} says that {last} comes first.")
-                }
-                all => {
-                    let count = all.len();
-                    format!(
-                        "{me} has delivered {count} messages, and now broadcasts {m}: {m} says that they come first."
-                    )
-                }
-            })
+            let key = (me, after.v[me.index()]);
+            let m = broadcast_name(key);
+            let reason = match &step.before?.delivered[..] {
+                [] => format!(
+                    "{me} increments its own entry and delivers {m} itself. It hasn’t delivered anything else, so {m} has no causal dependencies."
+                ),
+                earlier => format!(
+                    "The vector counts the messages that {me} has delivered, so it records that {} happened before {m}.",
+                    message_names(earlier)
+                ),
+            };
+            about(
+                key,
+                BROADCASTING,
+                format!("{me} broadcasts {m} as DATA with the vector {}.", after.v.to_value()),
+                reason,
+            )
         }
-        StepCause::Message {
-            from,
-            message: Message(reliable::Message::Data(data) | reliable::Message::Relay(data)),
-        } => match step.ignore_reason() {
-            Some(_) => Some(format!("{me} has this message already: the copy from {from} changes nothing.")),
-            None => tell_arrival(step, before, data.key.0, &data.payload),
+        StepCause::Message { from, message: Message(message) } => match message {
+            reliable::Message::Data(data) => arrival(step, &format!("{from}’s DATA"), data)?,
+            reliable::Message::Relay(data) => arrival(step, &format!("{from}’s RELAY"), data)?,
+            reliable::Message::Detector(message) => detector_step(step, Some(message)),
         },
-        _ => None,
-    }
+        StepCause::Timer { .. } => detector_step(step, None),
+    })
 }
 
-fn tell_arrival(step: &StepView<'_, Causal>, before: &Causal, origin: ProcessId, message: &Stamped) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let m = message.name(origin);
-    let missing = |state: &Causal| state.first_missing(origin, message).map(broadcast_name);
-    Some(match after.delivered.get(before.delivered.len()..)? {
-        [] => match missing(after) {
-            Some(missing) => {
-                format!("{m} comes after {missing}, and {me} does not have {missing} yet: {me} lets {m} wait.")
-            }
-            None => format!("{m} is older than what {me} has delivered from {origin}: {m} waits for ever."),
-        },
-        [_] if missing(before).is_some() => {
-            let missing = missing(before)?;
-            format!("{me} does not wait for {missing} here, which comes before {m}: {me} delivers {m}.")
+fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?, step.after);
+    let (origin, message) = (data.key.0, &data.payload);
+    let (m, vector) = (message.name(origin), message.stamp.to_value());
+    if step.ignore_reason().is_some() || origin == me {
+        return Some(Narration::routine(format!("{me} ignores {carrier} because it already has {m}.")));
+    }
+    let delivered = after.delivered.get(before.delivered.len()..)?;
+    let Some((_, released)) = delivered.split_first() else { return Some(held_back(step, carrier, data)) };
+    let missing = before.first_missing(origin, message);
+    let reason = match missing {
+        Some(missing) => format!(
+            "The vector {vector} shows that {} happened before {m}, and {me} hasn’t delivered it. But the check in this run \
+             doesn’t catch that.",
+            broadcast_name(missing)
+        ),
+        None if !released.is_empty() => {
+            format!("{m} was the missing dependency, so {} can now leave the hold-back queue.", message_names(released))
         }
-        [_] => match after.buffer.first() {
-            Some((held_sender, held))
-                if let Some(still_missing) = after.first_missing(*held_sender, held).map(broadcast_name) =>
-            {
-                let held = held.name(*held_sender);
-                format!("{me} has all that comes before {m} and delivers {m}. {held} still waits for {still_missing}.")
-            }
-            _ if message.stamp.iter().sum::<u32>() == 1 => {
-                format!("Nothing has to come before {m}: {me} delivers {m}.")
-            }
-            _ => format!("{me} has delivered all that comes before {m}: {me} delivers {m} too."),
-        },
-        [_, waited] => {
-            let waited = message_names(&[*waited]);
-            format!("{waited} waited for {m}, and {m} is here now: {me} delivers {m}, then {waited}.")
+        None if message.stamp.iter().sum::<u32>() == 1 => {
+            format!("The vector {vector} shows that {m} has no causal dependencies.")
         }
-        [_, others @ ..] => {
-            let others = others.len();
-            format!("{m} was missing, and is here now: {me} delivers {m}, then {others} that waited.")
-        }
+        None => format!(
+            "{m} is the next message from {origin}, and {me} has already delivered everything else that the vector {vector} counts."
+        ),
+    };
+    let relays =
+        if step.ran_line(reliable::label::EAGER) { " The reliable broadcast layer also relays it." } else { "" };
+    let headline = format!("{me} receives {carrier} and delivers {}.", message_names(delivered));
+    let narration = delivery(delivered, headline, reason + relays)?;
+    Some(match missing {
+        Some((sender, _)) => narration.key("Out of order").compares(me, "V", u32::from(sender.0) + 1),
+        None => narration,
     })
+}
+
+fn held_back(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Narration {
+    let (me, origin, message) = (step.me, data.key.0, &data.payload);
+    let key = (origin, message.stamp[origin.index()]);
+    let (m, vector) = (broadcast_name(key), message.stamp.to_value());
+    let missing = step.after.first_missing(origin, message);
+    let reason = match missing {
+        Some(missing) => format!(
+            "The vector {vector} shows that {} happened before {m}. {me} hasn’t delivered it yet, so {m} waits in the hold-back queue.",
+            broadcast_name(missing)
+        ),
+        None => format!(
+            "{me}’s vector clock already counts {m} as delivered, so the message will stay in the hold-back queue forever."
+        ),
+    };
+    let compared = missing.map_or(origin, |(sender, _)| sender);
+    about(key, HOLDING, format!("{me} receives {carrier} but holds {m} back."), reason)
+        .key(format!("{m} held back"))
+        .caption(format!("holds {m}"))
+        .compares(me, "V", u32::from(compared.0) + 1)
 }

@@ -1,19 +1,58 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::words::DELIVERING;
+use words::{AGREEING, MULTICASTING, PROPOSING};
 
 impl Appearance for Isis {
-    const TAKEAWAY: &'static str =
-        "All can agree on an order without a leader: each proposes a number, the highest counts.";
+    const TAKEAWAY: &'static str = "Agreeing on the highest proposed number gives a total order without a sequencer.";
     const NEXT: &'static str = "zab";
     const CHARTED: &'static [&'static str] = &["clock"];
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("queue").shown_as("hold-back queue").short("queue").note("dashed until agreed").queue(),
+            StateColumn::new("delivered").log(),
+            StateColumn::new("proposals").counts(&["PROPOSE"]),
+            StateColumn::new("clock").note("highest number"),
+        ])
+        .messages(&[
+            MessageLabel::new("DATA", "{message}").phase(MULTICASTING),
+            MessageLabel::new("PROPOSE", "{message} · number {number}").phase(PROPOSING).reply(),
+            MessageLabel::new("FINAL", "{message} · {number}").phase(AGREEING),
+        ])
+        .phases(&[&[MULTICASTING, PROPOSING, AGREEING, DELIVERING]])
+        .meanings(&[
+            ("message", "the sender and its count of broadcasts"),
+            ("m", "the payload"),
+            ("number", "the proposed or agreed sequence number"),
+            ("clock", "the highest number that it has proposed or seen agreed"),
+            ("queue", "undelivered messages and their sequence numbers"),
+            ("proposals", "the numbers proposed for its own messages"),
+        ]);
 
     fn role(&self) -> Role {
         Role { name: "member", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let queue = self.sorted_queue().into_iter().map(|(key, queued)| {
+            CellItem::new(broadcast_name(key)).note(words::number_text(queued.stamp)).pending(!queued.is_final)
+        });
+        let everyone = (env.process_count, env.process_count);
+        let proposals = self.proposals.iter().next();
+        StateRow::new(if self.sent > 0 { "sender" } else { "receiver" }).cell("queue", StateCell::queue(queue)).cell(
+            "proposals",
+            proposals.map(|(key, numbers)| StateCell::quorum(numbers.keys(), everyone, broadcast_name(*key))),
+        )
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let Message::Final { key, stamp } = *message else { return crate::sim::Message::fields(message) };
+        vec![("message", Value::text(broadcast_name(key))), ("number", Value::text(words::number_text(stamp)))]
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     /// What was delivered, then the queue: dashed until the number is final.
@@ -45,7 +84,7 @@ impl Appearance for Isis {
 }
 
 impl Isis {
-    fn sorted_queue(&self) -> Vec<(BroadcastId, &Queued)> {
+    pub(super) fn sorted_queue(&self) -> Vec<(BroadcastId, &Queued)> {
         let mut queue: Vec<_> = self.queue.iter().map(|(&key, queued)| (key, queued)).collect();
         queue.sort_by_key(|(key, queued)| (queued.stamp, *key));
         queue

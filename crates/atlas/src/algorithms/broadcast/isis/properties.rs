@@ -9,27 +9,27 @@ pub fn all() -> &'static [Property<Isis>] {
         &[
             Property::<Isis>::always(
                 "uniform total order",
-                "Everybody delivers the same sequence: what one process has delivered is the beginning of what another \
-                 one has, also if it crashes afterwards.",
+                "All processes deliver in the same order. For any two processes, even ones that crash later, one sequence \
+                 of delivered messages is a prefix of the other.",
                 |view| view.ghost().total_order(),
             )
-            .with_label("the same order for all"),
-            Property::<Isis>::always("no duplication", "No message is delivered twice by a process.", |view| {
+            .with_label("same delivery order everywhere"),
+            Property::<Isis>::always("no duplication", "No process delivers the same message twice.", |view| {
                 view.ghost().deliveries().duplication()
             })
             .with_label("no message is delivered twice"),
             Property::<Isis>::always(
                 "no creation",
-                "What is delivered was broadcast by the process that it names.",
+                "Every delivered message was broadcast by the process that it names as its sender.",
                 |view| view.ghost().deliveries().creation(),
             )
-            .with_label("no message is made up"),
+            .with_label("only sent messages are delivered"),
             Property::eventually(
                 "everybody delivers",
-                "What is broadcast everybody delivers, as long as nobody crashes.",
+                "If no process crashes, every process delivers every broadcast message.",
                 everybody_delivers,
             )
-            .with_label("all deliver every message")
+            .with_label("every message is delivered")
             .within(|_, delay| 3 * delay),
         ]
     }
@@ -43,7 +43,7 @@ fn everybody_delivers(view: &GlobalState<'_, Isis>) -> LivenessProgress {
     });
     let Some(reason) = reason else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{reason}, and {down} is crashed")),
+        Some(down) => LivenessProgress::Blocked(format!("{reason}, and {down} has crashed")),
         None => LivenessProgress::NotYet(reason),
     }
 }

@@ -11,43 +11,48 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "crossing",
-            title: "Two messages with the same number",
-            headline: "A and D broadcast at once, and both messages end up with number 2: which comes first?",
-            look: "D's. Its 2 was proposed by C, that of A's message by D, and C comes before D. Everybody compares in the \
-                   same way, so all have the same order.",
+            title: "Breaking a tie between agreed numbers",
+            headline: "A and D multicast at the same moment, and both messages end up with the agreed sequence number \
+                       2. Which message is delivered first?",
+            look: "The proposer’s ID breaks the tie. D1 is agreed at (2, C) and A1 at (2, D), so D1 comes first. Every \
+                   process applies the same rule, so they all deliver in the same order.",
             ..crossing(Plan::new(&CARD)).shows(4..21, DELIVERS)
         },
         BuiltinScenario {
             id: "behind",
-            title: "One final number, one open",
-            headline: "B knows the final number of D's message, 2, and not that of A's: may it deliver D's?",
-            look: "Not yet. For A's message B itself has proposed 1, and the final number may be just that. When it comes, \
-                   B delivers both.",
+            title: "An agreed message waits in the queue",
+            headline: "B knows that D’s message has the agreed sequence number 2, but the FINAL for A’s message is \
+                       delayed. Can B deliver D’s message?",
+            look: "D1 isn’t deliverable yet. B proposed 1 for A1, and the agreed sequence number could be that low. \
+                   When A1’s FINAL arrives, B delivers both messages.",
             ..late_final(Plan::new(&CARD)).shows(18..22, DELIVERS)
         },
         BuiltinScenario {
             id: "no-proposal",
-            title: "One process proposes no number",
-            headline: "C has crashed, and A needs a number from everybody: how long will it wait?",
-            look: "For ever, and everything that is broadcast later waits as well. ISIS first takes C off the list of \
-                   members, and for that all who are left must agree that it is down.",
+            title: "A crash blocks the agreement",
+            headline: "A multicasts a message and needs a proposal from every process, but C crashes. How long does A \
+                       have to wait?",
+            look: "A waits forever, and so does every later message. The real ISIS system first removes C from the \
+                   group, which requires the remaining members to agree that it has failed.",
             ..broadcast(broadcast(Plan::new(&CARD), 0, A, 1).at(ms(5)).crash(C), 12, D, 2)
                 .shows(3..14, ExpectedOutcome::Blocks("everybody delivers"))
         },
         BuiltinScenario {
             id: "deliver-when-final",
-            title: "Not waiting for a smaller number",
-            headline: "B delivers D's message, because its number is final: what did the others deliver first?",
-            look: "A's message, with number 1. B has heard of that too late. With the rule on, B sees the smaller number in \
-                   its queue and waits.",
+            title: "Ignoring the order of the queue",
+            headline: "In this scenario, a process delivers a message as soon as its number is agreed. B has the FINAL \
+                       for D’s message but not for A’s. Do all processes deliver in the same order?",
+            look: "The other processes deliver A1 first because its agreed number is 1, but B learns that too late. \
+                   Normally B would see A1’s lower proposed number in its hold-back queue and wait.",
             ..late_final(Plan::new(&CARD).variant("deliver-when-final")).shows(18..22, ORDER_FAILS)
         },
         BuiltinScenario {
             id: "own-first-on-tie",
-            title: "Equal numbers, and no common rule",
-            headline: "Both messages have number 2, and A and D each take their own first: does it matter?",
-            look: "Yes: from here on A and D have different histories. With the rule on, everybody looks at who has proposed \
-                   the number.",
+            title: "No common tie-breaker",
+            headline: "In this scenario, a process puts its own message first when two numbers are equal. The messages \
+                       from A and D both get number 2. Do all processes deliver in the same order?",
+            look: "A and D each deliver their own message first, so their histories differ from then on. Normally \
+                   every process would break the tie by the proposer’s ID.",
             ..crossing(Plan::new(&CARD).variant("own-first-on-tie")).shows(4..21, ORDER_FAILS)
         },
     ]

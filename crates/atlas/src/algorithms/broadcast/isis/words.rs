@@ -1,95 +1,117 @@
-//! Steps of total-order broadcast by agreed numbers in words, for somebody who watches a run.
+//! Narrates the steps of ISIS total order broadcast.
 
 use super::*;
-use crate::algorithms::broadcast::words::message_names;
+use crate::algorithms::broadcast::words::{about, delivery, message_names, restart};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    let (old_clock, proposal) = (before.clock, after.clock);
+pub(super) const MULTICASTING: &str = "Multicast";
+pub(super) const PROPOSING: &str = "Propose";
+pub(super) const AGREEING: &str = "Agree";
+
+type Step<'a> = StepView<'a, Isis>;
+
+/// A sequence number with the process that proposed it, as in “(2, C)”.
+pub(super) fn number_text((number, proposer): Stamp) -> String {
+    format!("({number}, {proposer})")
+}
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, clock) = (step.me, step.after.clock);
     Some(match &step.cause {
+        StepCause::Start => Narration::new(
+            "Every process starts with an empty hold-back queue.",
+            "There is no sequencer. To get a total order, every process proposes a sequence number for each message, and \
+             the highest proposal wins.",
+        ),
+        StepCause::Recovery => restart(me),
         StepCause::Request(_) => {
-            let m = broadcast_name((me, after.sent));
-            format!("{me} sends {m} to all others and asks for a number. {me} itself proposes {proposal}.")
+            let key = (me, step.after.sent);
+            let reason = format!(
+                "{me} queues the message with its own proposed sequence number, {clock}, and waits for a proposal from every other process."
+            );
+            about(key, MULTICASTING, format!("{me} multicasts {} as DATA.", broadcast_name(key)), reason)
         }
-        StepCause::Message { message: Message::Data(Data { key, .. }), .. } => {
-            let m = broadcast_name(*key);
-            match old_clock {
-                0 => format!("{me} has seen no number yet: {me} proposes {proposal} for {m}."),
-                _ => format!("The highest number that {me} has seen is {old_clock}: {me} proposes {proposal} for {m}."),
-            }
+        StepCause::Message { from, message: Message::Data(Data { key, .. }) } => about(
+            *key,
+            PROPOSING,
+            format!("{me} queues {} and sends {from} a PROPOSE with number {clock}.", broadcast_name(*key)),
+            format!(
+                "The proposed sequence number is one higher than any that {me} has proposed or seen agreed. The message isn’t deliverable yet."
+            ),
+        ),
+        StepCause::Message { from, message: Message::Propose { key, .. } } if step.ignore_reason().is_some() => {
+            Narration::routine(format!(
+                "{me} ignores {from}’s PROPOSE because it isn’t collecting proposals for {}.",
+                broadcast_name(*key)
+            ))
         }
-        StepCause::Message { from, message: Message::Propose { key, number } } => {
-            if step.ignore_reason().is_some() {
-                return Some(format!("{from} proposes a number for a message that has one already: nothing changes."));
-            }
-            let m = broadcast_name(*key);
-            let proposals = before.proposals.get(key)?;
-            let highest = proposals.values().copied().chain([*number]).max()?;
-            let agreed_text = format!("All have proposed for {m}, and {highest} is the highest");
-            match after.delivered.get(before.delivered.len()..)? {
-                _ if !step.ran_line(label::AGREE) => {
-                    let proposal_count = proposals.len() + usize::from(!proposals.contains_key(from));
-                    format!(
-                        "{from} proposes {number} for {m}: {me} has {proposal_count} of {} numbers, and needs all.",
-                        step.process_count
-                    )
-                }
-                [] => format!("{agreed_text}. But {} may still come before {m}.", queue_head_name(after)?),
-                [_] => format!("{agreed_text}: {me} tells all, and delivers {m}."),
-                all => format!("{agreed_text}: {me} delivers {}.", message_names(all)),
-            }
+        StepCause::Message { from, message: Message::Propose { key, number } } => proposal(step, *from, *key, *number)?,
+        StepCause::Message { from, message: Message::Final { key, .. } } if step.ignore_reason().is_some() => {
+            Narration::routine(format!(
+                "{me} ignores {from}’s FINAL because {} isn’t in its queue.",
+                broadcast_name(*key)
+            ))
         }
-        StepCause::Message { from, message: Message::Final { key, stamp } } => {
-            if step.ignore_reason().is_some() {
-                return Some(format!(
-                    "{from} tells {me} a number for a message that {me} does not have: nothing changes."
-                ));
-            }
-            tell_final(step, before, *key, *stamp)?
-        }
-        _ => return None,
+        StepCause::Message { message: Message::Final { key, stamp }, .. } => agreed(step, *key, *stamp)?,
+        StepCause::Timer { .. } => return None,
     })
 }
 
-/// Name of the first message in the queue.
-fn queue_head_name(state: &Isis) -> Option<String> {
-    let (key, _) = state.queue.iter().min_by_key(|(key, queued)| (queued.stamp, **key))?;
-    Some(broadcast_name(*key))
-}
-
-/// Sentence for a process that learns the final number of a message.
-fn tell_final(step: &StepView<'_, Isis>, before: &Isis, key: BroadcastId, stamp: Stamp) -> Option<String> {
-    let (me, after, m, final_number) = (step.me, step.after, broadcast_name(key), stamp.0);
-    let min_queued_stamp = after.queue.values().map(|queued| queued.stamp).min();
-    let number = |key: &BroadcastId| before.queue.get(key).map(|queued| queued.stamp);
-    Some(match after.delivered.get(before.delivered.len()..)? {
+fn proposal(step: &Step<'_>, from: ProcessId, key: BroadcastId, number: u32) -> Option<Narration> {
+    let (me, before, m) = (step.me, step.before?, broadcast_name(key));
+    if let Some(proposals) = step.after.proposals.get(&key) {
+        let reason = format!(
+            "That makes {} of the {} proposals that {me} needs, including its own.",
+            proposals.len(),
+            step.process_count
+        );
+        return Some(about(
+            key,
+            PROPOSING,
+            format!("{me} receives {from}’s PROPOSE with number {number} for {m}."),
+            reason,
+        ));
+    }
+    let earlier = before.proposals.get(&key)?.iter().map(|(&process, &number)| (number, process));
+    let highest = number_text(earlier.chain([(number, from)]).max()?);
+    let outcome = match step.after.delivered.get(before.delivered.len()..)? {
         [] => format!(
-            "{final_number} is final for {m}, but {} may still come before {m}: {me} lets {m} wait.",
-            queue_head_name(after)?
+            "{me} can’t deliver {m} yet because {} may come first.",
+            broadcast_name(step.after.sorted_queue().first()?.0)
         ),
-        [_] if min_queued_stamp.is_some_and(|(number, _)| number < final_number) => {
-            format!("{final_number} is final for {m}: {me} delivers {m}, whatever else waits.")
+        delivered => format!("{me} can now deliver {}.", message_names(delivered)),
+    };
+    let reason =
+        format!("Every process has replied, and the highest proposal becomes the agreed sequence number. {outcome}");
+    let headline = format!("{me} receives the last PROPOSE and multicasts FINAL {highest} for {m}.");
+    Some(about(key, AGREEING, headline, reason).key(format!("{m} agreed")).caption(format!("{m} agreed")))
+}
+
+/// A process learns the agreed number of a message.
+fn agreed(step: &Step<'_>, key: BroadcastId, stamp: Stamp) -> Option<Narration> {
+    let (me, before, m) = (step.me, step.before?, broadcast_name(key));
+    let receives = format!("{me} receives FINAL {} for {m}", number_text(stamp));
+    let head = step.after.sorted_queue().first().map(|(key, queued)| (broadcast_name(*key), queued.stamp));
+    let delivered = step.after.delivered.get(before.delivered.len()..)?;
+    let stamp_of = |other: &BroadcastId| {
+        if *other == key { Some(stamp) } else { before.queue.get(other).map(|queued| queued.stamp) }
+    };
+    let reason = match (delivered, head) {
+        ([], head) => {
+            let (first, proposed) = head?;
+            let reason = format!("{first} is at the head of the hold-back queue with {}, and {m} has to wait until that number is agreed.", number_text(proposed));
+            let narration = about(key, AGREEING, format!("{receives} but holds it back."), reason);
+            return Some(narration.key(format!("{m} held back")).caption(format!("holds {m}")).compares(me, "queue", 1));
         }
-        [_] if min_queued_stamp.is_some_and(|min_queued_stamp| min_queued_stamp < stamp) => {
-            format!(
-                "{final_number} is final for {m}, and {me} puts {m} before all that still waits: {me} delivers {m}."
-            )
+        (_, Some((first, proposed))) if proposed < stamp && delivered.contains(&key) => {
+            format!("{first} is ahead in the queue with {}, but the rule to wait for it is disabled.", number_text(proposed))
         }
-        [_] => format!("{final_number} is final for {m}, and nothing can come before {m} any more: {me} delivers {m}."),
-        [one, other]
-            if *one == key
-                && number(other).is_some_and(|(number, proposer)| number == final_number && proposer > stamp.1) =>
-        {
-            let (other, proposer) = (broadcast_name(*other), number(other)?.1);
-            format!(
-                "{m} and {other} both have {final_number}. {} proposed it for {m}, {proposer} for {other}: {me} delivers {m} first.",
-                stamp.1
-            )
+        ([first, second, ..], _) if stamp_of(first)?.0 == stamp_of(second)?.0 => {
+            let (one, other) = (stamp_of(first)?, stamp_of(second)?);
+            let rule = if one < other { "The proposer’s ID breaks the tie" } else { "The common tie-breaker is disabled" };
+            format!("{} has {} and {} has {}. {rule}, so {me} delivers them in this order.", broadcast_name(*first), number_text(one), broadcast_name(*second), number_text(other))
         }
-        all => format!(
-            "{final_number} is final for {m}, and now the order is clear: {me} delivers {}.",
-            message_names(all)
-        ),
-    })
+        ([_], _) => "The message at the head of the hold-back queue is deliverable once its number is agreed, because other numbers can only increase.".to_owned(),
+        _ => "The head of the hold-back queue now has an agreed number, so it is deliverable, and so are the agreed messages right behind it.".to_owned(),
+    };
+    delivery(delivered, format!("{receives} and delivers {}.", message_names(delivered)), reason)
 }

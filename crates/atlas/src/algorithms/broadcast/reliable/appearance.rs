@@ -1,18 +1,58 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
 
 impl<P: Payload> Appearance for Reliable<P> {
-    const TAKEAWAY: &'static str =
-        "If everybody passes a message on, all get it, even when its sender crashes in between.";
+    const TAKEAWAY: &'static str = "Relaying lets every correct process deliver a message, even if its sender crashes.";
     const NEXT: &'static str = "uniform-reliable-broadcast";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("delivered").queue(),
+            StateColumn::new("Relayed").queue(),
+            StateColumn::new("from").shown_as("saved").note("to relay after a crash").queue(),
+            StateColumn::new("crashed").shown_as("suspected"),
+        ])
+        .messages(&[
+            MessageLabel::new("DATA", "{message} · value {m}").phase(BROADCASTING),
+            MessageLabel::new("RELAY", "{message} · value {m}").phase(RELAYING),
+            PING_LABEL,
+            ACK_LABEL,
+            HEARTBEAT_LABEL,
+        ])
+        .phases(&[&[BROADCASTING, DELIVERING, RELAYING]])
+        .meanings(&[
+            ("message", "the original sender and its sequence number"),
+            ("m", "the payload"),
+            ("n", "the number of its own broadcasts"),
+            ("delivered", "the messages passed to the application"),
+            ("from", "messages saved in case their sender crashes"),
+            ("crashed", "the processes that the failure detector suspects"),
+        ]);
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
+        let from_others = self.delivered.iter().filter(|key| key.0 != env.me && !options.no_relay);
+        let relayed = StateCell::queue(from_others.map(|key| CellItem::new(broadcast_name(key))));
+        let is_sender = self.delivered.iter().any(|key| key.0 == env.me);
+        StateRow::new(if is_sender { "sender" } else { "receiver" })
+            .cell("Relayed", (options.relays == RelayMode::Eager).then_some(relayed))
+    }
+
+    fn shown_fields(message: &Message<P>) -> Vec<(&'static str, Value)> {
+        match message {
+            Message::Data(data) | Message::Relay(data) => {
+                vec![("message", Value::text(broadcast_name(data.key))), ("m", data.payload.value())]
+            }
+            Message::Detector(_) => crate::sim::Message::fields(message),
+        }
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

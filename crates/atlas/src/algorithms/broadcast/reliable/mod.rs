@@ -6,7 +6,7 @@
 
 mod appearance;
 mod card;
-mod label;
+pub(super) mod label;
 mod messages;
 mod properties;
 mod reason;

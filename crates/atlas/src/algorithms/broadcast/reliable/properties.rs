@@ -41,7 +41,7 @@ impl Deliveries {
     /// Violation of “no creation”, if any.
     pub fn creation(&self) -> Option<Violation> {
         let (process, key) = self.first_invented?;
-        let sentence = format!("{process} delivered {}, which {} has not broadcast so", broadcast_name(key), key.0);
+        let sentence = format!("{process} delivered {}, which {} never broadcast", broadcast_name(key), key.0);
         Some(Violation { process: Some(process), variable: "delivered", sentence })
     }
 
@@ -54,33 +54,33 @@ impl Deliveries {
 pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
     const {
         &[
-            Property::<Reliable<P>>::always("no duplication", "No message is delivered twice by a process.", |view| {
+            Property::<Reliable<P>>::always("no duplication", "No process delivers the same message twice.", |view| {
                 view.ghost().duplication()
             })
             .with_label("no message is delivered twice"),
             Property::<Reliable<P>>::always(
                 "no creation",
-                "What is delivered was broadcast by the process that it names.",
+                "Every delivered message was broadcast by the process that it names as its sender.",
                 |view| view.ghost().creation(),
             )
-            .with_label("no message is made up"),
+            .with_label("only sent messages are delivered"),
             Property::eventually(
                 "validity",
-                "What a correct process broadcasts all correct processes deliver.",
+                "If a correct process broadcasts a message, every correct process delivers it.",
                 |view| delivery_progress(view, |correct, key, _| correct.contains(&key.0)),
             )
-            .with_label("who stays up reaches all")
+            .with_label("correct senders reach everyone")
             .within(|_, delay| delay),
             Property::eventually(
                 "agreement",
-                "Lazy and eager: what one correct process delivers all correct processes deliver.",
+                "In the lazy and eager modes, if one correct process delivers a message, every correct process does.",
                 |view| {
                     delivery_progress(view, |correct, _, delivered_by| {
                         delivered_by.iter().any(|process| correct.contains(process))
                     })
                 },
             )
-            .with_label("what one has, all get")
+            .with_label("correct processes must agree")
             .under(Synchrony::Asynchronous, crate::model::FailureModel::CrashStop)
             .within(agreement_bound),
         ]

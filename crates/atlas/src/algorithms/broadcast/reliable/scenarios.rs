@@ -10,43 +10,48 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "eager",
-            title: "The price of reliable broadcast",
-            headline: "A broadcasts to four others: how many messages does it take to be sure?",
-            look: "Four would be enough to tell everybody. Twenty are sent, because each of the four relays to all the \
-                   others at once, A included, in case A has crashed meanwhile. All copies but the first are ignored.",
+            title: "The cost of eager reliable broadcast",
+            headline: "A broadcasts a message to four other processes, and each of them relays it. How many messages \
+                       does one broadcast take?",
+            look: "Four messages would reach every process, but 20 are sent. Each receiver immediately relays the \
+                   message to all the others, including A, in case A has crashed. Every copy after the first is \
+                   ignored.",
             ..broadcast(Plan::new(&CARD), 0, A, 7).shows(2..22, AGREED)
         },
         BuiltinScenario {
             id: "best-effort-crash",
             title: "Best-effort broadcast and a crash",
-            headline: "A crashes after two sends of four: who will ever hear what B and C have heard?",
-            look: "B and C have delivered; D and E never will, and nobody does anything about it. Best-effort promises \
-                   nothing for a sender that crashes, so no rule was broken, and yet the world is split.",
+            headline: "A crashes after it has sent its message to only two of the four other processes. Best-effort \
+                       broadcast doesn’t relay messages. Which processes deliver the message?",
+            look: "B and C deliver the message, but D and E never do. Best-effort broadcast guarantees nothing if the \
+                   sender crashes, so this outcome is allowed, even though the correct processes disagree.",
             ..crash_in_broadcast(0).shows(2..5, ExpectedOutcome::Unpromised("agreement"))
         },
         BuiltinScenario {
             id: "eager-crash",
             title: "Eager broadcast and a crash",
-            headline: "A crashes after two sends of four: how do D and E come to hear it?",
-            look: "B and C relay what they deliver, without knowing that A has crashed. One more message delay, and \
-                   everybody who is up has it. The same would happen if B were the only one whom A reached.",
+            headline: "A crashes after it has sent its message to only two of the four other processes. In eager \
+                       broadcast, every receiver relays it. Which processes deliver the message?",
+            look: "B and C relay the message without knowing that A has crashed. One message delay later, every \
+                   correct process has delivered it. A single receiver would have been enough.",
             ..crash_in_broadcast(2).shows(4..20, AGREED)
         },
         BuiltinScenario {
             id: "lazy-crash",
             title: "Lazy broadcast and a crash",
-            headline: "A crashes after two sends of four, and nobody relays yet: what are B and C waiting for?",
-            look: "B and C keep A's message and say nothing. When the failure detector reports that A has crashed, they \
-                   relay all that they have of it, and D and E deliver. Without a crash it would have cost four messages.",
+            headline: "A crashes after it has sent its message to only two of the four other processes. In lazy \
+                       broadcast, they relay it only if they suspect A. Which processes deliver the message?",
+            look: "B and C save the message. When their failure detectors suspect A, they relay it, and D and E \
+                   deliver it. Without a crash, lazy broadcast would have needed only four messages.",
             ..crash_in_broadcast(1).shows(62..150, AGREED)
         },
         BuiltinScenario {
             id: "false-suspicion",
-            title: "Lazy broadcast and a wrong suspicion",
-            headline: "The others take A for dead, and A broadcasts: what harm is done?",
-            look: "A's links were cut for a while, so everybody suspects A. What A broadcasts later is delivered by all, \
-                   and everybody relays it at once, as if A had crashed: twenty messages instead of four, and nothing \
-                   worse.",
+            title: "Lazy broadcast and a false suspicion",
+            headline: "A was cut off for a while, so the other processes wrongly suspect that it has crashed. Now A \
+                       broadcasts two messages. Does the false suspicion do any harm?",
+            look: "Every process relays A’s messages immediately, as if A had crashed. Each broadcast then takes 20 \
+                   messages instead of 4, but the result is still correct.",
             ..{
                 let plan = Plan::new(&CARD).set("relays", 1);
                 let plan = with_fault(plan, 40, Fault::Isolate { group: vec![A] });
@@ -58,26 +63,28 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "no-relay",
             title: "Broadcast without relaying",
-            headline: "A has reached two of four and is gone: what is eager broadcast without the eagerness?",
-            look: "It is best-effort. D and E never hear of the message that B and C have delivered. With the rule on, \
-                   they hear it from both.",
+            headline: "In this scenario, processes don’t relay messages. A crashes after it has sent its message to \
+                       only two of the four others. Which processes deliver the message?",
+            look: "Without relays, this is just best-effort broadcast. D and E never receive the message that B and C \
+                   delivered, which violates agreement.",
             ..crash_in_broadcast(2).variant("no-relay").shows(2..5, ExpectedOutcome::Violates("agreement"))
         },
         BuiltinScenario {
             id: "lazy-forget",
-            title: "A crash reported after delivery",
-            headline: "B and C learn that A has crashed after they have delivered its message: do they pass it on?",
-            look: "They would relay what comes from A from now on, but A is dead and nothing comes. What they had before \
-                   is what D and E are missing. With the rule on, they relay it the moment they learn of the crash.",
+            title: "Not relaying the saved messages",
+            headline: "In this scenario, a process doesn’t relay the messages that it received before it suspected the \
+                       sender. A reaches only B and C, and crashes. Which processes deliver the message?",
+            look: "B and C would relay any new message from A, but none will come. D and E are missing the one that \
+                   arrived earlier. Normally B and C would relay it as soon as they suspect A.",
             ..crash_in_broadcast(1).variant("lazy-forget").shows(62..150, ExpectedOutcome::Violates("agreement"))
         },
         BuiltinScenario {
             id: "no-dedup",
-            title: "Relaying every copy",
-            headline: "Three processes, one broadcast, and nobody remembers: when will it end?",
-            look: "Each copy is delivered and relayed to all the others, and each relay is delivered and relayed again. \
-                   Count the messages in flight: the storm grows with every message delay. With the rule on, it is \
-                   over after six messages.",
+            title: "A broadcast storm",
+            headline: "In this scenario, processes don’t detect duplicates. B broadcasts one message to A and C, which \
+                       relay it. When does the relaying stop?",
+            look: "Every copy is delivered and relayed again, so the number of messages in flight keeps growing. With \
+                   duplicate detection, the broadcast would end after six messages.",
             ..broadcast(Plan::new(&CARD).processes(3).variant("no-dedup"), 0, B, 7)
                 .shows(4..60, ExpectedOutcome::Violates("no duplication"))
         },

@@ -1,88 +1,102 @@
-//! Steps of reliable broadcast in words, for somebody who watches a run.
+//! Narrates the steps of best-effort, eager, and lazy reliable broadcast.
 
 use super::*;
-use crate::algorithms::words::names;
+use crate::algorithms::broadcast::words::{
+    BROADCASTING, RELAYING, about, delivery, detector_step, newly_suspected, restart,
+};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
+pub fn narrate<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<Narration> {
     let me = step.me;
     Some(match &step.cause {
+        StepCause::Start => Narration::new(
+            "Every process starts with no delivered messages.",
+            "Reliable broadcast guarantees agreement: if one correct process delivers a message, every correct process \
+             does. Correct means that it never crashes.",
+        ),
+        StepCause::Recovery => restart(me),
         StepCause::Request(_) => {
-            let m = broadcast_name((me, step.after.n));
-            format!("{me} broadcasts {m}: {me} delivers {m} and sends it to all others.")
+            let key = (me, step.after.n);
+            let sent = step.sent().count();
+            let m = broadcast_name(key);
+            let headline = if sent + 1 < usize::from(step.process_count) {
+                format!("{me} starts to broadcast {m} but sends only {sent} of its DATA messages.")
+            } else {
+                format!("{me} delivers its own message {m} and broadcasts it as DATA.")
+            };
+            let reason = "The sender transmits a separate message to each process, so a crash can leave some of them without it.";
+            about(key, BROADCASTING, headline, reason)
         }
-        StepCause::Message { from, message: Message::Data(data) | Message::Relay(data) } => {
-            tell_arrival(step, *from, data.key)?
+        StepCause::Message { from, message: Message::Data(data) } => {
+            arrival(step, &format!("{from}’s DATA"), data.key)?
         }
-        StepCause::Message { from, .. } if step.ignore_reason() == Some(heartbeat::reason::SUSPICION_IS_FINAL) => {
-            format!("{from} gives a sign, but {me} never takes a suspicion back: nothing changes.")
+        StepCause::Message { from, message: Message::Relay(data) } => {
+            arrival(step, &format!("{from}’s RELAY"), data.key)?
         }
-        StepCause::Message { from, message: Message::Detector(message) } => tell_detection(step).or_else(|| {
-            step.ignore_reason().is_none().then(|| match message {
-                heartbeat::Message::Ping(_) => format!("{from} asks whether {me} is up, and {me} answers."),
-                _ => format!("{me} hears from {from}: {from} is up."),
-            })
-        })?,
-        StepCause::Timer { .. } => tell_detection(step).or_else(|| match step.ran_line(heartbeat::label::PING) {
-            true => Some(format!("{me} asks all others whether they are up.")),
-            false => step.ran_line(heartbeat::label::BEAT).then(|| format!("{me} tells all others that {me} is up.")),
-        })?,
-        StepCause::Start | StepCause::Recovery => return None,
+        StepCause::Message { message: Message::Detector(message), .. } => detector_step(step, Some(message)),
+        StepCause::Timer { .. } => suspicion(step).unwrap_or_else(|| detector_step(step, None)),
     })
 }
 
-fn tell_arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, key: BroadcastId) -> Option<String> {
+fn arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, message: &str, key: BroadcastId) -> Option<Narration> {
     let (me, origin, m) = (step.me, key.0, broadcast_name(key));
-    let is_duplicate = step.before?.delivered.contains(&key);
-    let has_relayed = step.sent().next().is_some();
-    Some(match step.ignore_reason() {
-        Some(_) if origin == me => format!("{m} comes back to {me}, which sent it first: nothing changes."),
-        Some(_) => format!("{me} has delivered {m} already: the copy from {from} changes nothing."),
-        None if step.ran_line(label::ORPHAN) => match has_relayed {
-            true => format!("{me} believes that {origin} is down: {me} delivers {m} and sends it to all others."),
-            false => format!("{me} believes that {origin} is down: {me} delivers {m}, and still sends it to nobody."),
-        },
-        None if step.ran_line(label::KEEP) && is_duplicate => {
-            format!("{me} does not remember {m}: {me} delivers {m} once more, and keeps a copy.")
+    if step.ignore_reason().is_some() {
+        return Some(Narration::routine(format!("{me} ignores {message} because it has already delivered {m}.")));
+    }
+    let relays = step.sent().next().is_some();
+    let relaying = if relays { " and relays it" } else { "" };
+    if step.before?.delivered.contains(&key) {
+        let reason = "Duplicate detection is disabled, so every copy is treated as a new message.";
+        return delivery(&[key], format!("{me} delivers {m} again from {message}{relaying}."), reason);
+    }
+    let reason = match (step.ran_line(label::EAGER), step.ran_line(label::ORPHAN)) {
+        (true, _) | (_, true) if !relays => {
+            format!("{me} should now relay the message to the other processes, but that rule is disabled.")
         }
-        None if step.ran_line(label::KEEP) => {
-            format!("{m} is new to {me}: {me} delivers {m} and keeps a copy, in case {origin} has crashed.")
+        (true, _) => format!(
+            "In eager reliable broadcast, every process relays a message the first time it receives it, in case the sender {origin} has crashed."
+        ),
+        (_, true) => {
+            format!("{me} suspects that {origin} has crashed, so lazy broadcast relays the message immediately.")
         }
-        None if step.ran_line(label::EAGER) => match has_relayed {
-            true if is_duplicate => {
-                format!("{me} does not remember {m}: {me} delivers {m} once more, and sends it to all again.")
-            }
-            true => format!("{m} is new to {me}: {me} delivers {m} and sends it to all, in case {origin} has crashed."),
-            false => format!("{m} is new to {me}: {me} delivers {m}, and sends it to nobody."),
-        },
-        None if is_duplicate => format!("{me} does not remember {m}: {me} delivers {m} once more."),
-        None => format!("{m} is new to {me}: {me} delivers {m}. In this run nobody sends a message on."),
+        _ if step.ran_line(label::KEEP) => format!(
+            "In lazy reliable broadcast, {me} saves the message and relays it only if it comes to suspect {origin}."
+        ),
+        _ => "Best-effort broadcast doesn’t relay messages, so it depends on the sender to reach every process."
+            .to_owned(),
+    };
+    let narration = delivery(&[key], format!("{me} delivers {m} from {message}{relaying}."), reason)?;
+    Some(match step.sender() == Some(origin) {
+        true => narration,
+        false => narration.phase(RELAYING).key("Relay arrives"),
     })
 }
 
-/// Sentence for a change in whom the failure detector suspects.
-fn tell_detection<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    let suspected: Vec<&ProcessId> = after.crashed.iter().filter(|p| !before.crashed.contains(*p)).collect();
-    let restored: Vec<&ProcessId> = before.crashed.iter().filter(|p| !after.crashed.contains(*p)).collect();
-    let has_messages_from = |p: ProcessId| after.from.range((p, 0)..=(p, u32::MAX)).next().is_some();
-    Some(match (&suspected[..], &restored[..]) {
-        ([], [p]) => format!("{p} is up after all: {me} no longer believes that {p} is down."),
-        ([], _) => return None,
-        ([p], _) if step.ran_line(label::REPAIR) => match step.sent().next() {
-            Some(_) => {
-                format!("{me} hears nothing from {p} and believes that {p} is down: {me} sends {p}’s messages to all.")
-            }
-            None => format!("{me} hears nothing from {p}, and still sends {p}’s messages to nobody."),
-        },
-        (_, _) if step.ran_line(label::REPAIR) => {
-            let count = suspected.len();
-            format!("{me} hears nothing from {count} others, and sends on what it has of them, in case they crashed.")
-        }
-        ([p], _) if has_messages_from(**p) => {
-            format!("{me} believes that {p} is down, and still sends nobody what came from {p} before.")
-        }
-        ([p], _) => format!("{me} believes that {p} is down, and has no message of {p} to send on."),
-        _ => format!("{me} hears nothing from {}, and believes that they are down.", names(suspected)),
-    })
+/// Narrates a step in which the failure detector starts to suspect a process.
+fn suspicion<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?, step.after);
+    let suspected = newly_suspected(&before.crashed, &after.crashed)?;
+    let saved = after.from.keys().find(|key| after.crashed.contains(&key.0) && !before.crashed.contains(&key.0));
+    let opening = format!("{me} suspects {suspected}");
+    Some(match saved {
+        Some(&key) if step.sent().next().is_some() => about(
+            key,
+            RELAYING,
+            format!("{opening} and relays the messages that it saved."),
+            "The sender may have crashed partway through a broadcast, so lazy broadcast now sends RELAY to every process.",
+        )
+        .key("Relay starts"),
+        Some(&key) => about(
+            key,
+            RELAYING,
+            format!("{opening} but doesn’t relay {}.", broadcast_name(key)),
+            "It should relay the messages that it has saved from a suspected sender, but that rule is disabled.",
+        )
+        .key("Nothing relayed"),
+        None => Narration::new(
+            format!("{opening} but has nothing to relay."),
+            format!("{me}’s failure detector has timed out, but {me} hasn’t received any broadcast from {suspected}."),
+        )
+        .key("Suspicion"),
+    }
+    .caption("suspects"))
 }

@@ -1,10 +1,36 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::words::DELIVERING;
+use words::{NUMBERING, SUBMITTING};
 
 impl Appearance for TotalOrder {
-    const TAKEAWAY: &'static str = "If one process numbers all messages, everybody can deliver them in the same order.";
+    const TAKEAWAY: &'static str =
+        "One sequencer is a simple way to get a total order, but it is a single point of failure.";
     const NEXT: &'static str = "isis-total-order";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("delivered").log(),
+            StateColumn::new("received").shown_as("hold-back queue").short("held back").queue(),
+            StateColumn::new("next").note("to deliver"),
+            StateColumn::new("n").note("last assigned"),
+        ])
+        .messages(&[
+            MessageLabel::new("SUBMIT", "{message}").phase(SUBMITTING),
+            MessageLabel::new("SEQUENCED", "{message} · number {number}").phase(NUMBERING),
+            MessageLabel::new("DATA", "{message}").phase(SUBMITTING).like("SUBMIT"),
+            MessageLabel::new("ORDER", "{message} · number {number}").phase(NUMBERING),
+        ])
+        .phases(&[&[SUBMITTING, NUMBERING, DELIVERING]])
+        .meanings(&[
+            ("message", "the sender and its count of broadcasts"),
+            ("m", "the payload"),
+            ("number", "the position in the total order"),
+            ("n", "the last sequence number that it assigned"),
+            ("next", "the sequence number that it delivers next"),
+            ("received", "messages that have arrived but aren’t delivered yet"),
+            ("order", "the sequence numbers of undelivered messages"),
+        ]);
 
     fn role(&self) -> Role {
         match self.id {
@@ -13,8 +39,21 @@ impl Appearance for TotalOrder {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+        let is_sequencer = self.id == SEQUENCER || options.two_sequencers && self.id.0 == SEQUENCER.0 + 1;
+        // A message is dashed until both its payload and its number have arrived.
+        let numbered = self.order.iter().map(|(number, key)| {
+            CellItem::new(broadcast_name(*key)).note(format!("no. {number}")).pending(!self.received.contains_key(key))
+        });
+        let unnumbered = self.received.keys().filter(|key| self.order.values().all(|numbered| numbered != *key));
+        let unnumbered = unnumbered.map(|key| CellItem::new(broadcast_name(*key)).note("no. ?").pending(true));
+        StateRow::new(if is_sequencer { "sequencer" } else { "process" })
+            .cell("received", StateCell::queue(numbered.chain(unnumbered)))
+            .cell("n", is_sequencer.then(|| StateCell::value(self.last_number)))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     /// What was delivered, then what waits: a dot stands for a number that has not arrived.

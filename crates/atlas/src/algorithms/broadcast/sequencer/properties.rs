@@ -39,8 +39,11 @@ impl Ghost {
     /// Violation of total order, if any.
     pub fn total_order(&self) -> Option<Violation> {
         let (process, key, other) = self.divergence?;
-        let sentence =
-            format!("{process} delivered {} where another process has {}", broadcast_name(key), broadcast_name(other));
+        let sentence = format!(
+            "{process} delivered {} at the position where another process delivered {}",
+            broadcast_name(key),
+            broadcast_name(other)
+        );
         Some(Violation { process: Some(process), variable: "delivered", sentence })
     }
 }
@@ -50,27 +53,27 @@ pub fn all() -> &'static [Property<TotalOrder>] {
         &[
             Property::<TotalOrder>::always(
                 "uniform total order",
-                "Everybody delivers the same sequence: what one process has delivered is the beginning of what another \
-                 one has, also if it crashes afterwards.",
+                "All processes deliver in the same order. For any two processes, even ones that crash later, one sequence \
+                 of delivered messages is a prefix of the other.",
                 |view| view.ghost().total_order(),
             )
-            .with_label("the same order for all"),
-            Property::<TotalOrder>::always("no duplication", "No message is delivered twice by a process.", |view| {
+            .with_label("same delivery order everywhere"),
+            Property::<TotalOrder>::always("no duplication", "No process delivers the same message twice.", |view| {
                 view.ghost().deliveries.duplication()
             })
             .with_label("no message is delivered twice"),
             Property::<TotalOrder>::always(
                 "no creation",
-                "What is delivered was broadcast by the process that it names.",
+                "Every delivered message was broadcast by the process that it names as its sender.",
                 |view| view.ghost().deliveries.creation(),
             )
-            .with_label("no message is made up"),
+            .with_label("only sent messages are delivered"),
             Property::eventually(
                 "everybody delivers",
-                "What is broadcast everybody delivers, as long as nobody crashes.",
+                "If no process crashes, every process delivers every broadcast message.",
                 everybody_delivers,
             )
-            .with_label("all deliver every message")
+            .with_label("every message is delivered")
             .within(|_, delay| 2 * delay),
         ]
     }
@@ -86,8 +89,8 @@ fn everybody_delivers(view: &Global<'_>) -> LivenessProgress {
     });
     let Some(reason) = reason else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(SEQUENCER) => LivenessProgress::Blocked(format!("{reason}, and {SEQUENCER}, the sequencer, is crashed")),
-        Some(down) => LivenessProgress::Blocked(format!("{reason}, and {down} is crashed")),
+        Some(SEQUENCER) => LivenessProgress::Blocked(format!("{reason}, and the sequencer {SEQUENCER} has crashed")),
+        Some(down) => LivenessProgress::Blocked(format!("{reason}, and {down} has crashed")),
         None => LivenessProgress::NotYet(reason),
     }
 }

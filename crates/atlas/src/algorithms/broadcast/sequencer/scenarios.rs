@@ -14,42 +14,48 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "race",
             title: "Two broadcasts race to the sequencer",
-            headline: "B broadcast before D, but its message to A takes longer: in which order will they be delivered?",
-            look: "As A numbers them: D's first. B too delivers D's message before its own. Who was first by the clock does \
-                   not matter, only that all agree.",
+            headline: "B broadcasts before D does, but D’s message reaches the sequencer A first. In what order are \
+                       the messages delivered?",
+            look: "The sequencer numbers D’s message first, so even B delivers it before its own. Total order doesn’t \
+                   have to match real time. It only has to be the same at every process.",
             ..slow_submit().shows(3..12, DELIVERS)
         },
         BuiltinScenario {
             id: "missing-number",
-            title: "A number is missing",
-            headline: "C has the messages 2 and 3, and 1 is late: what does C do with them?",
-            look: "It holds them back. When 1 arrives, all three are delivered in one step, in the order that everybody else \
-                   has.",
+            title: "A gap in the sequence numbers",
+            headline: "C has received the messages with sequence numbers 2 and 3, but number 1 is delayed. What does C \
+                       do with numbers 2 and 3?",
+            look: "C keeps numbers 2 and 3 in its hold-back queue. When number 1 arrives, it delivers all three in one \
+                   step, in the same order as the other processes.",
             ..missing_number(Plan::new(&CARD)).shows(14..17, DELIVERS)
         },
         BuiltinScenario {
             id: "later-first",
-            title: "The second message of a sender overtakes the first",
-            headline: "B broadcast 1 and then 2, and 2 reached A first: may everybody deliver 2 before 1?",
-            look: "Yes: everybody does the same, and that is all that total order asks for. To keep each sender's order as \
-                   well, the links to the sequencer must keep it.",
+            title: "Total order isn’t FIFO order",
+            headline: "B broadcasts B1 and then B2, but B2 reaches the sequencer A first. In what order are the \
+                       messages delivered?",
+            look: "Every process delivers B2 before B1, which total order allows. To preserve each sender’s order as \
+                   well, the channels to the sequencer have to be FIFO.",
             ..broadcast(broadcast(unordered(), 0, B, 1).at(ms(1)).delay(nth_message(B, A, 0), ms(20)), 5, B, 2)
                 .shows(4..12, DELIVERS)
         },
         BuiltinScenario {
             id: "sender-broadcasts",
-            title: "The message first, its number later",
-            headline: "C has D's message already. What is it waiting for?",
-            look: "For its number, which A broadcasts by itself. Long messages travel once on each link, and A sends only \
-                   short ones. At C the second message's number comes before the message, and waits as well.",
+            title: "The sequencer sends only the order",
+            headline: "In this scenario, senders broadcast their own messages, and A broadcasts only the sequence \
+                       numbers. C already has D’s message. What is C waiting for?",
+            look: "C waits for the sequencer’s ORDER. Large payloads cross each link only once, and A sends only short \
+                   messages. For the second broadcast, the ORDER reaches C first and has to wait for the DATA.",
             ..sender_broadcasts().shows(6..16, DELIVERS)
         },
         BuiltinScenario {
             id: "sequencer-crash",
             title: "The sequencer crashes",
-            headline: "B has submitted its message, and A is down: who will deliver it?",
-            look: "Nobody, not even B. All wait, and nothing wrong happens. Another process could number the messages from \
-                   here on, but first all would have to agree on which numbers A has given out.",
+            headline: "B submits a message, but the sequencer A crashes before it arrives. Which processes deliver B’s \
+                       message?",
+            look: "The sequencer is a single point of failure, so not even B can deliver the message. Another process \
+                   could take over, but first the processes would have to agree on which numbers A has already \
+                   assigned.",
             ..broadcast(broadcast(Plan::new(&CARD), 0, D, 1), 25, B, 2)
                 .at(ms(30))
                 .crash(A)
@@ -57,10 +63,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "submitted-twice",
-            title: "A message is submitted twice",
-            headline: "The link delivers B's message to A a second time: what will A do with the copy?",
-            look: "Number it again, so that everybody delivers it twice, at least in the same order. The algorithm assumes \
-                   links that deliver once. Whoever sends again after a timeout must tell a copy by its name.",
+            title: "A duplicated SUBMIT",
+            headline: "The network duplicates B’s SUBMIT, so the sequencer A receives it twice. What does A do with \
+                       the copy?",
+            look: "A assigns a second sequence number, so every process delivers the message twice. The algorithm \
+                   assumes that channels don’t duplicate messages. If senders retry, the sequencer has to detect \
+                   duplicates by their message ID.",
             ..broadcast(Plan::new(&CARD), 0, B, 1)
                 .at(ms(1))
                 .fault(Fault::Duplicate { message: nth_message(B, A, 0) })
@@ -68,25 +76,29 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "deliver-on-arrival",
-            title: "Delivering what has just arrived",
-            headline: "C gets 2 before 1 and does not wait: what do the others have as their first message?",
-            look: "Number 1. From here on C's order differs from that of all others. With the rule on, 2 waits at C until 1 \
-                   is there.",
+            title: "Delivering without a hold-back queue",
+            headline: "In this scenario, processes don’t wait for missing sequence numbers. Number 2 reaches C before \
+                       number 1. Do all processes deliver in the same order?",
+            look: "C delivers number 2 first, while the other processes start with number 1. Normally C would hold \
+                   number 2 back until number 1 arrives.",
             ..missing_number(Plan::new(&CARD).variant("deliver-on-arrival")).shows(8..17, ORDER_FAILS)
         },
         BuiltinScenario {
             id: "own-first",
-            title: "Delivering one's own message at once",
-            headline: "B and D broadcast at nearly the same time, and each delivers its own message at once. Do all agree?",
-            look: "No: B has its own message first, and D its own. With the rule on, both wait until A has given them numbers.",
+            title: "Senders deliver their own messages early",
+            headline: "In this scenario, a sender delivers its own message without waiting for a sequence number. B \
+                       and D broadcast at almost the same time. Do all processes deliver in the same order?",
+            look: "B and D each deliver their own message first. Normally both would wait for the sequence numbers \
+                   from A.",
             ..broadcast(broadcast(Plan::new(&CARD).variant("own-first"), 0, B, 1), 3, D, 2).shows(1..11, ORDER_FAILS)
         },
         BuiltinScenario {
             id: "two-sequencers",
-            title: "Sharing the work of the sequencer",
-            headline: "A numbers C's message, and B numbers D's: which of them is number 1?",
-            look: "Both. A and B have delivered different messages first, and the others take what comes first. With the rule \
-                   on, one process decides who is number 1.",
+            title: "Two independent sequencers",
+            headline: "In this scenario, A and B are both sequencers. C submits its message to A, and D submits its \
+                       message to B. Which message gets sequence number 1?",
+            look: "Both messages get sequence number 1, so A and B deliver different messages first, and the others \
+                   deliver whichever arrives first. Total order needs a single source of sequence numbers.",
             ..broadcast(broadcast(Plan::new(&CARD).variant("two-sequencers"), 0, C, 1), 0, D, 2)
                 .shows(2..11, ORDER_FAILS)
         },

@@ -1,90 +1,127 @@
-//! Steps of total-order broadcast with a sequencer in words, for somebody who watches a run.
+//! Narrates the steps of total order broadcast with a sequencer.
 
 use super::*;
-use crate::algorithms::broadcast::words::message_names;
+use crate::algorithms::broadcast::words::{DELIVERING, about, delivery, message_names, restart};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    let newly_delivered = after.delivered.get(before.delivered.len()..)?;
-    let number = |key: &BroadcastId| before.order.iter().find(|(_, known)| *known == key).map(|(number, _)| *number);
+pub(super) const SUBMITTING: &str = "Submit";
+pub(super) const NUMBERING: &str = "Assign a number";
+
+type Step<'a> = StepView<'a, TotalOrder>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
     Some(match &step.cause {
-        StepCause::Request(_) if step.ran_line(label::NUMBER) => tell_numbering(step, before, (me, after.sent)),
-        StepCause::Request(_) => {
-            let m = broadcast_name((me, after.sent));
-            match step.sent().next()? {
-                _ if !newly_delivered.is_empty() => {
-                    format!("{me} has a new message, {m}, and delivers {m} at once, before {m} has a number.")
-                }
-                (sequencer, Message::Submit(_)) => {
-                    format!("{me} has a new message, {m}: {me} sends {m} to {sequencer} for a number.")
-                }
-                _ => format!("{me} sends {m} to all others. {m} has no number yet, so nobody may deliver {m}."),
-            }
+        StepCause::Start => Narration::new(
+            format!("{SEQUENCER} is a sequencer, which assigns sequence numbers to messages."),
+            "In total order broadcast, also called atomic broadcast, every process delivers the same messages in the same order.",
+        ),
+        StepCause::Recovery => restart(me),
+        StepCause::Request(_) if step.ran_line(label::NUMBER) => numbering(step, (me, after.sent), "SEQUENCED")?,
+        StepCause::Request(_) => submission(step)?,
+        StepCause::Message { message: Message::Submit(data), .. } => numbering(step, data.key, "SEQUENCED")?,
+        StepCause::Message { message: Message::Data(data), .. } if step.ran_line(label::ORDER) => {
+            numbering(step, data.key, "ORDER")?
         }
-        StepCause::Message { message: Message::Submit(data), .. } => tell_numbering(step, before, data.key),
         StepCause::Message { message: Message::Data(data), .. } => {
-            let m = broadcast_name(data.key);
-            match (newly_delivered, number(&data.key)) {
-                _ if step.ran_line(label::ORDER) => {
-                    let k = after.last_number;
-                    format!(
-                        "{m} is the next to reach {me}: {me} gives {m} number {k}, and sends the number to all others."
-                    )
-                }
-                ([_], Some(k)) => {
-                    format!("{me} knew already that {m} is number {k}: now {m} is here, and {me} delivers {m}.")
-                }
-                (_, Some(k)) => tell_ordered(step, before, data.key, k),
-                (_, None) => format!("{me} has {m}, but no number for {m} yet: {me} lets {m} wait."),
+            match step.before?.order.iter().find(|(_, key)| **key == data.key) {
+                Some((&number, _)) => ordered(step, "DATA", data.key, number)?,
+                None => about(
+                    data.key,
+                    SUBMITTING,
+                    format!("{me} receives DATA for {} and holds it back.", broadcast_name(data.key)),
+                    "The message can’t be delivered until the sequencer’s ORDER says which sequence number it has.",
+                ),
             }
         }
-        StepCause::Message { message: Message::Order { place: k, key }, .. } => {
-            let m = broadcast_name(*key);
-            match before.received.contains_key(key) {
-                false => format!("{me} knows that {m} is number {k}, but {m} has not come yet: {me} waits for {m}."),
-                true if newly_delivered.len() == 1 => {
-                    format!("{m} has waited at {me}, and now gets number {k}: {me} delivers {m}.")
-                }
-                true => tell_ordered(step, before, *key, *k),
-            }
+        StepCause::Message { message: Message::Order { place, key }, .. }
+            if !step.before?.received.contains_key(key) =>
+        {
+            about(
+                *key,
+                NUMBERING,
+                format!("{me} receives ORDER for {} before the message itself.", broadcast_name(*key)),
+                format!("{me} now knows which message has sequence number {place}, but it has to wait for the DATA."),
+            )
+            .key("DATA missing")
         }
-        StepCause::Message { message: Message::Sequenced { place: number, data }, .. } => {
-            tell_ordered(step, before, data.key, *number)
+        StepCause::Message { message: Message::Order { place, key }, .. } => ordered(step, "ORDER", *key, *place)?,
+        StepCause::Message { message: Message::Sequenced { place, data }, .. } => {
+            ordered(step, "SEQUENCED", data.key, *place)?
         }
-        _ => return None,
+        StepCause::Timer { .. } => return None,
     })
 }
 
-/// Sentence for the sequencer giving a message its number.
-fn tell_numbering(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: BroadcastId) -> String {
-    let (me, m, k) = (step.me, broadcast_name(key), step.after.last_number);
-    let is_known = before.delivered.contains(&key) || before.order.values().any(|known| *known == key);
-    match step.ran_line(label::DELIVER) {
-        _ if is_known => format!("{m} reaches {me} a second time, and {me} does not notice: {m} gets number {k} too."),
-        false => format!("{me} gives {m} number {k} and sends both to all, but lacks a smaller number: {m} waits."),
-        true if key.0 == me => format!("{me} gives its own {m} number {k}, and sends both to all others."),
-        true => format!("{m} is the next to reach {me}: {me} gives {m} number {k}, and sends both to all others."),
+fn submission(step: &Step<'_>) -> Option<Narration> {
+    let (me, key) = (step.me, (step.me, step.after.sent));
+    let m = broadcast_name(key);
+    let sends = match step.sent().next()? {
+        (sequencer, Message::Submit(_)) => format!("{me} sends {m} to the sequencer {sequencer} in a SUBMIT"),
+        _ => format!("{me} broadcasts {m} as DATA"),
+    };
+    if step.after.delivered.contains(&key) {
+        let reason =
+            "The sender should wait for a sequence number like every other process, but that rule is disabled.";
+        return delivery(&[key], format!("{sends} and delivers it immediately."), reason);
     }
+    let reason = format!(
+        "{me} can’t deliver its own message yet, because only the sequencer decides its position in the total order."
+    );
+    Some(about(key, SUBMITTING, format!("{sends}."), reason))
 }
 
-/// Sentence for a process that has both a message and its number.
-fn tell_ordered(step: &StepView<'_, TotalOrder>, before: &TotalOrder, key: BroadcastId, k: u32) -> String {
-    let (me, after, m) = (step.me, step.after, broadcast_name(key));
-    let next = before.next;
-    match after.delivered.get(before.delivered.len()..).unwrap_or_default() {
+/// The sequencer assigns a number and broadcasts it in a message with this name.
+fn numbering(step: &Step<'_>, key: BroadcastId, name: &str) -> Option<Narration> {
+    let (me, before, m, number) = (step.me, step.before?, broadcast_name(key), step.after.last_number);
+    let reason = if before.delivered.contains(&key) || before.order.values().any(|known| *known == key) {
+        format!(
+            "{me} has already numbered {m}, but the algorithm assumes that channels don’t duplicate messages, so it doesn’t check."
+        )
+    } else if me != SEQUENCER {
+        format!("{me} acts as a second sequencer in this run, and it counts independently of {SEQUENCER}.")
+    } else if step.ran_line(label::DELIVER) {
+        format!("The sequencer numbers messages in the order in which they reach it. It also delivers {m} itself.")
+    } else {
+        "The sequencer numbers messages in the order in which they reach it.".to_owned()
+    };
+    let narration =
+        about(key, NUMBERING, format!("{me} gives {m} sequence number {number} and broadcasts {name}."), reason);
+    Some(narration.key(format!("{m} is number {number}")).caption(format!("{m} is no. {number}")))
+}
+
+/// A message with this name has arrived, and the process now has both a payload and its number.
+fn ordered(step: &Step<'_>, name: &str, key: BroadcastId, number: u32) -> Option<Narration> {
+    let (me, before, m) = (step.me, step.before?, broadcast_name(key));
+    let (next, receives) = (before.next, format!("{me} receives {name} for {m}"));
+    let delivered = step.after.delivered.get(before.delivered.len()..)?;
+    let reason = match delivered {
         [] if step.ran_line(label::DELIVER) => {
-            format!("{m} has number {k} now, but {me} has delivered its own {m} long ago.")
+            return Some(Narration::routine(format!("{receives}, which it has already delivered.")));
         }
-        [] if k < next => {
-            format!("{m} has number {k}, but {me} has delivered another number {k}: {m} waits for ever.")
+        [] => {
+            let reason = if number < next {
+                format!(
+                    "{me} has already delivered a message with sequence number {number}, so this one will wait forever."
+                )
+            } else {
+                format!(
+                    "{m} has sequence number {number}, but {me} must deliver number {next} first, so {m} waits in the hold-back queue."
+                )
+            };
+            let narration = about(key, DELIVERING, format!("{receives} but holds it back."), reason);
+            return Some(
+                narration.key(format!("{m} held back")).caption(format!("holds {m}")).compares(me, "next", None),
+            );
         }
-        [] => format!("{m} has number {k}, but {me} does not have number {next} yet: {me} lets {m} wait."),
-        [_] if k > next => {
-            format!("{m} has number {k}, and {me} does not wait for the smaller ones: {me} delivers {m}.")
+        [_] if number != next => format!(
+            "{m} has sequence number {number} and {me} expected {next}, but the rule to deliver in order is disabled."
+        ),
+        [_] => format!("{m} has sequence number {number}, which is the next one that {me} expects."),
+        _ => {
+            format!("Sequence number {number} fills the gap, so the messages behind it can leave the hold-back queue.")
         }
-        [_] if k == 1 => format!("{m} has number 1: {me} delivers {m} as the first message."),
-        [_] => format!("{m} has number {k}, and {me} has delivered all before it: {me} delivers {m}."),
-        all => format!("Number {k} was missing, and is here now: {me} delivers {}, in this order.", message_names(all)),
-    }
+    };
+    let action = if delivered.len() == 1 { "it".to_owned() } else { message_names(delivered) };
+    let narration = delivery(delivered, format!("{receives} and delivers {action}."), reason)?;
+    Some(if number == next { narration } else { narration.key("Out of order") })
 }

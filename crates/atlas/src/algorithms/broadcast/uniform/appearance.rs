@@ -1,18 +1,61 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
 
 impl Appearance for Uniform {
     const TAKEAWAY: &'static str =
-        "Whoever delivers only what enough others have is never the only one to have delivered it.";
+        "Waiting until a majority has a message ensures that it survives any minority of crashes.";
     const NEXT: &'static str = "causal-broadcast";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("ack").note("known to have it").counts(&["DATA"]),
+            StateColumn::new("delivered").queue(),
+            StateColumn::new("pending").note("received").queue(),
+            StateColumn::new("crashed").shown_as("suspected"),
+        ])
+        .messages(&[MessageLabel::new("DATA", "{message} · value {m}"), PING_LABEL, ACK_LABEL, HEARTBEAT_LABEL])
+        .phases(&[&[BROADCASTING, RELAYING, words::WAITING, DELIVERING]])
+        .meanings(&[
+            ("message", "the original sender and its sequence number"),
+            ("m", "the payload"),
+            ("n", "the number of its own broadcasts"),
+            ("pending", "the messages that it has received and relayed"),
+            ("ack", "the processes that have relayed each message"),
+            ("delivered", "the messages passed to the application"),
+            ("crashed", "the processes that the failure detector suspects"),
+        ]);
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
+        let total = env.process_count;
+        let acks = self.shown_message().and_then(|key| {
+            let acks = self.ack.get(&key)?;
+            let needed = if options.deliver_first {
+                0
+            } else if options.all_ack {
+                total - self.crashed.iter().filter(|process| !acks.contains(*process)).count() as u16
+            } else {
+                total / 2 + 1 - u16::from(options.quorum_minus_one)
+            };
+            Some(StateCell::quorum(acks, (needed, total), broadcast_name(key)))
+        });
+        let is_sender = self.pending.keys().any(|key| key.0 == env.me);
+        StateRow::new(if is_sender { "sender" } else { "receiver" }).cell("ack", acks)
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let Message::Data(reliable::Message::Data(Data { payload, .. })) = message else {
+            return crate::sim::Message::fields(message);
+        };
+        vec![("message", Value::text(broadcast_name(payload.key))), ("m", payload.number.into())]
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -7,33 +7,33 @@ use crate::sim::prelude::*;
 pub fn all() -> &'static [Property<Uniform>] {
     const {
         &[
-            Property::<Uniform>::always("no duplication", "No message is delivered twice by a process.", |view| {
+            Property::<Uniform>::always("no duplication", "No process delivers the same message twice.", |view| {
                 view.ghost().duplication()
             })
             .with_label("no message is delivered twice"),
             Property::<Uniform>::always(
                 "no creation",
-                "What is delivered was broadcast by the process that it names.",
+                "Every delivered message was broadcast by the process that it names as its sender.",
                 |view| view.ghost().creation(),
             )
-            .with_label("no message is made up"),
+            .with_label("only sent messages are delivered"),
             Property::always(
                 "held by a correct process",
-                "What anybody has delivered some process that is up has, to pass it on.",
+                "If any process has delivered a message, some correct process has it and can relay it.",
                 held_by_correct,
             )
-            .with_label("what is delivered is never lost"),
-            Property::eventually("validity", "A correct process delivers what it broadcasts itself.", |view| {
+            .with_label("delivered messages must survive"),
+            Property::eventually("validity", "Every correct process delivers its own broadcasts.", |view| {
                 delivery_progress(view, |key, _, process| key.0 == process)
             })
-            .with_label("who sends delivers it, too")
+            .with_label("senders deliver their messages")
             .within(|view, delay| view.options().detector.detection_bound(delay) + 2 * delay),
             Property::eventually(
                 "uniform agreement",
-                "What any process delivers, even one that crashes afterwards, all correct processes deliver.",
+                "If any process delivers a message, even one that crashes afterward, every correct process delivers it.",
                 |view| delivery_progress(view, |_, delivered_by, _| !delivered_by.is_empty()),
             )
-            .with_label("what one delivers, all deliver")
+            .with_label("if one delivers, all must")
             .within(|view, delay| view.options().detector.detection_bound(delay) + 2 * delay),
         ]
     }
@@ -61,7 +61,7 @@ fn held_by_correct(view: &Global<'_>) -> Option<Violation> {
     };
     let (key, delivered_by) = view.ghost().all().find(is_lost)?;
     let process = delivered_by.first().copied();
-    let sentence = format!("{} was delivered, and nobody who is up has it", broadcast_name(key));
+    let sentence = format!("{} was delivered, but no correct process has it", broadcast_name(key));
     Some(Violation { process, variable: "pending", sentence })
 }
 
@@ -76,7 +76,7 @@ fn delivery_progress(
         {
             let reason = format!("{id} has not delivered {}", broadcast_name(key));
             return if too_many_crashed(view) {
-                LivenessProgress::Blocked(format!("{reason}: no majority is up"))
+                LivenessProgress::Blocked(format!("{reason} because a majority has crashed"))
             } else {
                 LivenessProgress::NotYet(reason)
             };

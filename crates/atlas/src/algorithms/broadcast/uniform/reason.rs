@@ -1,3 +1,3 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const NO_DETECTOR: &str = "there is no detector in this mode";
+pub const NO_DETECTOR: &str = "this mode doesn’t use a failure detector";

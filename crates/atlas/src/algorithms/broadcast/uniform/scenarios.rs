@@ -11,27 +11,30 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "majority",
-            title: "When may B deliver?",
-            headline: "A broadcasts to four others, and its message reaches B: when may B deliver it?",
-            look: "B knows that two of five have the message, A and itself, and both might crash now. Only when a third \
-                   has passed it on is it certain that a correct process has it. Count those who have it: two message \
-                   delays instead of one is the price of uniformity.",
+            title: "Waiting for a majority",
+            headline: "A broadcasts a message to four other processes. Up to two of the five may crash. When is it \
+                       safe for B to deliver the message?",
+            look: "At first, B only knows that A and B have the message, and both could crash. Once a third process \
+                   has relayed it, at least one correct process must have it. Uniform agreement costs two message \
+                   delays instead of one.",
             ..broadcast(Plan::new(&CARD), 0, A, 7).shows(3..22, AGREED)
         },
         BuiltinScenario {
             id: "three",
-            title: "Uniform broadcast among three",
-            headline: "A broadcasts to two others, and its message reaches B: from how many more must B hear?",
-            look: "A's copy shows that A has it, and B has it too; two of three are a majority. The sender itself has to \
-                   wait for one of the others, so it delivers last.",
+            title: "Uniform broadcast with three processes",
+            headline: "A broadcasts a message to two other processes. Each one delivers it once it knows that a \
+                       majority has it. Which process delivers last?",
+            look: "When A’s message reaches B, B knows that two of the three processes have it, which is already a \
+                   majority. The sender has to wait for a relay, so it delivers last.",
             ..broadcast(Plan::new(&CARD).processes(3), 0, A, 7).shows(2..8, AGREED)
         },
         BuiltinScenario {
             id: "minority-crashes",
-            title: "Two of five crash",
-            headline: "A reached only B and is gone, and C is gone as well: who delivers?",
-            look: "B passes the message on, and with that the three that are left are the majority they need. Nobody \
-                   waits for a particular process, so it does not matter which two have crashed.",
+            title: "A minority crashes",
+            headline: "C is down, and A crashes after sending its message only to B. Delivery requires a majority of \
+                       the five processes. Which processes deliver the message?",
+            look: "B relays the message, and the three correct processes form the majority that they need. No process \
+                   waits for any particular other one, so it doesn’t matter which two are faulty.",
             ..{
                 let plan = with_fault(Plan::new(&CARD), 0, Fault::Crash { process: C });
                 broadcast(with_fault(plan, 5, crash_after(1)), 5, A, 7)
@@ -40,10 +43,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "majority-crashes",
-            title: "Three of five crash",
-            headline: "A broadcasts with only B left to hear it: what can the two be sure of?",
-            look: "Each knows that two have the message, and for all they know the other three are only slow. Nothing \
-                   wrong is delivered, because nothing is: with no majority up, waiting is all that is left.",
+            title: "A majority crashes",
+            headline: "Three of the five processes are down when A broadcasts a message. Which processes deliver the \
+                       message?",
+            look: "A and B each know of only two copies, and they can’t tell whether the other three processes have \
+                   crashed or are just slow. The algorithm stays safe, but it can’t make progress without a correct \
+                   majority.",
             ..{
                 let crash = |plan, process| with_fault(plan, 0, Fault::Crash { process: ProcessId(process) });
                 broadcast(crash(crash(crash(Plan::new(&CARD), 2), 3), 4), 5, A, 7)
@@ -52,11 +57,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "all-ack",
-            title: "Waiting for all, and one has crashed",
-            headline: "C has crashed, and everybody waits for C: until when?",
-            look: "In this mode all processes have to have the message, except those that the failure detector reports. \
-                   The copies of the others are there after two delays; the delivery waits for the detector. More than \
-                   half may crash here, but the timeouts have to be right.",
+            title: "All-ack waits for the failure detector",
+            headline: "In all-ack mode, a process waits for an acknowledgment from every process that it doesn’t \
+                       suspect. C has crashed when A broadcasts. How long do the other processes wait?",
+            look: "The acknowledgments of the correct processes arrive after two message delays, but delivery has to \
+                   wait until the failure detector suspects C. This mode tolerates any number of crashes, as long as \
+                   the detector is never wrong.",
             ..{
                 let plan = Plan::new(&CARD).processes(4).set("mode", 1);
                 broadcast(with_fault(plan, 12, Fault::Crash { process: C }), 15, A, 7)
@@ -65,10 +71,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "wrong-suspicion",
-            title: "All-ack with a detector that is wrong",
-            headline: "A is cut off and takes all the others for dead: for whom does it wait before it delivers?",
-            look: "For nobody. A delivers its own message alone and crashes, and no one else will ever hear of it. With a \
-                   perfect detector that cannot happen; across a cut no detector is perfect.",
+            title: "All-ack with a false suspicion",
+            headline: "A is cut off and wrongly suspects B and C. It then broadcasts a message in all-ack mode. Which \
+                       processes deliver the message?",
+            look: "A doesn’t wait for any acknowledgments, delivers its own message, and crashes. The correct \
+                   processes never receive it, which violates uniform agreement. All-ack needs a perfect failure \
+                   detector, and no detector is perfect during a partition.",
             ..{
                 let plan = Plan::new(&CARD).processes(3).set("mode", 1);
                 let plan = with_fault(plan, 5, Fault::Isolate { group: vec![A] });
@@ -79,19 +87,21 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "deliver-first",
-            title: "Delivering at the first receipt",
-            headline: "B delivers A's message the moment it arrives; then both are gone: who else has it?",
-            look: "Nobody. What B passed on was lost with it, as anything may be that a crashed process has sent. B may \
-                   have printed a receipt by then. Eager reliable broadcast does exactly this, and promises nothing \
-                   better. With the rule on, B has not delivered when it crashes.",
+            title: "Delivering without waiting for a majority",
+            headline: "In this scenario, a process delivers a message as soon as it arrives. A reaches only B, and \
+                       then both crash. Do the other processes get the message?",
+            look: "B’s relays are lost when it crashes, but it may already have acted on the message. Eager reliable \
+                   broadcast allows this, because its agreement only covers correct processes. Uniform broadcast would \
+                   make B wait for a majority.",
             ..both_crash().variant("deliver-first").shows(3..9, SPLIT)
         },
         BuiltinScenario {
             id: "quorum-minus-one",
-            title: "Delivering with two of five",
-            headline: "Two of five processes have the message, and B delivers it: is that safe?",
-            look: "Two may crash, and it may be just those two. Of any three at least one stays up and passes the message \
-                   on. With the rule on, B waits for a third.",
+            title: "Delivering with less than a majority",
+            headline: "In this scenario, two acknowledgments out of five are enough to deliver. A reaches only B, and \
+                       then both crash. Do the other processes get the message?",
+            look: "Two processes may crash, and they may be exactly the two that have the message. Any three processes \
+                   include a correct one, which is why B would normally wait for a third acknowledgment.",
             ..both_crash().variant("quorum-minus-one").shows(3..9, SPLIT)
         },
     ]

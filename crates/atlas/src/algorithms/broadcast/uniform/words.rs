@@ -1,108 +1,137 @@
-//! Steps of uniform reliable broadcast in words, for somebody who watches a run.
+//! Narrates the steps of uniform reliable broadcast.
 
 use super::*;
+use crate::algorithms::broadcast::words::{
+    BROADCASTING, RELAYING, about, delivery, detector_step, message_names, newly_suspected, restart,
+};
 use crate::algorithms::words::names;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    let (process_count, majority) = (step.process_count, step.process_count / 2 + 1);
+pub(super) const WAITING: &str = "Wait for acks";
+
+type Step<'a> = StepView<'a, Uniform>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
     Some(match &step.cause {
+        StepCause::Start => Narration::new(
+            "Every process starts with no pending messages.",
+            "Uniform agreement means that if any process delivers a message, even a faulty process that crashes later, \
+             then every correct process delivers it too.",
+        ),
+        StepCause::Recovery => restart(me),
         StepCause::Request(_) => {
-            let m = broadcast_name((me, after.n));
-            match (after.delivered.contains(&(me, after.n)), after.detector.is_some()) {
-                (true, _) if after.crashed.len() + 1 == usize::from(process_count) => {
-                    format!("{me} believes that all others are down: {me} sends {m} out, and delivers {m} at once.")
-                }
-                (true, _) => format!("{me} waits for nobody here: {me} delivers {m} at once, and sends {m} to all."),
-                (false, false) => {
-                    format!("{me} sends {m} to all others, and waits until {majority} of {process_count} have {m}.")
-                }
-                (false, true) => format!("{me} sends {m} to all others, and waits until all who are up have {m}."),
+            let key = (me, step.after.n);
+            let m = broadcast_name(key);
+            if step.after.delivered.contains(&key) {
+                return delivery(
+                    &[key],
+                    format!("{me} broadcasts {m} as DATA and delivers it immediately."),
+                    why_delivered(step, key),
+                );
             }
+            about(
+                key,
+                BROADCASTING,
+                format!("{me} broadcasts {m} as DATA but doesn’t deliver it yet."),
+                why_waiting(step, key),
+            )
         }
-        StepCause::Message { from, message: Message::Data(reliable::Message::Data(data)) }
-            if step.ignore_reason().is_none() =>
-        {
-            tell_arrival(step, before, *from, data.payload.key)
+        StepCause::Message { from, message: Message::Data(reliable::Message::Data(data)) } => {
+            arrival(step, *from, data.payload.key)?
         }
-        StepCause::Message { from, message: Message::Detector(message) } => {
-            tell_detection(step, before).or_else(|| {
-                step.ignore_reason().is_none().then(|| match message {
-                    heartbeat::Message::Ping(_) => format!("{from} asks whether {me} is up, and {me} answers."),
-                    _ => format!("{me} hears from {from}: {from} is up."),
-                })
-            })?
-        }
-        StepCause::Timer { .. } => {
-            tell_detection(step, before).or_else(|| match step.ran_line(heartbeat::label::PING) {
-                true => Some(format!("{me} asks all others whether they are up.")),
-                false => {
-                    step.ran_line(heartbeat::label::BEAT).then(|| format!("{me} tells all others that {me} is up."))
-                }
-            })?
-        }
-        _ => return None,
+        StepCause::Message { message: Message::Data(_), .. } => return None,
+        StepCause::Message { message: Message::Detector(message), .. } => detector_step(step, Some(message)),
+        StepCause::Timer { .. } => suspicion(step).unwrap_or_else(|| detector_step(step, None)),
     })
 }
 
-/// Sentence for a copy of a message, which shows that `from` has it.
-fn tell_arrival(step: &StepView<'_, Uniform>, before: &Uniform, from: ProcessId, key: BroadcastId) -> String {
-    let (me, after, process_count, m) = (step.me, step.after, step.process_count, broadcast_name(key));
-    let majority = process_count / 2 + 1;
-    let ack_count = after.ack.get(&key).map_or(0, Set::len);
-    let (is_new, waits_for_all) = (!before.pending.contains_key(&key), after.detector.is_some());
-    let has_majority = ack_count >= usize::from(majority);
-    match (before.delivered.contains(&key), after.delivered.contains(&key)) {
-        (true, _) => {
-            format!("{from} has {m} too: that makes {ack_count} of {process_count}. {me} has delivered {m} already.")
-        }
-        (false, true) if is_new && !has_majority && !waits_for_all => format!(
-            "{ack_count} of {process_count} have {m}, and that counts as enough here: {me} delivers {m} and sends it to all."
-        ),
-        (false, true) if is_new => {
-            format!("{from} and {me} have {m}, and that is enough: {me} delivers {m} and sends it to all.")
-        }
-        (false, true) if waits_for_all => {
-            format!("{from} has {m} too. Now all who are up have {m}: {me} delivers {m}.")
-        }
-        (false, true) if has_majority => {
-            format!("{from} has {m} too. That makes {ack_count} of {process_count}, a majority: {me} delivers {m}.")
-        }
+fn arrival(step: &Step<'_>, from: ProcessId, key: BroadcastId) -> Option<Narration> {
+    let (me, before, m) = (step.me, step.before?, broadcast_name(key));
+    if step.ignore_reason().is_some() {
+        return Some(Narration::routine(format!("{me} ignores a duplicate of {from}’s DATA.")));
+    }
+    if before.delivered.contains(&key) {
+        return Some(Narration::routine(format!("{me} receives {from}’s DATA but has already delivered {m}.")));
+    }
+    let receives = format!("{me} receives {from}’s DATA");
+    match (before.pending.contains_key(&key), step.after.delivered.contains(&key)) {
         (false, true) => {
-            format!("{from} has {m} too. {ack_count} of {process_count} count as enough here: {me} delivers {m}.")
+            delivery(&[key], format!("{receives}, relays {m}, and delivers it."), why_delivered(step, key))
         }
-        (false, false) if is_new && waits_for_all => {
-            format!("{m} is new to {me}: {me} sends {m} to all, and waits until all who are up have {m}.")
-        }
-        (false, false) if is_new => {
-            format!(
-                "{from} and {me} have {m}, and {majority} of {process_count} are needed: {me} sends {m} to all, and waits."
-            )
-        }
-        (false, false) if waits_for_all => {
-            format!("{from} has {m} too: that makes {ack_count} of {process_count}, and {me} waits for all who are up.")
-        }
-        (false, false) => {
-            format!("{from} has {m} too: that makes {ack_count} of {process_count}, and {me} needs {majority}.")
+        (true, true) => delivery(&[key], format!("{receives} and delivers {m}."), why_delivered(step, key)),
+        (false, false) => Some(about(
+            key,
+            RELAYING,
+            format!("{receives} and relays {m} without delivering it."),
+            why_waiting(step, key),
+        )),
+        (true, false) => {
+            Some(about(key, WAITING, format!("{receives} and counts it as an acknowledgment."), why_waiting(step, key)))
         }
     }
 }
 
-/// Sentence for a new suspicion of the failure detector.
-fn tell_detection(step: &StepView<'_, Uniform>, before: &Uniform) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let suspected: Vec<&ProcessId> = after.crashed.iter().filter(|p| !before.crashed.contains(*p)).collect();
-    let delivered = after.pending.keys().find(|key| after.delivered.contains(key) && !before.delivered.contains(key));
-    match (&suspected[..], delivered) {
-        ([], _) => None,
-        (_, Some(m)) => {
-            let m = broadcast_name(*m);
-            Some(format!("{me} hears nothing from {}, and all others have {m}: {me} delivers {m}.", names(suspected)))
-        }
-        ([p], None) => {
-            Some(format!("{me} hears nothing from {p}: {me} believes that {p} is down, and waits no longer for {p}."))
-        }
-        _ => Some(format!("{me} hears nothing from {}, and waits no longer for them.", names(suspected))),
+fn ack_count(step: &Step<'_>, key: BroadcastId) -> usize {
+    step.after.ack.get(&key).map_or(0, Set::len)
+}
+
+/// The processes that have neither acknowledged the message nor come under suspicion.
+fn unacknowledged(step: &Step<'_>, key: BroadcastId) -> Vec<ProcessId> {
+    let has_acked = |process: &ProcessId| step.after.ack.get(&key).is_some_and(|acks| acks.contains(process));
+    ProcessId::all(step.process_count)
+        .filter(|process| !has_acked(process) && !step.after.crashed.contains(process))
+        .collect()
+}
+
+fn why_waiting(step: &Step<'_>, key: BroadcastId) -> String {
+    let (me, m, total) = (step.me, broadcast_name(key), step.process_count);
+    if step.after.detector.is_some() {
+        let missing = names(unacknowledged(step, key));
+        format!(
+            "In all-ack mode, {me} waits until every process that it doesn’t suspect has relayed {m}. It is still waiting for {missing}."
+        )
+    } else {
+        format!(
+            "Each relay serves as an acknowledgment. {me} only knows that {m} has reached {} of the {total} processes, so it \
+             could still be lost in a crash.",
+            ack_count(step, key)
+        )
     }
+}
+
+fn why_delivered(step: &Step<'_>, key: BroadcastId) -> String {
+    let (me, m, total, count) = (step.me, broadcast_name(key), step.process_count, ack_count(step, key));
+    match step.after.detector {
+        Some(_) if count == 1 && unacknowledged(step, key).is_empty() => {
+            format!("{me} suspects every other process, so it doesn’t wait for any acknowledgments.")
+        }
+        Some(_) if unacknowledged(step, key).is_empty() => {
+            format!("Every process that {me} doesn’t suspect has now acknowledged {m}.")
+        }
+        None if count > usize::from(total / 2) => format!(
+            "{me} knows that {count} of the {total} processes have {m}. That is a majority, so if only a minority crashes, a \
+             correct process will relay it."
+        ),
+        _ => format!(
+            "{me} only knows that {m} has reached {count} of the {total} processes, but the rule to wait for more is disabled."
+        ),
+    }
+}
+
+/// Narrates a step in which the failure detector starts to suspect a process.
+fn suspicion(step: &Step<'_>) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?, step.after);
+    let suspected = newly_suspected(&before.crashed, &after.crashed)?;
+    let delivered: Vec<BroadcastId> = before.undelivered().filter(|key| after.delivered.contains(key)).collect();
+    if let Some(&key) = delivered.first() {
+        let headline = format!("{me} suspects {suspected} and delivers {}.", message_names(&delivered));
+        return delivery(&delivered, headline, why_delivered(step, key));
+    }
+    let reason =
+        "All-ack mode doesn’t wait for a suspected process. That is only safe if the failure detector is never wrong.";
+    Some(
+        Narration::new(format!("{me}’s failure detector times out and suspects {suspected}."), reason)
+            .key("Suspicion")
+            .caption("suspects"),
+    )
 }
