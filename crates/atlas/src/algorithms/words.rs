@@ -37,11 +37,12 @@ pub fn join_with_and(parts: &[String]) -> String {
     }
 }
 
-/// Start of a sentence about all processes but one: “All 3 have”.
-pub fn all_others_have(process_count: u16) -> String {
-    match process_count {
-        2 => "The other one has".to_owned(),
-        _ => format!("All {} have", process_count - 1),
+/// Joins texts as “x, y and z”, for indications and variables. Run digests and saved questions depend on their exact
+/// text, so this format must never change.
+pub fn join_as_recorded(parts: &[String]) -> String {
+    match parts {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => parts.concat(),
     }
 }
 

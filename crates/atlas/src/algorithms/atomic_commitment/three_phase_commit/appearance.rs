@@ -3,8 +3,10 @@
 use super::*;
 
 impl Appearance for ThreePhaseCommit {
-    const TAKEAWAY: &'static str = "One more round ends the waiting, but only where no message ever comes too late.";
+    const TAKEAWAY: &'static str =
+        "The pre-commit phase avoids blocking, but it’s only safe if a timeout means a crash.";
     const NEXT: &'static str = "paxos";
+    const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
     fn role(&self) -> Role {
@@ -22,21 +24,12 @@ impl Appearance for ThreePhaseCommit {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let holdings = match self.state {
-            Phase::Initial => Holdings::default(),
-            Phase::Wait if self.is_coordinator() => Holdings::default(),
-            Phase::Wait => Holdings::state("in doubt"),
-            Phase::Prepared => Holdings::state("all have said yes"),
-            Phase::Committed => Holdings::settled("commits"),
-            Phase::Aborted => Holdings::settled("aborts"),
-            Phase::Recovered => Holdings::state("has forgotten it"),
-        };
-        Some(holdings.with_count(HeldCount::from_summary(&self.summary(env.process_count))))
+    fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self, env)
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -28,26 +28,32 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
         &[
             Property::always(
                 "agreement",
-                "All processes that decide decide alike, also counting those that crash afterwards.",
+                "All processes that decide reach the same decision, including those that crash afterward.",
                 agreement,
-            ).with_label("all decide the same").with_evidence(|view| evidence_between(&view.ghost().committed, &view.ghost().aborted)),
+            )
+            .with_label("all processes reach the same decision")
+            .with_evidence(|view| evidence_between(&view.ghost().committed, &view.ghost().aborted)),
             Property::always(
                 "commit validity",
                 "The transaction commits only if every participant voted yes.",
                 commit_validity,
-            ).with_label("no commit without every yes")
+            )
+            .with_label("a commit requires every vote to be yes")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::always(
                 "no commit beside doubt",
-                "Once somebody has committed, everybody who is up knows that all have voted yes. So nobody needs to wait \
-                 for a process that has crashed.",
+                "Once any process has committed, every live process knows that the vote was unanimous, so none has \
+                 to wait for a crashed process.",
                 no_commit_beside_doubt,
-            ).with_label("first all must know of every yes").with_evidence(doubt_evidence),
+            )
+            .with_label("no commit while a process is in doubt")
+            .with_evidence(doubt_evidence),
             Property::eventually(
                 "everyone decides",
-                "Whoever takes part and stays up decides, whoever else crashes.",
+                "Every process that takes part and stays up decides, no matter which others crash.",
                 everyone_decides,
-            ).with_label("all decide, whoever crashes")
+            )
+            .with_label("every live process decides")
             .within(termination_bound),
         ]
     }
@@ -57,7 +63,7 @@ type Global<'a> = GlobalState<'a, ThreePhaseCommit>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (committed, aborted) = (view.ghost().committed.iter().next()?, view.ghost().aborted.iter().next()?);
-    let sentence = format!("{committed} committed, {aborted} aborted");
+    let sentence = format!("{committed} committed, but {aborted} aborted");
     Some(Violation { process: Some(*aborted), variable: "state", sentence })
 }
 
@@ -72,7 +78,7 @@ fn no_commit_beside_doubt(view: &Global<'_>) -> Option<Violation> {
     let committed = view.ghost().committed.iter().next()?;
     let in_doubt = |process: &ThreePhaseCommit| matches!(process.state, Phase::Initial | Phase::Wait);
     let (id, _) = view.live().find(|(_, process)| in_doubt(process))?;
-    let sentence = format!("{committed} has committed, and {id} does not know yet that all voted yes");
+    let sentence = format!("{committed} has committed while {id} is still in doubt");
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 

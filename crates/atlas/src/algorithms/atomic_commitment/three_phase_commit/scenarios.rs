@@ -15,58 +15,60 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "without-coordinator",
-            title: "Three phases without a coordinator",
-            headline: "B, C and D have voted yes, and A is down. In two-phase commit they would be blocked: what can they \
-                       do here?",
-            look: "Abort. B takes over. It has not heard PRE-COMMIT, so nobody can have committed. It brings everybody \
-                   into its own state, WAIT, and then aborts. Nobody needs A.",
+            title: "The termination protocol",
+            headline: "B, C, and D have voted yes, and the coordinator is down. Two-phase commit would block, so what \
+                       happens here?",
+            look: "They abort. B takes over, and since it hasn’t received PRE-COMMIT, no process can have committed. \
+                   It brings the others into the wait state and then aborts.",
             ..commit(Plan::new(&CARD)).at(ms(15)).crash(A).shows(5..20, DECIDES)
         },
         BuiltinScenario {
             id: "three-phases",
             title: "A transaction in three phases",
-            headline: "All have voted yes, and A knows it: why does it not commit at once?",
-            look: "Because B, C and D would still be in doubt. First they hear PRE-COMMIT and acknowledge it; then, \
-                   whatever crashes, nobody who is left has a reason to abort. It costs 5N messages instead of 3N.",
+            headline: "The coordinator has a yes vote from every participant. Why doesn’t it commit right away?",
+            look: "The participants would still be in doubt. Once they have acknowledged PRE-COMMIT, any of them can \
+                   finish the commit. The extra phase raises the cost from 3N messages to 5N.",
             ..commit(Plan::new(&CARD)).shows(7..17, DECIDES)
         },
         BuiltinScenario {
             id: "after-pre-commit",
-            title: "One participant has heard PRE-COMMIT",
-            headline: "A crashed after its first PRE-COMMIT. B has it, C and D are in doubt: how does it end?",
-            look: "In a commit. C and D turn to B. It takes over, brings them into its own state, PREPARED, and commits. \
-                   Had C been next in line, they would have aborted: either is safe, as nobody had committed.",
+            title: "A crash during pre-commit",
+            headline: "A crashes after sending PRE-COMMIT only to B, so C and D are still in doubt. How does the \
+                       transaction end?",
+            look: "It commits. B takes over, sends PRE-COMMIT to C and D, and then commits. If C had taken over \
+                   instead, they would have aborted. Either outcome is safe because no process had committed.",
             ..commit(crash_after_one(Plan::new(&CARD), A, PRE_COMMIT)).shows(9..21, DECIDES)
         },
         BuiltinScenario {
             id: "one-has-committed",
-            title: "Only one participant hears COMMIT",
-            headline: "A told B to commit and crashed. C and D know that all have voted yes, and no more: whom do they need?",
-            look: "B, which tells them. If B were down as well, C would take over and commit all the same: everybody had \
-                   heard PRE-COMMIT before A committed.",
+            title: "A crash during commit",
+            headline: "A crashes after sending COMMIT only to B. How do C and D learn the outcome?",
+            look: "They time out and send HELP to B, which replies with COMMIT. If B were down too, C would take over \
+                   and still commit, because it has received PRE-COMMIT.",
             ..commit(crash_after_one(Plan::new(&CARD), A, COMMIT)).shows(14..30, DECIDES)
         },
         BuiltinScenario {
             id: "two-crashes",
             title: "Two crashes in a row",
-            headline: "A and B are both down, and C and D have voted yes: who decides?",
-            look: "C, after it has waited for A and asked B for help in vain. Any number of processes may crash; each one \
-                   costs the others another timeout.",
+            headline: "A and B are both down, and C and D have voted yes. Which process decides?",
+            look: "C does, after it times out on A and then on B. The protocol tolerates any number of crashes, but \
+                   each one costs another timeout.",
             ..commit(Plan::new(&CARD)).at(ms(15)).crash(A).at(ms(16)).crash(B).shows(5..20, DECIDES)
         },
         BuiltinScenario {
             id: "one-refuses",
-            title: "One participant refuses in three phases",
-            headline: "C cannot commit, and says so: does it have to wait for the others?",
-            look: "No. A no settles it: C aborts as it votes, and A tells the others. There is no PRE-COMMIT.",
+            title: "One participant votes no",
+            headline: "C can’t commit, so it votes no. Does it have to wait for the coordinator?",
+            look: "No. C aborts as soon as it votes, and A sends ABORT without a pre-commit phase.",
             ..commit(Plan::new(&CARD).at(0).request(C, Refuse)).shows(4..12, DECIDES)
         },
         BuiltinScenario {
             id: "cut",
-            title: "Three-phase commit in a divided network",
-            headline: "The network is cut, and PRE-COMMIT reaches only B: what do A and B do, and what do C and D?",
-            look: "A and B take the others for crashed and commit. C and D take A and B for crashed and abort. Two-phase \
-                   commit would have waited. What never blocks must guess, and here the guess is wrong.",
+            title: "A network partition breaks agreement",
+            headline: "The partition separates A and B from C and D, so only B receives PRE-COMMIT. What does each side \
+                       decide?",
+            look: "Each side assumes that the other has crashed. A and B commit, while C and D abort. Two-phase \
+                   commit would have blocked instead, but it would have stayed consistent.",
             ..commit(Plan::new(&CARD))
                 .at(ms(25))
                 .partition(&[&[A, B], &[C, D]])
@@ -75,9 +77,9 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "skip-pre-commit",
             title: "Committing without PRE-COMMIT",
-            headline: "A and B have committed and crashed. C and D know only their own yes: what will they do?",
-            look: "C takes over, finds itself in WAIT, and aborts. With the rule on, A commits only after all have heard \
-                   PRE-COMMIT, and C commits too.",
+            headline: "A skips the pre-commit phase, and A and B crash after committing. What will C and D do?",
+            look: "C takes over in the wait state, so it aborts. In the correct protocol, C would have received \
+                   PRE-COMMIT before any process committed, so it would commit too.",
             ..commit(crash_after_one(Plan::new(&CARD).variant("skip-pre-commit"), A, COMMIT))
                 .at(ms(55))
                 .crash(B)
@@ -85,20 +87,21 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "decide-alone",
-            title: "Each participant decides for itself",
-            headline: "B has heard PRE-COMMIT, C and D have not, and A is down: each decides when its timeout runs out. Do \
-                       they agree?",
-            look: "No: C and D abort, and B commits. So do the timeouts that many textbooks draw into the protocol: they \
-                   are safe for a single participant. With the rule on, B decides for all.",
+            title: "Each participant decides on its own",
+            headline: "Only B received PRE-COMMIT before A crashed, and each participant decides when it times out. \
+                       Will they agree?",
+            look: "No. C and D abort, while B commits. Many textbook diagrams show these timeout transitions, but \
+                   they are only safe with a single participant. The termination protocol lets one process decide for \
+                   all of them.",
             ..commit(crash_after_one(Plan::new(&CARD).variant("decide-alone"), A, PRE_COMMIT))
                 .shows(9..14, AGREEMENT_FAILS)
         },
         BuiltinScenario {
             id: "skip-first-phase",
-            title: "Taking over and deciding at once",
-            headline: "B has taken over, told C to commit, and crashed. D has heard nothing: what will it do?",
-            look: "D is still in WAIT. It asks B in vain and then C, which can tell it; but C crashes too, and D aborts. With \
-                   the rule on, D is in PREPARED before anybody commits.",
+            title: "A new coordinator decides too early",
+            headline: "B takes over, commits immediately, and crashes after sending COMMIT only to C. What will D do?",
+            look: "C crashes too, and D is still in the wait state, so it aborts. In the correct protocol, B moves D \
+                   into the prepared state before any process commits.",
             ..commit(crash_after_one(
                 crash_after_one(Plan::new(&CARD).variant("skip-first-phase"), A, PRE_COMMIT),
                 B,

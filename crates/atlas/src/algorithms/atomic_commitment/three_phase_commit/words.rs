@@ -1,109 +1,196 @@
-//! Steps of three-phase commit in words, for somebody who watches a run.
+//! The narration of three-phase commit.
 
+use super::view::{DECIDING, PRE_COMMITTING, TERMINATING};
 use super::*;
-use crate::algorithms::words::{all_others_have, timer_duration};
+use crate::algorithms::words::{names, receiver_names};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
+type Step<'a> = StepView<'a, ThreePhaseCommit>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let before = step.before.unwrap_or(after);
-    if let Some(reason) = step.ignore_reason() {
-        return tell_ignored(me, step.sender()?, reason);
+    let Some(before) = step.before else {
+        return Some(match step.cause {
+            StepCause::Recovery => Narration::new(
+                format!("{me} recovers with no memory of the transaction."),
+                "This version of the protocol assumes that crashes are permanent, so it keeps no log.",
+            ),
+            _ => Narration::new(
+                format!("{COORDINATOR} is the coordinator, and the other processes are participants."),
+                "Three-phase commit adds a pre-commit phase so that the participants can finish if the coordinator \
+                 crashes. It is non-blocking, but it assumes that a timeout always means a crash.",
+            ),
+        });
+    };
+    if let Some(why) = step.ignore_reason() {
+        return ignored(me, step.sender()?, why);
     }
-    let from = step.sender().unwrap_or(me);
-    let (all_have, timeout) = (all_others_have(step.process_count), timer_duration(step));
-    let follower_count = step.process_count - 1 - me.0;
-    let (answer_count, is_committed, was_prepared) =
-        (after.answered.len(), after.state == Phase::Committed, before.state == Phase::Prepared);
-    let outcome = if is_committed { "commit" } else { "abort" };
-    let old_coordinator = before.coordinator;
-    Some(match &step.cause {
-        _ if step.ran_line(label::VOTE) && step.ran_line(label::COMMIT) => {
-            format!("{all_have} voted yes: {me} commits at once, before the others know it.")
-        }
-        _ if step.ran_line(label::VOTE) && step.ran_line(label::ABORT) => {
-            format!("{from} votes no, and one no is enough: {me} aborts and tells the others.")
-        }
-        _ if step.ran_line(label::ACK) && step.ran_line(label::COMMIT) => {
-            format!("All whom {me} has asked know that all voted yes: {me} commits.")
-        }
-        _ if step.ran_line(label::ACK) && step.ran_line(label::ABORT) => {
-            format!("All whom {me} has asked now wait like {me}: {me} decides to abort.")
-        }
-        _ if step.ran_line(label::TAKE_OVER) && after.is_decided() => match (follower_count, is_committed) {
-            (0, true) => format!("{me} is the last in line and knows that all voted yes: {me} commits."),
-            (0, false) => format!("{me} is the last in line and does not know that all voted yes: {me} aborts."),
-            (_, true) => format!("{me} takes over, knows that all voted yes, and commits at once without asking."),
-            (_, false) => format!("{me} takes over, does not know that all voted yes, and aborts at once."),
-        },
-        _ if step.ran_line(label::BEGIN) => {
-            format!("The client wants to commit: {me} asks all others for their votes.")
-        }
-        _ if step.ran_line(label::VOTE_YES) => {
-            format!("{me} can commit and votes yes: now {me} waits for word from {from}.")
-        }
-        _ if step.ran_line(label::VOTE_NO) => format!("{me} cannot commit: {me} votes no and aborts at once."),
-        _ if step.ran_line(label::PRE_COMMIT) => {
-            format!("{all_have} voted yes: {me} tells them so before anyone commits.")
-        }
-        _ if step.ran_line(label::VOTE) => {
-            format!("{from} votes yes: {me} has {answer_count} of {follower_count} votes and needs them all.")
-        }
-        _ if step.ran_line(label::ANSWERS_DUE) => {
-            format!("Some have not answered after {timeout}: {me} believes that they are down, and {outcome}s.")
-        }
-        _ if step.ran_line(label::ACK) => {
-            format!("{from} confirms: {me} has {answer_count} of {follower_count} answers.")
-        }
-        _ if step.ran_line(label::MOVE) && after.state == Phase::Prepared => {
-            format!("{from} says that all voted yes: {me} is ready to commit and says so.")
-        }
-        _ if step.ran_line(label::MOVE) => {
-            format!("{from} has taken over and is in doubt: {me} now listens to {from}.")
-        }
-        _ if step.ran_line(label::OUTCOME) => format!("{from} has decided to {outcome}: {me} {outcome}s too."),
-        StepCause::Timer { .. } if step.ran_line(label::TAKE_OVER) => {
-            format!(
-                "No word from {old_coordinator} for {timeout}: {me} believes that {old_coordinator} is down, and takes over."
-            )
-        }
-        _ if step.ran_line(label::TAKE_OVER) && was_prepared => {
-            format!("{from} asks {me} for help: {me} takes over and tells the others that all voted yes.")
-        }
-        _ if step.ran_line(label::TAKE_OVER) => {
-            format!("{from} asks {me} for help: {me} takes over and is in doubt too.")
-        }
-        _ if step.ran_line(label::HELP) => {
-            let next = after.coordinator;
-            format!(
-                "No word from {old_coordinator} for {timeout}: {me} believes that {old_coordinator} is down, and asks {next} for help."
-            )
-        }
-        _ if step.ran_line(label::COORDINATOR_DUE) => match is_committed {
-            true => format!("{me} knows that all voted yes and waits no longer: {me} commits alone."),
-            false => format!("{me} does not know that all voted yes and waits no longer: {me} aborts alone."),
-        },
-        _ if step.ran_line(label::ANSWER) => format!("{me} has decided already and tells {from}: {outcome}."),
-        StepCause::Request(Request::Refuse) => format!("Something goes wrong at {me}: {me} will vote no."),
+    if step.ran_line(label::COMMIT) || step.ran_line(label::ABORT) {
+        return Some(decision(step));
+    }
+    let narration = match step.cause {
+        StepCause::Request(Request::Commit) => Narration::new(
+            format!("{me} starts the commit by sending CAN-COMMIT to {}.", receiver_names(step)),
+            "As in two-phase commit, the coordinator first asks each participant to vote.",
+        ),
+        StepCause::Request(Request::Refuse) => Narration::new(
+            format!("{me} runs into a problem and will vote no."),
+            "Until it votes, a participant is free to refuse the transaction.",
+        ),
+        _ if step.ran_line(label::TAKE_OVER) || step.ran_line(label::COORDINATOR_DUE) => termination(step, before),
+        StepCause::Message { from, message } => received(step, from, message),
         _ => return None,
-    })
+    };
+    Some(if after.coordinator == COORDINATOR { narration } else { narration.phase(TERMINATING) })
 }
 
-fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
-    Some(match reason {
-        reason::ALREADY_DECIDED => format!("{from}’s vote comes too late: {me} has decided already."),
-        reason::HAS_DECIDED => format!("{me} has decided already: {from}’s message changes nothing."),
-        reason::ALREADY_COORDINATING => format!("{from} asks {me} for help, but {me} has taken over already."),
-        reason::NOT_AWAITED => format!("{from}’s answer comes too late: {me} no longer needs it."),
-        reason::COORDINATOR_SUSPECTED => {
-            format!("{me} believes that {from} is down, and no longer listens to {from}.")
+/// The outcome of a process that has decided, as a verb and as a message name.
+fn outcome(process: &ThreePhaseCommit) -> (&'static str, &'static str) {
+    if process.state == Phase::Committed { ("commit", "COMMIT") } else { ("abort", "ABORT") }
+}
+
+fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
+    let (me, (verb, name)) = (step.me, outcome(step.after));
+    let (count, total) = (step.after.answered.len(), step.process_count - 1 - me.0);
+    match message {
+        _ if step.ran_line(label::ANSWER) => Narration::new(
+            format!("{me} has already decided, so it replies to {from} with {name}."),
+            "Any process that knows the outcome can pass it on, so no new round is needed.",
+        )
+        .phase(TERMINATING)
+        .key("Decision shared"),
+        Message::CanCommit if step.ran_line(label::VOTE_NO) => Narration::new(
+            format!("{me} receives CAN-COMMIT, replies with VOTE no, and aborts."),
+            format!("The transaction can’t commit without {me}’s vote, so {me} doesn’t need to wait for the decision."),
+        )
+        .key(format!("{me} votes no"))
+        .caption("votes no"),
+        Message::CanCommit => Narration::new(
+            format!("{me} receives CAN-COMMIT and replies with VOTE yes."),
+            format!("{me} enters the wait state. It is in doubt because it doesn’t know how the others voted."),
+        )
+        .caption("votes yes"),
+        Message::Vote { .. } if step.ran_line(label::PRE_COMMIT) => Narration::new(
+            format!("{me} has every yes VOTE, so it sends PRE-COMMIT to {}.", receiver_names(step)),
+            "The coordinator doesn’t commit yet. It first lets the participants know that the vote was unanimous, so \
+             that they can finish without it.",
+        )
+        .phase(PRE_COMMITTING),
+        Message::Vote { .. } => Narration::new(
+            format!("{me} receives {from}’s yes VOTE, so it has {count} of the {total} votes."),
+            "The coordinator needs a yes from every participant.",
+        ),
+        Message::PreCommit => Narration::new(
+            format!("{me} receives PRE-COMMIT from {from} and replies with ACK."),
+            format!("{me} enters the prepared state. It now knows that every vote was yes, but it hasn’t committed."),
+        )
+        .caption("prepared"),
+        Message::Wait => Narration::new(
+            format!("{me} receives WAIT from {from} and replies with ACK."),
+            format!("{me} accepts {from} as the new coordinator and adopts its state, which is wait."),
+        ),
+        Message::Commit | Message::Abort => Narration::new(
+            format!("{me} receives {name} from {from} and {verb}s."),
+            format!("The decision is final, so {me} stops its timer and releases its locks."),
+        )
+        .caption(format!("{verb}s")),
+        Message::Ack | Message::Help => Narration::new(
+            format!("{me} receives {from}’s ACK, so it has {count} of the {total} ACKs."),
+            "The coordinator decides once every participant has either replied or timed out.",
+        ),
+    }
+}
+
+/// The step in which the first coordinator or a later one decides.
+fn decision(step: &Step<'_>) -> Narration {
+    let (me, after, to) = (step.me, step.after, receiver_names(step));
+    let ((verb, name), commits) = (outcome(after), after.state == Phase::Committed);
+    let narration = match step.cause {
+        _ if step.ran_line(label::TAKE_OVER) => {
+            let knowledge = if commits { "is prepared" } else { "isn’t prepared" };
+            let reason = if me.0 + 1 == step.process_count {
+                format!("{me} suspects every other process, so it decides from its own state, and it {knowledge}.")
+            } else {
+                format!(
+                    "{me} {knowledge}, but it skips bringing the others into its state. That’s unsafe if it crashes too."
+                )
+            };
+            Narration::new(format!("{me} takes over as coordinator and {verb}s immediately."), reason)
         }
-        reason::OTHER_COORDINATOR_FASTER => {
-            format!("{from} asks for a vote too late: another server has taken over.")
+        StepCause::Message { message: Message::Vote { yes: true }, .. } => Narration::new(
+            format!("{me} has every yes VOTE, so it commits and sends COMMIT to {to}."),
+            "This coordinator skips the pre-commit phase, so it commits while the participants are still in doubt.",
+        ),
+        StepCause::Message { from, message: Message::Vote { .. } } => Narration::new(
+            format!("{me} receives {from}’s no VOTE, aborts, and sends ABORT to {to}."),
+            "One no vote is enough to abort, and an abort doesn’t need a pre-commit phase.",
+        ),
+        StepCause::Message { .. } => Narration::new(
+            format!("{me} has every ACK, so it {verb}s and sends {name} to {to}."),
+            if commits {
+                "Every participant that replied is prepared, so any of them would also commit if it had to take over."
+                    .to_owned()
+            } else {
+                format!(
+                    "{me} is in the wait state. The protocol lets a process commit only after every live process is \
+                     prepared, so {me} concludes that none has committed."
+                )
+            },
+        ),
+        _ => {
+            let silent =
+                ProcessId::all(step.process_count).filter(|other| *other > me && !after.answered.contains(other));
+            Narration::new(
+                format!("{me} times out waiting for {}, so it {verb}s and sends {name}.", names(silent)),
+                format!(
+                    "{me} assumes that a silent process has crashed, and decides from its own state. It can’t tell a \
+                     crash from a network partition."
+                ),
+            )
         }
-        reason::TRANSACTION_FORGOTTEN => {
-            format!("{me} has forgotten everything in its crash and cannot answer {from}.")
-        }
+    };
+    let phase = if me == COORDINATOR { DECIDING } else { TERMINATING };
+    narration.phase(phase).key(format!("{me} {verb}s")).caption(format!("{verb}s"))
+}
+
+/// A step in which a participant gives up on its coordinator.
+fn termination(step: &Step<'_>, before: &ThreePhaseCommit) -> Narration {
+    let (me, suspect, to) = (step.me, before.coordinator, receiver_names(step));
+    let (state, name) = if before.state == Phase::Prepared { ("prepared", "PRE-COMMIT") } else { ("wait", "WAIT") };
+    if step.ran_line(label::TAKE_OVER) {
+        let cause = step.sender().map_or(format!("times out on {suspect}"), |from| format!("receives {from}’s HELP"));
+        let narration = Narration::new(
+            format!("{me} {cause}, takes over, and sends {name} to {to}."),
+            format!(
+                "In the termination protocol, the next process in line becomes the coordinator. Before it decides, it \
+                 brings the others into its own state, which is {state}."
+            ),
+        );
+        return narration.key(format!("{me} takes over")).caption("takes over");
+    }
+    if step.ran_line(label::HELP) {
+        return Narration::new(
+            format!("{me} times out waiting for {suspect} and sends HELP to {to}."),
+            format!("After a timeout, {me} assumes that {suspect} has crashed and turns to the next process in line."),
+        );
+    }
+    let (verb, _) = outcome(step.after);
+    Narration::new(
+        format!("{me} times out in the {state} state and {verb}s on its own."),
+        format!("{me} skips the termination protocol, so it doesn’t check whether the others are in the same state."),
+    )
+    .key(format!("{me} {verb}s"))
+    .caption(format!("{verb}s"))
+}
+
+fn ignored(me: ProcessId, from: ProcessId, why: &str) -> Option<Narration> {
+    Some(Narration::routine(match why {
+        reason::ALREADY_DECIDED => format!("{me} has stopped collecting votes, so it ignores {from}’s VOTE."),
+        reason::HAS_DECIDED => format!("{me} has already decided, so it ignores {from}’s decision."),
+        reason::ALREADY_COORDINATING => format!("{me} has already taken over, so it ignores {from}’s HELP."),
+        reason::NOT_AWAITED => format!("{me} ignores {from}’s ACK because it is no longer waiting for it."),
+        reason::COORDINATOR_SUSPECTED => format!("{me} suspects that {from} has crashed, so it ignores the message."),
+        reason::OTHER_COORDINATOR_FASTER => format!("{me} is past the voting phase, so it ignores CAN-COMMIT."),
+        reason::TRANSACTION_FORGOTTEN => format!("{me} lost its state in the crash, so it can’t answer {from}."),
         _ => return None,
-    })
+    }))
 }

@@ -1,0 +1,52 @@
+//! The state table, message labels, and phases of three-phase commit.
+
+use super::*;
+
+pub const VOTING: &str = "Phase 1: Vote";
+pub const PRE_COMMITTING: &str = "Phase 2: Pre-commit";
+pub const DECIDING: &str = "Phase 3: Commit or abort";
+pub const TERMINATING: &str = "Termination protocol";
+
+pub const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("state"),
+        StateColumn::new("coordinator").short("coord.").note("as far as it knows"),
+        StateColumn::new("answered").shown_as("Replies").counts(&["VOTE", "ACK"]),
+        StateColumn::new("Timeout").timer(&[]),
+    ])
+    .messages(&[
+        MessageLabel::new("CAN-COMMIT", "").phase(VOTING),
+        MessageLabel::new("VOTE", "{vote}").phase(VOTING).reply(),
+        MessageLabel::new("PRE-COMMIT", "").phase(PRE_COMMITTING),
+        MessageLabel::new("WAIT", "").phase(TERMINATING).like("HELP"),
+        MessageLabel::new("ACK", "").reply(),
+        MessageLabel::new("COMMIT", "").phase(DECIDING),
+        MessageLabel::new("ABORT", "").phase(DECIDING).like("COMMIT"),
+        MessageLabel::new("HELP", "").phase(TERMINATING),
+    ])
+    .phases(&[&[VOTING, PRE_COMMITTING, DECIDING], &[TERMINATING]])
+    .meanings(&[
+        ("vote", "whether the participant can commit"),
+        ("state", "initial, wait, prepared, committed, or aborted"),
+        ("coordinator", "the first process that it doesn’t suspect"),
+        ("answered", "participants that have replied in this phase"),
+    ]);
+
+pub fn state_row(process: &ThreePhaseCommit, env: &LocalEnv) -> StateRow {
+    let role = match process.id {
+        COORDINATOR => "coordinator",
+        _ if process.is_coordinator() => "new coordinator",
+        _ => "participant",
+    };
+    let note = match process.state {
+        Phase::Initial if process.will_vote_no => "will vote no",
+        Phase::Wait if !process.is_coordinator() => "in doubt",
+        Phase::Prepared => "pre-commit",
+        Phase::Recovered => "no state",
+        _ => "",
+    };
+    let follower_count = env.process_count - 1 - process.id.0;
+    let has_asked = process.is_coordinator() && process.state != Phase::Initial && follower_count > 0;
+    let replies = has_asked.then(|| StateCell::quorum(&process.answered, (follower_count, follower_count), ""));
+    StateRow::new(role).cell("state", StateCell::noted(process.state.label(), note)).cell("answered", replies)
+}
