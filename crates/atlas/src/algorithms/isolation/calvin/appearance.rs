@@ -4,8 +4,10 @@ use super::transaction::account_name;
 use super::*;
 
 impl Appearance for Calvin {
-    const TAKEAWAY: &'static str = "Where the order is fixed first and the code is deterministic, nobody has to vote.";
+    const TAKEAWAY: &'static str =
+        "If the order is fixed in advance and execution is deterministic, no vote is needed.";
     const NEXT: &'static str = "ramp-fast";
+    const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
     fn role(&self) -> Role {
@@ -17,24 +19,16 @@ impl Appearance for Calvin {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
-    /// The balance, and as dashed cells the transactions that are still to run, in their order.
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        if self.placement.is_spare() {
-            return Some(Holdings::state("spare"));
-        }
-        let mut holdings = Holdings::cells([HeldCell::new(
-            "",
-            format!("{}={}", account_name(self.placement.partition), self.balance),
-        )]);
-        let batched = self.batches.iter().flat_map(|batch| &batch.transactions);
-        for transaction in self.lock_queue.iter().chain(batched).chain(&self.collected) {
-            holdings.cells.push(HeldCell::pending("", transaction));
-        }
-        Some(holdings)
+    fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -12,6 +12,7 @@ mod properties;
 mod reason;
 mod scenarios;
 mod transaction;
+mod view;
 mod words;
 
 pub use scenarios::scenarios;

@@ -8,23 +8,23 @@ pub fn all() -> &'static [Property<Calvin>] {
         &[
             Property::always(
                 "replicas agree",
-                "All copies of a partition run the same transactions in the same order, with the same results.",
+                "All replicas of a partition run the same transactions in the same order, with the same results.",
                 replicas_agree,
             )
-            .with_label("all copies must agree")
+            .with_label("replicas agree")
             .with_evidence(|view| Evidence::find_conflict(view, results_differ)),
             Property::always(
                 "serializable",
-                "Every node comes to what one machine would that runs the logged transactions one after the other.",
+                "Every node gets the same results as a single machine that runs the logged transactions in order.",
                 serializable,
             )
-            .with_label("all must follow the log"),
+            .with_label("execution follows the log order"),
             Property::eventually(
                 "every transaction ends",
                 "Every logged transaction is run by all its participants, in every replica.",
                 every_transaction_ends,
             )
-            .with_label("every transaction ends"),
+            .with_label("every transaction finishes"),
         ]
     }
 }
@@ -92,7 +92,7 @@ fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
         let is_needed =
             |other: ProcessId| other.0 < node.placement.partition_count || node.placement.shares_replica_with(other);
         match ProcessId::all(view.count()).find(|&other| is_needed(other) && !view.is_up(other)) {
-            Some(down) => progress = LivenessProgress::Blocked(format!("{id} waits for {down}, which is crashed")),
+            Some(down) => progress = LivenessProgress::Blocked(format!("{id} is waiting for {down}, which is down")),
             None => return LivenessProgress::NotYet(format!("{id} has not finished {unfinished}")),
         }
     }

@@ -12,73 +12,71 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "transfer",
             title: "A transfer without a vote",
-            headline: "A has x=10 and B has y=10. C and D are their copies. 7 are to move from x to y: who decides \
-                   that it commits?",
-            look: "Each node by itself. The batches fix the order, and the participants exchange what they have \
-                   read. Only input goes to the copies, which compute the same again.",
+            headline: "A stores x=10 and B stores y=10, with replicas C and D. When a transaction transfers 7 from x \
+                       to y, which node decides that it commits?",
+            look: "Each node decides for itself. The batches fix the order, and the partitions exchange what they \
+                   read. The replicas receive only the input and compute the same result.",
             ..transfer(plan()).shows(2..13, ENDS)
         },
         BuiltinScenario {
             id: "order-decides",
-            title: "The log decides who is first",
-            headline: "x and y have 10. B is asked to move 15 from y to x. Then A is asked to move 7 from x to y: \
-                   does y have enough for the 15?",
-            look: "Yes. Both are in the same epoch, and every scheduler puts the batch of A before that of B, \
-                   whichever it got first. So y has 17 when B1 gets its locks.",
+            title: "The log decides the order",
+            headline: "B receives a transfer of 15 from y to x, and then A receives a transfer of 7 from x to y. Both \
+                       accounts hold 10, so can the first transfer succeed?",
+            look: "Yes. Both transactions are in the same epoch, and every scheduler puts A’s batch before B’s. By \
+                   the time B1 gets its locks, y is 17.",
             ..crossing(one_replica()).shows(4..11, ENDS)
         },
         BuiltinScenario {
             id: "too-little",
             title: "An abort without a vote",
-            headline: "A has x=10, and B has y=10. 15 are to move from x to y: how does B learn that x has too \
-                   little?",
-            look: "It gets the balance of x, and runs the same code as A. Only its own logic can abort a \
-                   transaction, and that comes to the same everywhere.",
+            headline: "The transaction tries to transfer 15 from x, which holds only 10. How does B know that it must \
+                       abort?",
+            look: "B receives x’s balance and runs the same logic as A. Only that logic can abort a transaction, and \
+                   it gives the same result on every node.",
             ..one_replica().at(0).request(A, Transfer(15)).shows(3..7, ENDS)
         },
         BuiltinScenario {
             id: "replay",
-            title: "A crash in mid-transaction",
-            headline: "7 move from x at A to y at B. A commits, but B crashes before it has written y: are the 7 \
-                   lost?",
-            look: "No. B comes back, gets the batch and the read of A again, and replays. A crash never aborts a \
-                   transaction, which is why A could commit without asking.",
+            title: "Recovery by replaying the input",
+            headline: "A commits its half of a transfer, but B crashes before it writes y. Is the money lost?",
+            look: "No. When B recovers, it gets A’s batch and A’s read again and replays the transaction. Crashes never cause an abort, which is why A could commit without asking.",
             ..transfer(one_replica()).at(ms(35)).crash(B).at(ms(50)).recover(B).shows(6..14, ENDS)
         },
         BuiltinScenario {
             id: "slow-sequencer",
-            title: "One slow sequencer stops all",
-            headline: "B is paused. A is asked to add 5 to x, which has nothing to do with B: can A do that alone?",
-            look: "No. A scheduler orders an epoch only when it has the batch of every sequencer, even an empty \
-                   one. That is the price of one global order.",
+            title: "One slow sequencer stalls every node",
+            headline: "B is paused, and A receives a deposit that involves only x. Can A run it without B?",
+            look: "No. The scheduler can’t order an epoch until it has a batch from every sequencer, even an empty one. \
+                   That’s the cost of a single global order.",
             ..one_replica().at(0).pause(B).at(ms(5)).request(A, Deposit(5)).at(ms(60)).resume(B).shows(3..7, ENDS)
         },
         BuiltinScenario {
             id: "lock-by-arrival",
-            title: "Locks for whoever comes first",
-            headline: "Here locks go to whoever comes first. A and B each begin a transfer between x and y: which \
-                   transfer ends first?",
-            look: "Neither. Each node has its own batch first, so A1 locks x and B1 locks y: a deadlock. With the \
-                   rule on, A1 is first at both.",
+            title: "Deadlock without a global lock order",
+            headline: "In this scenario, locks are granted in order of arrival. A and B each start a transfer between \
+                       x and y. Which one finishes first?",
+            look: "Neither does. Each node sees its own batch first, so A1 locks x while B1 locks y, and they \
+                   deadlock. In the correct algorithm, A1 goes first on both nodes.",
             ..crossing(one_replica().variant("lock-by-arrival"))
                 .shows(4..9, ExpectedOutcome::Violates("every transaction ends"))
         },
         BuiltinScenario {
             id: "skip-late-batch",
-            title: "A late batch taken for empty",
-            headline: "Here a late batch counts as empty. 7 move from x to y, and 5 are added to y. A’s batch is late \
-                   for C: will B and its copy D have the same y?",
-            look: "No. D stops waiting, and runs the deposit without the transfer before it. Whether a batch is \
-                   empty is part of the order: no scheduler may decide that alone.",
+            title: "Treating a late batch as empty",
+            headline: "In this scenario, a scheduler skips a late batch. A’s batch is slow to reach the second \
+                       replica. Will B and its replica, D, agree on y?",
+            look: "No. D stops waiting and runs the deposit without the transfer that comes before it. Each batch’s \
+                   contents are part of the global order, so no scheduler can guess them.",
             ..late_batch(plan().variant("skip-late-batch")).shows(8..13, ExpectedOutcome::Violates("replicas agree"))
         },
         BuiltinScenario {
             id: "random-fee",
-            title: "A transaction with a random fee",
-            headline: "Here a transaction draws a random fee. 5 are added to x=10, at A and at its copy C: will A and \
-                   C have the same x?",
-            look: "No. Replicas exchange only input, so each draws its own fee. Random numbers and the time of \
-                   day have to be fixed before a transaction is logged.",
+            title: "A nondeterministic transaction",
+            headline: "In this scenario, a deposit of 5 is charged a random fee. Will A and its replica, C, agree on \
+                       x?",
+            look: "No. Replicas share only the input, so each draws its own fee. Random numbers and the current time \
+                   have to be fixed before a transaction is logged.",
             ..plan()
                 .variant("random-fee")
                 .seed(7)

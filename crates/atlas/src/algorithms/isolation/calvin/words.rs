@@ -1,123 +1,213 @@
-//! Calvin's steps in words, for somebody who watches a run.
+//! The narration of Calvin.
 
 use super::transaction::account_name;
+use super::view::{EXECUTING, RECOVERING, SCHEDULING, SEQUENCING};
 use super::*;
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::{join_as_recorded, join_with_and, names, receiver_names};
 
-type CalvinStep<'a> = StepView<'a, Calvin>;
+type Step<'a> = StepView<'a, Calvin>;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &CalvinStep<'_>) -> Option<String> {
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    if step.ran_line(label::RECOVER) && !after.placement.is_spare() {
-        return Some(format!("{me} has only its input log: it starts over, and asks for all that it was sent."));
-    }
-    let before = step.before?;
-    let cause = match &step.cause {
-        StepCause::Request(_) if step.ignore_reason().is_some() => {
-            return Some(format!("{me} is no master: it takes no transactions."));
-        }
-        StepCause::Request(_) => return Some(tell_collected(me, *after.collected.last()?)),
-        StepCause::Message { from, message: Message::Batch { batch } } if batch.epoch <= before.scheduled_epoch => {
-            return Some(format!("{me} has ordered epoch {} already, and ignores {from}’s batch.", batch.epoch));
-        }
-        StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
-            return Some(format!("{me} has this from {from} already: nothing is run twice."));
-        }
-        StepCause::Message { from, message } => match message {
-            Message::Recover if step.sent().next().is_none() => {
-                return Some(format!("{from} is back, and has missed nothing from {me}."));
-            }
-            Message::Recover => {
-                return Some(format!("{from} is back: {me} repeats what it had sent, so that {from} can replay."));
-            }
-            Message::Reads { transaction, balance } => {
-                let read =
-                    format!("{from} has read {}={balance}", account_name(from.0 % after.placement.partition_count));
-                if before.lock_queue.first() != Some(transaction) {
-                    return Some(format!(
-                        "{read} for {transaction}: {me} keeps that until {transaction} has its lock."
-                    ));
-                }
-                read
-            }
-            Message::Replicate { .. } => format!("{me} logs {from}’s batch and passes it on"),
-            Message::Batch { .. } if step.ran_line(label::CLOSE) && before.collected.is_empty() => {
-                format!("{me} answers with an empty batch")
-            }
-            Message::Batch { .. } if step.ran_line(label::CLOSE) => format!("{me} answers with its own batch"),
-            Message::Batch { .. } if step.ran_line(label::SCHEDULE) => {
-                format!("{me} has all batches of epoch {}", after.scheduled_epoch)
-            }
-            Message::Batch { .. } => format!("{me} keeps {from}’s batch"),
-        },
-        StepCause::Timer { timer: Timer::EpochEnds, .. } => {
-            format!("Epoch {} ends: {me} logs and sends its batch", before.current_epoch())
-        }
-        StepCause::Timer { .. } => format!("{me} takes the late batch for empty"),
-        _ => return None,
+    let Some(before) = step.before else {
+        return match step.cause {
+            StepCause::Recovery if after.placement.is_spare() => None,
+            StepCause::Recovery => Some(
+                Narration::new(
+                    format!("{me} recovers, replays its input log, and sends RECOVER."),
+                    "Execution is deterministic, so a node can rebuild its state by running the same input again. \
+                     Crashes never abort a transaction.",
+                )
+                .phase(RECOVERING),
+            ),
+            _ => Some(Narration::new(
+                format!("Each partition stores one account, which starts with a balance of {OPENING_BALANCE}."),
+                "Calvin fixes the order of transactions before they run. Execution is deterministic, so every node \
+                 reaches the same result without a commit protocol.",
+            )),
+        };
     };
-    Some(format!("{cause}. {}.", tell_scheduler(step, before)))
+    match step.cause {
+        StepCause::Message { from, message } if step.ignore_reason().is_some() => {
+            let name = if matches!(message, Message::Reads { .. }) { "READS" } else { "batch" };
+            Some(Narration::routine(format!("{me} ignores {from}’s {name}, which it no longer needs.")))
+        }
+        _ if step.ignore_reason().is_some() => None,
+        StepCause::Request(_) => {
+            Some(collected(me, *after.collected.last()?).scope(format!("Epoch {}", after.current_epoch())))
+        }
+        StepCause::Message { from, message: Message::Recover } if step.sent().next().is_none() => {
+            Some(Narration::routine(format!("{me} receives {from}’s RECOVER but has nothing to resend.")))
+        }
+        StepCause::Message { from, message: Message::Recover } => Some(
+            Narration::new(
+                format!("{me} receives {from}’s RECOVER and resends its earlier messages."),
+                format!("With the same batches and the same reads, {from} will compute the same results."),
+            )
+            .phase(RECOVERING),
+        ),
+        _ => progress(step, before),
+    }
 }
 
-fn tell_collected(me: ProcessId, transaction: Transaction) -> String {
+fn collected(me: ProcessId, transaction: Transaction) -> Narration {
     let (home, next) = (account_name(transaction.home), account_name(transaction.next_partition));
     let purpose = match transaction.request {
-        Request::Transfer(amount) => format!("move {amount} from {home} to {next}"),
-        Request::Deposit(amount) => format!("add {amount} to {home}"),
-        Request::CopyNext => format!("copy {next} to {home}"),
+        Request::Transfer(amount) => format!("transfers {amount} from {home} to {next}"),
+        Request::Deposit(amount) => format!("adds {amount} to {home}"),
+        Request::CopyNext => format!("copies {next} to {home}"),
     };
-    format!("Transaction {transaction} is to {purpose}. {me} keeps it until the epoch ends.")
+    Narration::new(
+        format!("{me} receives transaction {transaction}, which {purpose}."),
+        "The sequencer adds it to the current batch until the epoch ends. Its read set and write set must be known \
+         before it runs.",
+    )
+    .phase(SEQUENCING)
 }
 
-/// What the scheduler has done in the step, or what it waits for.
-fn tell_scheduler(step: &CalvinStep<'_>, before: &Calvin) -> String {
+/// A step that may sequence, schedule, and execute. The headline gives its cause and the furthest stage it reached.
+fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let own_partition = after.placement.partition;
-    let (account, balance) = (account_name(own_partition), after.balance);
-    let ran: Vec<Transaction> = after.finished.iter().skip(before.finished.len()).map(|&(ran, _)| ran).collect();
-    let next = after.lock_queue.first().map_or(String::new(), |next| format!(". {next} is next"));
-    match (&ran[..], &after.lock_queue[..]) {
-        (&[one], _) if !one.writes(own_partition) => format!("{one} only reads {account}: {me} sends it, and is done"),
-        (&[one], _) => match one.balance_after(own_partition, before.balance, after.remote_read(one).unwrap_or(0)) {
-            None => format!("{me} aborts {one}, as {} has too little{next}", account_name(one.home)),
-            Some(expected) if expected > balance => {
-                format!("{me} runs {one}, and draws a fee of {}", expected - balance)
-            }
-            Some(_) if step.ran_line(label::READS) => {
-                format!("{me} knows both, and commits {one} without a vote: {account}={balance}{next}")
-            }
-            Some(_) => format!("{me} runs {one}: {account}={balance}{next}"),
-        },
-        ([_, ..], _) => format!("{me} runs {} in order: {account}={balance}", transactions_text(&ran)),
-        ([], [first, second, ..]) if before.lock_queue.is_empty() => {
-            format!("{first} comes before {second}, and locks {account}")
+    let account = account_name(after.placement.partition);
+    let (cause, epoch) = match step.cause {
+        StepCause::Message { from, message: Message::Reads { .. } } => {
+            (format!("{me} receives {from}’s READS"), after.scheduled_epoch)
         }
-        ([], [first]) if step.ran_line(label::SERVE) => {
-            format!("{first} locks {account}, and {me} sends {account}={balance}")
+        StepCause::Message { from, message: Message::Batch { batch } } => {
+            (format!("{me} receives {from}’s BATCH"), batch.epoch)
         }
-        ([], [first]) if before.lock_queue.is_empty() => format!("{first} locks {account}, and waits for a read"),
-        ([], [first, .., last]) if after.lock_queue.len() > before.lock_queue.len() => {
-            format!("{last} has to wait: {first} has locked {account}")
+        StepCause::Message { from, message: Message::Replicate { batch } } => {
+            (format!("{me} logs {from}’s REPLICATE"), batch.epoch)
         }
-        _ if after.batches.is_empty() => format!("Nothing new concerns {account}"),
+        StepCause::Timer { timer: Timer::EpochEnds, .. } => {
+            (format!("{me} ends epoch {}", before.current_epoch()), before.current_epoch())
+        }
+        StepCause::Timer { .. } => (format!("{me} skips the late batch"), after.scheduled_epoch),
+        _ => return None,
+    };
+    let narration = match (&step.cause, after.lock_queue.first()) {
+        _ if step.ran_line(label::EXECUTE) => executed(step, before, &cause)?,
+        _ if step.ran_line(label::SERVE) => {
+            let transaction = step.sent().find_map(|(_, message)| match message {
+                Message::Reads { transaction, .. } => Some(transaction),
+                _ => None,
+            })?;
+            let rule = match step.ran_line(label::SCHEDULE) {
+                true => {
+                    "Once it has an epoch’s batches, the scheduler grants locks in order of epoch and then sequencer."
+                }
+                false => "This scheduler grants the lock without waiting for the whole epoch.",
+            };
+            Narration::new(
+                format!("{cause}, locks {account} for {transaction}, and sends READS."),
+                format!("{rule} READS gives the other partition the value {account}={}.", after.balance),
+            )
+            .phase(SCHEDULING)
+            .caption(format!("locks {account}"))
+        }
+        (StepCause::Message { message: Message::Reads { transaction, .. }, .. }, _) => Narration::new(
+            format!("{cause} for {transaction} and saves it for later."),
+            format!("{transaction} can’t run here until it holds the lock on {account}."),
+        ),
+        (_, Some(holder)) if after.lock_queue.len() > before.lock_queue.len() => Narration::new(
+            format!("{cause} and queues {} for the lock on {account}.", after.lock_queue.last()?),
+            format!("{holder} holds the lock and is waiting for READS from the other partition."),
+        )
+        .phase(SCHEDULING),
+        _ if step.sent().next().is_some() => sequenced(step, &cause),
+        _ if after.batches.is_empty() => {
+            Narration::new(format!("{cause} and finds nothing new to run on {account}."), "")
+        }
         _ => {
+            let placement = after.placement;
             let is_missing =
                 |partition: &Partition| after.next_batches().iter().all(|batch| batch.sequencer != *partition);
             let source = |partition| {
-                if partition == own_partition { ProcessId(own_partition) } else { after.placement.node_of(partition) }
+                if partition == placement.partition { ProcessId(partition) } else { placement.node_of(partition) }
             };
-            let missing = names((0..after.placement.partition_count).filter(is_missing).map(source));
-            format!("For epoch {} it still waits for {missing}", after.scheduled_epoch + 1)
+            let missing = names((0..placement.partition_count).filter(is_missing).map(source));
+            Narration::new(
+                format!("{cause} but still needs the batch from {missing}."),
+                "The scheduler can’t order an epoch until it has a batch from every sequencer, even an empty one.",
+            )
         }
+    };
+    Some(if epoch == 0 { narration } else { narration.scope(format!("Epoch {epoch}")) })
+}
+
+/// A step in which the node only logs a batch and sends it out.
+fn sequenced(step: &Step<'_>, cause: &str) -> Narration {
+    let to = receiver_names(step);
+    match step.cause {
+        StepCause::Message { message: Message::Replicate { .. }, .. } => Narration::new(
+            format!("{cause} and sends BATCH to {to}."),
+            "Replicas receive only the input, never the results. Each replica runs the transactions itself.",
+        ),
+        StepCause::Message { .. } => Narration::new(
+            format!("{cause} and sends its own batch to {to}."),
+            "Every sequencer has to send a batch for the epoch, even an empty one, because silence could mean a delay.",
+        ),
+        _ => Narration::new(
+            format!("{cause}, logs its batch, and sends it to {to}."),
+            "BATCH goes to the other partitions, and REPLICATE goes to any other replicas. The batch is logged first \
+             so that a crash can’t change it.",
+        ),
     }
 }
 
-/// “A1 and B1”, or their number where they are many.
+fn executed(step: &Step<'_>, before: &Calvin, cause: &str) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let (partition, balance) = (after.placement.partition, after.balance);
+    let account = account_name(partition);
+    let finished = after.finished.iter().skip(before.finished.len()).map(|&(transaction, _)| transaction);
+    let ran: Vec<Transaction> = finished.filter(|transaction| transaction.writes(partition)).collect();
+    let &[one] = &ran[..] else {
+        let list = if ran.len() > 3 {
+            transactions_text(&ran)
+        } else {
+            join_with_and(&ran.iter().map(ToString::to_string).collect::<Vec<_>>())
+        };
+        let reason = format!(
+            "The transactions run one at a time, in the order of the lock queue. That leaves {account}={balance}."
+        );
+        return Some(
+            Narration::new(format!("{cause} and runs {list}."), reason)
+                .phase(EXECUTING)
+                .key(format!("{} runs", ran.last()?)),
+        );
+    };
+    let Some(expected) = one.balance_after(partition, before.balance, after.remote_read(one).unwrap_or(0)) else {
+        let narration = Narration::new(
+            format!("{cause} and aborts {one} because {} is too low.", account_name(one.home)),
+            "Only a transaction’s own logic can abort it. Every participant runs that logic on the same values, so \
+             they all abort without a vote.",
+        );
+        return Some(narration.phase(EXECUTING).key(format!("{one} aborts")).caption(format!("aborts {one}")));
+    };
+    let reason = match step.cause {
+        _ if expected > balance => format!(
+            "{me} drew a random fee of {}. The fee isn’t in the input log, so other replicas may draw a different one.",
+            expected - balance
+        ),
+        StepCause::Timer { timer: Timer::BatchesDue, .. } => format!(
+            "{me} treats the missing batch as empty. Other replicas may have received it, so their order can differ."
+        ),
+        _ if one.other_participant(partition).is_none() => {
+            format!("{one} involves only this partition, so {me} runs it as soon as it gets the lock.")
+        }
+        _ => format!(
+            "{me} now has {one}’s whole read set. Every participant runs the same logic on the same values, so no vote is needed."
+        ),
+    };
+    let narration = Narration::new(format!("{cause} and commits {one}, which leaves {account}={balance}."), reason);
+    Some(narration.phase(EXECUTING).key(format!("{one} commits")).caption(format!("commits {one}")))
+}
+
+/// The transactions of a batch as a variable shows them: “A1 and B1”, or their number if there are many.
 pub fn transactions_text(transactions: &[Transaction]) -> String {
     match transactions.len() {
         0 => "nothing".to_owned(),
-        1..=3 => join_with_and(&transactions.iter().map(ToString::to_string).collect::<Vec<_>>()),
+        1..=3 => join_as_recorded(&transactions.iter().map(ToString::to_string).collect::<Vec<_>>()),
         count => format!("{count} transactions"),
     }
 }

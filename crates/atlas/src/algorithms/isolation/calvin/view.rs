@@ -1,0 +1,71 @@
+//! The state table, message labels, and phases of Calvin.
+
+use super::transaction::account_name;
+use super::*;
+
+pub const SEQUENCING: &str = "Sequence";
+pub const SCHEDULING: &str = "Schedule";
+pub const READING: &str = "Exchange reads";
+pub const EXECUTING: &str = "Execute";
+pub const RECOVERING: &str = "Recovery";
+
+pub const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("balance"),
+        StateColumn::new("lock queue").short("queue").note("the first holds the lock"),
+        StateColumn::new("input log").short("log").note("its own batches").on_disk(),
+        StateColumn::new("collected").shown_as("Open batch").short("Batch"),
+    ])
+    .messages(&[
+        MessageLabel::new("REPLICATE", "{batch}").phase(SEQUENCING),
+        MessageLabel::new("BATCH", "{batch}").phase(SEQUENCING),
+        MessageLabel::new("READS", "{balance} · for {transaction}").phase(READING),
+        MessageLabel::new("RECOVER", "").phase(RECOVERING),
+    ])
+    .phases(&[&[SEQUENCING, SCHEDULING, READING, EXECUTING], &[RECOVERING]])
+    .meanings(&[
+        ("batch", "one sequencer’s transactions for one epoch"),
+        ("transaction", "named after its sequencer"),
+        ("balance", "the balance of this partition’s account"),
+        ("collected", "transactions received in the current epoch"),
+        ("input log", "the batches that this sequencer has logged"),
+        ("scheduled epoch", "the last epoch that it has put in order"),
+        ("batches", "batches waiting for the rest of their epoch"),
+        ("lock queue", "transactions that hold or need the lock"),
+    ]);
+
+pub fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    match message {
+        Message::Replicate { batch } | Message::Batch { batch } => {
+            vec![("batch", Value::text(format!("{} (epoch {})", contents(batch), batch.epoch)))]
+        }
+        _ => crate::sim::Message::fields(message),
+    }
+}
+
+fn contents(batch: &Batch) -> String {
+    if batch.transactions.is_empty() { "empty".to_owned() } else { StateCell::list(&batch.transactions).to_string() }
+}
+
+pub fn state_row(node: &Calvin) -> StateRow {
+    let placement = node.placement;
+    if placement.is_spare() {
+        return StateRow::new("spare node").pair("", StateCell::value("no partition"));
+    }
+    let account = account_name(placement.partition);
+    let replica =
+        if placement.is_master() { "master replica".to_owned() } else { format!("replica {}", placement.replica + 1) };
+    let queue = node.lock_queue.iter().enumerate().map(|(index, waiting)| CellItem::new(waiting).pending(index > 0));
+    let log = node
+        .log
+        .batches
+        .iter()
+        .rev()
+        .map(|batch| CellItem::new(contents(batch)).note(format!("epoch {}", batch.epoch)));
+    StateRow::new(format!("partition {account}"))
+        .note(replica)
+        .cell("balance", StateCell::value(format!("{account}={}", node.balance)))
+        .cell("lock queue", StateCell::queue(queue))
+        .cell("input log", StateCell::versions(log))
+        .cell("collected", placement.is_master().then(|| StateCell::list(&node.collected)))
+}
