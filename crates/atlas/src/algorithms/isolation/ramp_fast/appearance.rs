@@ -4,8 +4,9 @@ use super::*;
 
 impl Appearance for RampFast {
     const TAKEAWAY: &'static str =
-        "If each write names its siblings, readers can fetch what they missed, without locks.";
+        "If each write lists its siblings, readers can fetch what they missed without any locks.";
     const NEXT: &'static str = "percolator";
+    const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
     fn role(&self) -> Role {
@@ -16,17 +17,16 @@ impl Appearance for RampFast {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        Some(match self {
-            Self::Client(Client { phase: Phase::Preparing, .. }) => Holdings::state("prepares"),
-            Self::Client(Client { phase: Phase::Committing, .. }) => Holdings::state("commits"),
-            Self::Client(client) if client.is_reading() && client.read.is_empty() => Holdings::state("reads"),
-            _ => Holdings::from_summary(&self.summary(0)),
-        })
+    fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self, env)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     /// A partition's versions from the visible one on, or what a client has read. Dashed cells are only prepared, or

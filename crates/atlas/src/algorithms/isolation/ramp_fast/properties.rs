@@ -7,17 +7,17 @@ pub fn all() -> &'static [Property<RampFast>] {
         &[
             Property::always(
                 "read atomicity",
-                "Whoever reads one write of a transaction reads its other writes too, or newer versions. Nobody reads a \
-                 write that is still being prepared.",
+                "A client that reads one of a transaction’s writes also reads its other writes, or newer versions. \
+                 No client reads a write that is still being prepared.",
                 read_atomicity,
             )
-            .with_label("see all of a write or none"),
+            .with_label("readers see all of a write or none of it"),
             Property::eventually(
                 "every transaction ends",
                 "A transaction ends if its own partitions are up, whatever other clients do.",
                 every_transaction_ends,
             )
-            .with_label("every transaction ends")
+            .with_label("every transaction finishes")
             .within(|_, delay| 8 * delay), // Two rounds to read, and two to write.
         ]
     }
@@ -43,7 +43,7 @@ fn read_atomicity(view: &Global<'_>) -> Option<Violation> {
     let fractured = client.read.iter().find_map(|seen| {
         let written = view.ghost().get(&seen.timestamp)?;
         let old = client.read.iter().find(|read| written.contains(&read.item) && read.timestamp < seen.timestamp)?;
-        Some(format!("{id} reads {seen} with the older {old}, only a part of a write"))
+        Some(format!("{id} reads {seen} with the older {old}, which is a fractured read"))
     });
     let sentence = fractured.or_else(|| {
         let dirty = client.read.iter().find(|seen| seen.timestamp > 0 && is_being_prepared(view, seen.timestamp))?;
@@ -65,9 +65,9 @@ fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     for (id, process) in view.live() {
         let RampFast::Client(client) = process else { continue };
         if let Some(down) = client.awaited.iter().find(|&&partition| !view.is_up(partition)) {
-            progress = LivenessProgress::Blocked(format!("{id} waits for {down}, which is crashed"));
+            progress = LivenessProgress::Blocked(format!("{id} is waiting for {down}, which is down"));
         } else if client.phase != Phase::Idle {
-            return LivenessProgress::NotYet(format!("{id} still waits for an answer"));
+            return LivenessProgress::NotYet(format!("{id} is still waiting for a reply"));
         }
     }
     progress

@@ -13,64 +13,61 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "write-then-read",
-            title: "A write, and then a read",
-            headline: "A has x, and B has y. C writes 1 to both. After that D reads both: how many rounds does D \
-                   need?",
-            look: "One. The write takes two rounds, to prepare and to commit. Each version names the other item, \
-                   and D finds the same timestamp at both.",
+            title: "A write followed by a read",
+            headline: "C writes 1 to both x and y, and then D reads them. How many rounds does D need?",
+            look: "It needs only one. Each version’s metadata lists the other item, and both versions have the same \
+                   timestamp, so D knows that it hasn’t missed anything.",
             ..write(plan()).at(ms(45)).request(D, ReadAll).shows(5..15, ENDS)
         },
         BuiltinScenario {
             id: "between-commits",
-            title: "A read between two commits",
-            headline: "C writes 1 to x and y. A has committed x, but the COMMIT for y is late. D asks for both: does \
-                   D see half of the write?",
-            look: "No. D first gets x=1 and y=0, but x=1 says that y was written with it. D asks B for that \
-                   timestamp, and B has it prepared.",
+            title: "Repairing a read in a second round",
+            headline: "C’s write of x and y has committed on A, but the COMMIT to B is late. Will D see only half of \
+                       the write?",
+            look: "No. D first gets x=1 and y=0, but x’s metadata shows that the same transaction wrote y. D asks B \
+                   for that timestamp, and B returns its prepared version.",
             ..late_commit(plan(), 55).shows(10..18, ENDS)
         },
         BuiltinScenario {
             id: "crash-before-commit",
-            title: "A writer crashes before it commits",
-            headline: "C has prepared x=1 and y=1, and crashes before any COMMIT. D asks for both: does D have to \
-                   wait for C?",
-            look: "No. Prepared versions lock nothing, and no committed version leads a reader to them. In \
-                   two-phase commit with locks, D would be blocked.",
+            title: "A writer crashes before committing",
+            headline: "C prepares x=1 and y=1, but crashes before it sends COMMIT. Does D’s read have to wait?",
+            look: "No. Prepared versions hold no locks, and no committed version points to them, so D reads the old \
+                   values. With two-phase locking, D would be blocked.",
             ..write(plan()).at(ms(15)).crash(C).at(ms(25)).request(D, ReadAll).shows(4..12, ENDS)
         },
         BuiltinScenario {
             id: "crash-between-commits",
-            title: "A writer crashes halfway",
-            headline: "C writes 1 to x and y. It sends the COMMIT for x, and crashes before that for y. D asks for \
-                   both: what does D read?",
-            look: "Both new values. B never hears of the commit, but whoever reads x=1 learns which y belongs to \
-                   it.",
+            title: "A writer crashes between commits",
+            headline: "C writes 1 to x and y, but crashes after sending COMMIT only to A. What will D read?",
+            look: "D reads both new values. B never receives COMMIT, but the metadata of x=1 leads any reader to the \
+                   matching version of y.",
             ..crash_between_commits().shows(7..16, ENDS)
         },
         BuiltinScenario {
             id: "lost-update",
-            title: "Two additions, and one is lost",
-            headline: "x and y are 0. C and D each add 1 to both, at the same time: will x and y be 2?",
-            look: "No, 1. Both read 0 and write 1, and the higher timestamp wins. Read atomicity is weaker than \
-                   snapshot isolation: to prevent this, one client would have to wait or abort.",
+            title: "RAMP allows lost updates",
+            headline: "Both x and y are 0, and C and D concurrently add 1 to each. Will the result be 2?",
+            look: "No, it will be 1. Both clients read 0 and write 1, and the higher timestamp wins. Read atomic \
+                   isolation is weaker than snapshot isolation, which would abort one of them.",
             ..plan().at(0).request(D, Increment).at(ms(5)).request(C, Increment).shows(10..27, ENDS)
         },
         BuiltinScenario {
             id: "no-metadata",
-            title: "Versions that name no siblings",
-            headline: "Here versions name no other items. C writes 1 to x and y, and D reads between the two commits: \
-                   what does D read?",
-            look: "The new x and the old y: a fractured read. Different timestamps alone say nothing, because x \
-                   might have been written by itself.",
+            title: "A fractured read without metadata",
+            headline: "In this scenario, versions carry no metadata. D reads while C’s write has committed on only \
+                       one partition. What will D see?",
+            look: "D sees the new x and the old y, which is a fractured read. Different timestamps don’t reveal the \
+                   problem, because x could have been written on its own.",
             ..late_commit(plan().variant("no-metadata"), 55).shows(10..14, FRACTURED)
         },
         BuiltinScenario {
             id: "commit-at-once",
-            title: "Showing a write too early",
-            headline: "Here a version is shown at once. C’s x=1 has reached A, but y=1 is late. D asks for both: can \
-                   D fetch the missing y?",
-            look: "No, B does not have it yet. B could only let D wait for C, or give the old y as it does here. \
-                   The round of PREPARE makes sure that a second round finds what it needs.",
+            title: "Committing without a prepare phase",
+            headline: "In this scenario, a version is visible as soon as it arrives. C’s write has reached A but not \
+                       B. Can D fetch the missing y?",
+            look: "No, because B doesn’t have it yet and returns the old y. The prepare phase is what guarantees that \
+                   a second round finds the version it needs.",
             ..write(plan().variant("commit-at-once"))
                 .at(ms(1))
                 .delay(nth_message(C, B, 0), ms(60))
@@ -81,10 +78,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "discard-overwritten",
             title: "Discarding a version too early",
-            headline: "Here old versions are discarded. D has x=1 and asks for y=1, but C writes 2 to both before \
-                   that arrives: what does B give to D?",
-            look: "The newer y=2, which belongs with x=2. A newer version is no substitute for the one that was \
-                   asked for, because it has siblings of its own.",
+            headline: "In this scenario, partitions discard old versions. D asks for y=1, but C overwrites it first. \
+                       What will B return?",
+            look: "B returns y=2, which belongs with x=2. The newer version can’t replace the requested one, because it \
+                   has its own siblings.",
             ..overwritten(plan().variant("discard-overwritten")).shows(16..28, FRACTURED)
         },
     ]

@@ -1,124 +1,178 @@
-//! Steps of RAMP-Fast in words, for somebody who watches a run.
+//! The narration of RAMP-Fast.
 
+use super::view::{COMMITTING, PREPARING, READING, REPAIRING};
 use super::*;
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::{join_as_recorded, join_with_and, names, receiver_names};
 
-type RampStep<'a> = StepView<'a, RampFast>;
+type Step<'a> = StepView<'a, RampFast>;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &RampStep<'_>) -> Option<String> {
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
-    match (step.ignore_reason(), step.before?, step.after) {
-        (Some(reason::IS_PARTITION), ..) => Some(format!("{me} is a partition: only clients run transactions.")),
-        (Some(reason::NOT_AWAITED), ..) => Some(format!("{me} does not wait for this answer: nothing changes.")),
-        (Some(_), ..) => Some(format!("{me} has to finish its last transaction first.")),
-        (None, RampFast::Partition(before), RampFast::Partition(after)) => tell_partition(step, before, after),
-        (None, RampFast::Client(before), RampFast::Client(after)) => tell_client(step, before, after),
-        _ => None,
-    }
+    let (narration, owner) = match (step.before, step.after) {
+        _ if step.ignore_reason().is_some() => {
+            return Some(Narration::routine(format!(
+                "{me} ignores a late or duplicate reply from {}.",
+                step.sender()?
+            )));
+        }
+        _ if matches!(step.cause, StepCause::Start) => {
+            return Some(Narration::new(
+                "Each partition stores one item, and the other processes are clients.",
+                "RAMP provides read atomic isolation without locks: a reader sees either all of a transaction’s \
+                 writes or none of them.",
+            ));
+        }
+        (Some(RampFast::Partition(before)), RampFast::Partition(after)) => {
+            (partition(step, before, after)?, step.sender()?)
+        }
+        (Some(RampFast::Client(before)), RampFast::Client(after)) => (client(step, before, after)?, me),
+        _ => return None,
+    };
+    Some(narration.scope(format!("{owner}’s transaction")))
 }
 
-fn tell_partition(step: &RampStep<'_>, before: &Partition, after: &Partition) -> Option<String> {
+fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<Narration> {
     let StepCause::Message { from, message } = step.cause else { return None };
     let (me, visible) = (step.me, after.version(after.latest_commit)?);
     let has_changed = after.latest_commit != before.latest_commit;
     Some(match message {
-        Message::Prepare { .. } if has_changed => {
-            format!("{me} shows {visible} at once, whether or not the others have their part.")
+        Message::Prepare { .. } if has_changed => Narration::new(
+            format!("{me} receives PREPARE and makes {visible} visible immediately."),
+            format!("{me} doesn’t wait for COMMIT, so the other partitions may not have their part of the write yet."),
+        ),
+        Message::Prepare { version } => Narration::new(
+            format!("{me} receives PREPARE, stores {version}, and replies with PREPARED."),
+            if version.siblings.is_empty() {
+                "The version isn’t visible yet. It has no metadata that links it to any other item.".to_owned()
+            } else {
+                format!(
+                    "The version isn’t visible yet. Its metadata says that the same transaction also writes {}.",
+                    item_list(&version.siblings)
+                )
+            },
+        ),
+        Message::Commit { .. } if has_changed => Narration::new(
+            format!("{me} receives COMMIT and makes {visible} visible."),
+            if after.versions.len() < before.versions.len() {
+                format!("{me} also discards its older versions, even though a reader may still ask for one.")
+            } else {
+                format!(
+                    "{me} raises latestCommit to {}. Storage is multi-version, so older versions stay available.",
+                    after.latest_commit
+                )
+            },
+        )
+        .caption("commits"),
+        Message::Commit { timestamp } => Narration::new(
+            format!("{me} receives COMMIT for timestamp {timestamp}, but {visible} stays visible."),
+            format!("The highest committed timestamp wins, and latestCommit is already {}.", after.latest_commit),
+        )
+        .compares(me, "latestCommit", None),
+        Message::Get { timestamp, .. } => {
+            let exact = timestamp.and_then(|timestamp| after.version(timestamp));
+            let newest = after.versions.last()?;
+            let reason = match (timestamp, exact) {
+                (None, _) if newest != visible => {
+                    format!("The first round returns the latest committed version, and {newest} is only prepared here.")
+                }
+                (None, _) => {
+                    "The first round returns the latest committed version, along with its metadata.".to_owned()
+                }
+                (Some(timestamp), None) => format!(
+                    "{me} doesn’t have the version with timestamp {timestamp}, so it returns its latest committed one instead."
+                ),
+                (Some(_), Some(_)) => format!(
+                    "The second round asks for an exact timestamp. {me} returns that version even if it is only prepared, because {from} has seen it committed elsewhere."
+                ),
+            };
+            Narration::new(format!("{me} answers {from}’s GET with VERSION {}.", exact.unwrap_or(visible)), reason)
+                .phase(if timestamp.is_some() { REPAIRING } else { READING })
         }
-        Message::Prepare { version } if version.siblings.is_empty() => {
-            format!("{me} keeps {version}, which names no other item, and does not show it yet.")
-        }
-        Message::Prepare { version } => {
-            format!(
-                "{me} keeps {version}, notes that {from} writes {} too, and does not show it yet.",
-                item_names(&version.siblings)
-            )
-        }
-        Message::Commit { .. } if after.versions.len() < before.versions.len() => {
-            format!("{me} shows {visible}, and throws all older versions away.")
-        }
-        Message::Commit { .. } if has_changed => {
-            format!("{from}’s write is prepared everywhere, so {me} shows {visible} from now on.")
-        }
-        Message::Commit { timestamp } if *timestamp < after.latest_commit => {
-            format!(
-                "{from}’s timestamp {timestamp} is lower than {}: {me} keeps showing what it has.",
-                after.latest_commit
-            )
-        }
-        Message::Commit { .. } => format!("{me} has nothing to commit for {from}, and keeps showing {visible}."),
-        Message::Get { timestamp: None, .. } => match after.versions.last().filter(|newest| *newest != visible) {
-            Some(newest) => format!("{newest} is only prepared here, so {me} gives {from} the committed {visible}."),
-            None => format!("{me} gives {from} its latest committed version, {visible}."),
-        },
-        Message::Get { timestamp: Some(timestamp), .. } => match after.version(*timestamp) {
-            None => format!("{me} does not have the version that {from} needs, and gives {visible} instead."),
-            Some(version) if *timestamp > after.latest_commit => {
-                format!("{from} asks by timestamp, so {me} gives {version}, although it is only prepared here.")
-            }
-            Some(version) => format!("{from} asks by timestamp, so {me} gives exactly that version, {version}."),
-        },
         _ => return None,
     })
 }
 
-fn tell_client(step: &RampStep<'_>, before: &Client, after: &Client) -> Option<String> {
-    let (me, awaited, read, timestamp) = (step.me, names(&after.awaited), values_text(&after.read), after.timestamp);
+fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration> {
+    let (me, from, to) = (step.me, step.sender().unwrap_or(step.me), receiver_names(step));
+    let (awaited, timestamp) = (names(&after.awaited), after.timestamp);
+    let read = join_with_and(&after.read.iter().map(ToString::to_string).collect::<Vec<_>>());
     Some(match (before.phase, after.phase) {
-        (Phase::Idle, Phase::Preparing) => {
-            format!(
-                "{me} writes {} with timestamp {timestamp}, and first asks {awaited} to prepare.",
-                item_names(&after.write_set)
-            )
-        }
-        (Phase::Idle, _) if after.is_increment => {
-            format!("{me} wants to add 1 to {}, and reads them first.", item_names(&after.awaited))
-        }
-        (Phase::Idle, _) => {
-            format!("{me} reads {}: it asks {awaited} for what is committed.", item_names(&after.awaited))
-        }
-        (Phase::Preparing, Phase::Preparing) => {
-            format!("{} has prepared. {me} may not commit without {awaited}.", step.sender()?)
-        }
-        (Phase::Preparing, _) => format!("All is prepared, so readers can find every part: {me} commits."),
-        (Phase::Committing, Phase::Committing) => {
-            format!("{} has committed. {me} still waits for {awaited}.", step.sender()?)
-        }
-        (Phase::Committing, _) => format!("Every part is committed: {me}’s write is done."),
-        (_, Phase::Preparing) => format!("{me} has read {read}, adds 1, and prepares that with timestamp {timestamp}."),
+        (Phase::Idle, Phase::Preparing) => Narration::new(
+            format!("{me} starts writing {} and sends PREPARE to {to}.", item_list(&after.write_set)),
+            format!("Every version in this transaction gets timestamp {timestamp}. The write takes two phases, prepare and commit, but no locks."),
+        ),
+        (Phase::Idle, _) => Narration::new(
+            format!("{me} starts reading {} and sends GET to {to}.", item_list(&after.awaited)),
+            match after.is_increment {
+                true => format!("{me} wants to add 1 to each item, so it first needs their latest committed versions."),
+                false => "In the first round, the reader asks each partition for its latest committed version.".to_owned(),
+            },
+        )
+        .phase(READING),
+        (Phase::Preparing, Phase::Preparing) => Narration::new(
+            format!("{me} receives PREPARED from {from} and is still waiting for {awaited}."),
+            "The writer can’t send COMMIT until every partition has stored its version.",
+        ),
+        (Phase::Preparing, _) => Narration::new(
+            format!("{me} has every PREPARED, so it sends COMMIT to {to}."),
+            "Every partition now stores its version, so a reader that sees one of them can fetch the others.",
+        )
+        .phase(COMMITTING),
+        (Phase::Committing, Phase::Committing) => Narration::routine(format!("{me} receives COMMITTED from {from} and is still waiting for {awaited}.")),
+        (Phase::Committing, _) => Narration::new(format!("{me} receives the last COMMITTED, so its write is complete."), "")
+            .key(format!("{me}’s write done"))
+            .caption("write done"),
+        (_, Phase::Preparing) => Narration::new(
+            format!("{me} has read {read}, so it adds 1 and sends PREPARE."),
+            format!("The write gets timestamp {timestamp}. RAMP doesn’t check whether another client is updating the same items."),
+        )
+        .phase(PREPARING),
         (Phase::Reading, Phase::Repairing) => {
             let missed = *after.awaited.first()?;
-            let sibling = after.newest_with_sibling(missed)?;
-            format!(
-                "{sibling} was written with a newer {} than {me} got: {me} asks {missed} for timestamp {}.",
-                item_name(missed),
-                sibling.timestamp
+            let (sibling, item) = (after.newest_with_sibling(missed)?, item_name(missed));
+            Narration::new(
+                format!("{me} sees that its {item} is out of date and sends a second GET to {to}."),
+                format!(
+                    "The metadata of {sibling} shows that transaction {} also wrote {item}. Returning the older {item} \
+                     would be a fractured read, so {me} asks for that exact version.",
+                    sibling.timestamp
+                ),
             )
+            .phase(REPAIRING)
+            .caption("second round")
         }
-        (Phase::Reading, Phase::Idle) => {
-            format!("No version names one that is missing: {me} reads {read} in one round.")
-        }
-        (_, Phase::Idle) => format!("The second round is the last: {me} reads {read}."),
-        _ => format!("{me} has {read} so far, and waits for {awaited}."),
+        (phase, Phase::Idle) => Narration::new(
+            format!("{me} receives {from}’s VERSION and returns {read}."),
+            match phase {
+                Phase::Reading => "No metadata points to a version that the reader missed, so it stops after one round.",
+                _ => "The second round asks only for versions that the first round pointed to, so there is no third.",
+            },
+        )
+        .key(format!("{me}’s read done"))
+        .caption("read done"),
+        _ => Narration::new(format!("{me} receives {from}’s VERSION and is still waiting for {awaited}."), ""),
     })
 }
 
-/// Name of the item of a partition.
+/// The name of a partition's item.
 pub fn item_name(partition: Item) -> &'static str {
     ["x", "y", "z", "w"][usize::from(partition.0) % 4]
 }
 
-/// Names of the items as a phrase: “x and y”.
-pub fn item_names(partitions: &Set<Item>) -> String {
-    join_with_and(&partitions.iter().map(|&partition| item_name(partition).to_owned()).collect::<Vec<_>>())
+fn each_item_name(partitions: &Set<Item>) -> Vec<String> {
+    partitions.iter().map(|&partition| item_name(partition).to_owned()).collect()
 }
 
-/// Lists versions as “x=1, y=1 and z=1”. Run digests include this text, so its wording must never change.
+fn item_list(partitions: &Set<Item>) -> String {
+    join_with_and(&each_item_name(partitions))
+}
+
+/// The items as a variable shows them: “x and y”.
+pub fn item_names(partitions: &Set<Item>) -> String {
+    join_as_recorded(&each_item_name(partitions))
+}
+
+/// Lists versions as “x=1 and y=1”. Run digests include this text, so its wording must never change.
 pub fn values_text(versions: &[Version]) -> String {
-    let parts: Vec<String> = versions.iter().map(ToString::to_string).collect();
-    match parts.split_last() {
-        Some((last, first)) if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => parts.concat(),
-    }
+    join_as_recorded(&versions.iter().map(ToString::to_string).collect::<Vec<_>>())
 }
