@@ -3,8 +3,10 @@
 use super::*;
 
 impl Appearance for WriteSkew {
-    const TAKEAWAY: &'static str = "Two transactions that write different rows can still spoil what both have read.";
+    const TAKEAWAY: &'static str =
+        "Transactions that write different rows can still invalidate what the other one read.";
     const NEXT: &'static str = "percolator";
+    const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
     fn role(&self) -> Role {
@@ -16,23 +18,20 @@ impl Appearance for WriteSkew {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
-    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
-        Some(match self {
-            Self::Database(database) => {
-                let (on_call, doctor_count) = (database.doctors_on_call(), env.process_count - 1);
-                Holdings::default().with_count(HeldCount::new("on call", &on_call, (1, doctor_count)))
-            }
-            Self::Doctor(doctor) => match doctor.transaction {
-                Transaction::None if doctor.on_call => Holdings::state("on call"),
-                Transaction::None => Holdings::settled("off call"),
-                _ if doctor.on_call => Holdings::state("wants to sign off"),
-                _ => Holdings::state("wants to sign on"),
-            },
-        })
+    fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(view::settings_note(settings))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -57,7 +56,7 @@ impl Appearance for WriteSkew {
 
 impl Doctor {
     /// The commit after which the doctor has read the rota.
-    fn snapshot(&self) -> Option<CommitNumber> {
+    pub(super) fn snapshot(&self) -> Option<CommitNumber> {
         match self.transaction {
             Transaction::None | Transaction::Reading { .. } => None,
             Transaction::Thinking { snapshot, .. } | Transaction::Committing { snapshot, .. } => Some(snapshot),
@@ -66,7 +65,7 @@ impl Doctor {
 }
 
 impl Transaction {
-    fn label(self) -> &'static str {
+    pub(super) fn label(self) -> &'static str {
         match self {
             Transaction::None => "none",
             Transaction::Reading { .. } => "reading",

@@ -11,11 +11,11 @@ pub fn all() -> &'static [Property<WriteSkew>] {
                 "At least one doctor is on call, because each checks that before signing off.",
                 somebody_is_on_call,
             )
-            .with_label("somebody must be on call")
+            .with_label("at least one doctor is on call")
             .with_evidence(last_two_sign_offs),
             Property::eventually(
                 "every request is decided",
-                "Whoever wants to change the rota does so, or learns that it cannot be.",
+                "A doctor who wants to change the schedule either succeeds or learns that it isn’t allowed.",
                 every_request_is_decided,
             )
             .with_label("every request is decided")
@@ -34,7 +34,7 @@ fn decision_bound(view: &Global<'_>, delay: u64) -> u64 {
 
 fn somebody_is_on_call(view: &Global<'_>) -> Option<Violation> {
     let (id, WriteSkew::Database(database)) = view.touched()? else { return None };
-    let sentence = "nobody is on call any more".to_owned();
+    let sentence = "no doctor is on call anymore".to_owned();
     database.doctors_on_call().is_empty().then_some(Violation { process: Some(id), variable: "on call", sentence })
 }
 
@@ -56,8 +56,8 @@ fn every_request_is_decided(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, process)| is_in_transaction(process)) {
         None => LivenessProgress::Reached,
         Some((id, _)) if !view.is_up(DATABASE) => {
-            LivenessProgress::Blocked(format!("{id} waits for {DATABASE}, the database, which is crashed"))
+            LivenessProgress::Blocked(format!("{id} is waiting for the database, {DATABASE}, which is down"))
         }
-        Some((id, _)) => LivenessProgress::NotYet(format!("{id} has no answer yet")),
+        Some((id, _)) => LivenessProgress::NotYet(format!("{id}’s request hasn’t been decided")),
     }
 }

@@ -1,91 +1,117 @@
-//! Steps of the doctors' transactions in words, for somebody who watches a run.
+//! The narration of the doctors' transactions.
 
+use super::view::{DECIDING, READING};
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, WriteSkew>) -> Option<String> {
-    match (step.after, step.before?) {
-        (_, _) if step.ignore_reason().is_some() => tell_ignored(step),
-        (WriteSkew::Database(after), WriteSkew::Database(before)) => tell_database(step, before, after),
-        (WriteSkew::Doctor(after), WriteSkew::Doctor(before)) => tell_doctor(step, before, after),
-        _ => None,
-    }
-}
+type Step<'a> = StepView<'a, WriteSkew>;
 
-fn tell_doctor(step: &StepView<'_, WriteSkew>, before: &Doctor, after: &Doctor) -> Option<String> {
-    let me = step.me;
-    let others: Vec<ProcessId> = match &step.cause {
-        StepCause::Message { message: Message::Rows { on_call, .. }, .. } => {
-            on_call.iter().copied().filter(|doctor| *doctor != me).collect()
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (narration, owner) = match (step.before, step.after) {
+        _ if step.ignore_reason().is_some() => return None,
+        _ if matches!(step.cause, StepCause::Start) => {
+            return Some(Narration::new(
+                format!("The database, {DATABASE}, shows that every doctor is on call."),
+                "At least one doctor must stay on call, so a doctor checks the schedule before signing off.",
+            ));
         }
-        _ => Vec::new(),
+        (Some(WriteSkew::Database(before)), _) => (database(step, before)?, step.sender()?),
+        (_, WriteSkew::Doctor(after)) => (doctor(step, after)?, step.me),
+        _ => return None,
     };
-    let verb = if others.len() == 1 { "is" } else { "are" };
-    Some(match after.transaction {
-        _ if step.ran_line(label::STAY) => format!("Nobody else is on call: {me} has to stay."),
-        _ if step.ran_line(label::AGAIN) && step.ran_line(label::BEGIN) => {
-            format!("Somebody was faster, and {me} is aborted: {me} reads the rota once more.")
-        }
-        _ if step.ran_line(label::AGAIN) => format!("{me} is aborted, and tries again without reading the rota anew."),
-        _ if step.ran_line(label::BEGIN) && before.on_call => {
-            format!("{me} wants to sign off, and asks the database, {DATABASE}, who is on call.")
-        }
-        _ if step.ran_line(label::BEGIN) => format!("{me} wants to sign on, and reads the rota first."),
-        _ if step.ran_line(label::DONE) && after.on_call => format!("The rota is changed: {me} is on call again."),
-        _ if step.ran_line(label::DONE) => format!("The rota is changed: {me} goes off call."),
-        Transaction::Thinking { on_call: false, .. } => {
-            format!("{} {verb} on call too: {me} believes that it can go.", names(&others))
-        }
-        Transaction::Thinking { .. } => format!("{me} has read the rota, and can sign on."),
-        Transaction::Committing { on_call: false, .. } => {
-            format!("{me} signs off, and changes its own row of the rota.")
-        }
-        Transaction::Committing { .. } => format!("{me} signs on, and changes its own row of the rota."),
-        _ => return None,
-    })
+    Some(narration.scope(format!("{owner}’s transaction")))
 }
 
-fn tell_database(step: &StepView<'_, WriteSkew>, before: &Database, after: &Database) -> Option<String> {
-    let (me, from) = (step.me, step.sender()?);
-    let StepCause::Message { message, .. } = &step.cause else { return None };
-    Some(match message {
-        Message::Read => match &before.doctors_on_call() {
-            on_call if on_call.is_empty() => format!("{me} tells {from} that nobody is on call."),
-            on_call if on_call.len() == 1 => format!("{me} tells {from} that only {} is on call.", names(on_call)),
-            on_call => format!("{me} tells {from} that {} are on call.", names(on_call)),
-        },
-        Message::Commit { snapshot, .. } => {
-            let changed = before.rows.iter().filter(|(doctor, row)| **doctor != from && row.written_at > *snapshot);
-            let changed: Vec<ProcessId> = changed.map(|(&doctor, _)| doctor).collect();
-            let writers = names(&changed);
-            match step.ran_line(label::ABORT) {
-                true if changed.is_empty() => {
-                    format!("{from}’s row has changed since {from} read it: {me} aborts {from}.")
-                }
-                true => format!("{writers} changed the rota after {from} read it: {me} aborts {from}."),
-                false if !changed.is_empty() => {
-                    format!(
-                        "{writers} and {from} write different rows, and {me} compares nothing else: {from} commits."
-                    )
-                }
-                false if after.doctors_on_call().contains(&from) => {
-                    format!("Nothing has changed since {from} read it: {from} is on call.")
-                }
-                false => format!("Nothing has changed since {from} read the rota: {from} may go."),
-            }
-        }
-        _ => return None,
-    })
-}
-
-fn tell_ignored(step: &StepView<'_, WriteSkew>) -> Option<String> {
+fn doctor(step: &Step<'_>, after: &Doctor) -> Option<Narration> {
     let me = step.me;
-    Some(match step.ignore_reason()? {
-        reason::IS_DATABASE => format!("{me} is the database: only doctors are on call."),
-        reason::ALREADY_OFF_CALL => format!("{me} is off call already: nothing changes."),
-        reason::ALREADY_ON_CALL => format!("{me} is on call already: nothing changes."),
-        reason::REQUEST_IN_PROGRESS => format!("{me} has asked already, and waits for the answer."),
+    let (goal, status) = if after.on_call { ("sign off", "off call") } else { ("sign on", "on call") };
+    Some(match step.cause {
+        StepCause::Request(_) => Narration::new(
+            format!("{me} wants to {goal} and sends READ to the database."),
+            "The transaction starts by reading the on-call schedule, so its read set is every doctor’s row.",
+        ),
+        StepCause::Message { message: Message::Rows { .. }, .. } if step.ran_line(label::STAY) => Narration::new(
+            format!("{me} sees in ROWS that no other doctor is on call, so it stays."),
+            "Signing off would leave no doctor on call, so the transaction ends without writing anything.",
+        )
+        .phase(DECIDING)
+        .key(format!("{me} stays"))
+        .caption("stays on call"),
+        StepCause::Message { message: Message::Rows { on_call, .. }, .. } if after.on_call => {
+            let others: Vec<&ProcessId> = on_call.iter().filter(|doctor| **doctor != me).collect();
+            let verb = if others.len() == 1 { "is" } else { "are" };
+            Narration::new(
+                format!("{me} sees in ROWS that {} {verb} on call, so it decides to sign off.", names(others)),
+                "The decision is based on a snapshot, and the database may change before this transaction commits.",
+            )
+            .phase(DECIDING)
+        }
+        StepCause::Message { message: Message::Rows { .. }, .. } => Narration::new(
+            format!("{me} receives ROWS and decides to sign on."),
+            "Signing on is allowed no matter who else is on call.",
+        )
+        .phase(DECIDING),
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} sends COMMIT to mark its own row as {status}."),
+            format!(
+                "The write set is only {me}’s row. COMMIT includes the snapshot’s version so that the database can check for conflicts."
+            ),
+        ),
+        _ if step.ran_line(label::DONE) => {
+            let status = if after.on_call { "on call" } else { "off call" };
+            Narration::new(format!("{me} receives REPLY committed and goes {status}."), "").caption(status)
+        }
+        _ if step.ran_line(label::BEGIN) => Narration::new(
+            format!("{me} receives REPLY aborted, so it retries with a new READ."),
+            "The retry has to start from a fresh snapshot, because the new data may lead to a different decision.",
+        )
+        .phase(READING),
+        _ if step.ran_line(label::AGAIN) => Narration::new(
+            format!("{me} receives REPLY aborted and sends the same COMMIT again."),
+            format!("{me} doesn’t take a new snapshot, so the database will find the same conflict."),
+        ),
         _ => return None,
     })
+}
+
+fn database(step: &Step<'_>, before: &Database) -> Option<Narration> {
+    let (me, from) = (step.me, step.sender()?);
+    let StepCause::Message { message: &Message::Commit { snapshot, .. }, .. } = step.cause else {
+        let on_call = match before.doctors_on_call() {
+            doctors if doctors.is_empty() => "no doctor".to_owned(),
+            doctors => names(&doctors),
+        };
+        return Some(Narration::new(
+            format!("{me} answers {from}’s READ with ROWS, which shows {on_call} on call."),
+            format!("This is a snapshot of version {}. Reading it doesn’t lock any rows.", before.commits),
+        ));
+    };
+    let changed = before.rows.iter().filter(|(_, row)| row.written_at > snapshot);
+    let writers: Vec<ProcessId> = changed.map(|(&doctor, _)| doctor).collect();
+    let narration = if step.ran_line(label::ABORT) {
+        Narration::new(
+            format!("{me} rejects {from}’s COMMIT because its snapshot is out of date."),
+            format!(
+                "{} changed a row in {from}’s read set after the snapshot. The database aborts on any such \
+                 read-write conflict, which keeps transactions serializable.",
+                names(&writers)
+            ),
+        )
+        .key(format!("{from} aborted"))
+        .caption(format!("aborts {from}"))
+    } else {
+        let reason = if writers.is_empty() {
+            format!("No row has changed since {from}’s snapshot, so there is no conflict.")
+        } else {
+            format!(
+                "{} changed a row that {from} read, but snapshot isolation’s first-committer-wins rule compares only \
+                 write sets, and they don’t overlap. This allows write skew.",
+                names(&writers)
+            )
+        };
+        Narration::new(format!("{me} accepts {from}’s COMMIT and updates {from}’s row."), reason)
+            .key(format!("{from} commits"))
+            .caption(format!("commits {from}"))
+    };
+    Some(narration.compares(from, "read after commit", None))
 }
