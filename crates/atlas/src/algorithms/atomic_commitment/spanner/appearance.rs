@@ -3,9 +3,9 @@
 use super::*;
 
 impl Appearance for Spanner {
-    const TAKEAWAY: &'static str =
-        "Who knows how wrong the clocks may be can wait that long: later writes get later times.";
+    const TAKEAWAY: &'static str = "If clock error is bounded, waiting it out makes timestamps follow real-time order.";
     const NEXT: &'static str = "calvin";
+    const VIEW: ViewSpec = view::VIEW;
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
@@ -19,17 +19,20 @@ impl Appearance for Spanner {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let holdings = Holdings::from_summary(&self.summary(env.process_count));
-        let Self::Shard(shard) = self else { return Some(holdings) };
-        let ahead_micros =
-            shard.lock.as_ref().and_then(|write| write.timestamp.checked_sub(env.clock.0)).filter(|micros| *micros > 0);
-        let (label, result) = ahead_micros.map_or(("", String::new()), |micros| ("ahead by", Time(micros).to_string()));
-        Some(Holdings { label: label.to_owned(), result, ..holdings })
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(view::settings_note(settings))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -17,6 +17,7 @@ mod reason;
 mod scenarios;
 mod shard;
 mod versions;
+mod view;
 mod words;
 
 pub use messages::{Indication, Message, Request};

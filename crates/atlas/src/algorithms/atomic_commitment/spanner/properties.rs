@@ -43,17 +43,17 @@ pub fn all() -> &'static [Property<Spanner>] {
                 "If a transaction begins after another has ended, it has a greater timestamp, unless both only read.",
                 external_consistency,
             )
-            .with_label("who comes later has a later time")
+            .with_label("timestamps follow real-time order")
             .under(Synchrony::Asynchronous, FailureModel::None),
             Property::always(
                 "the past stays as it is",
-                "Once something was read at a time, nothing is written at that time or before.",
+                "After a read at some timestamp, no write commits at or before that timestamp.",
                 past_is_immutable,
             )
-            .with_label("the past does not change")
+            .with_label("a snapshot never changes")
             .under(Synchrony::Asynchronous, FailureModel::None),
             Property::eventually("every transaction ends", "Each client gets an answer.", every_transaction_ends)
-                .with_label("everybody gets an answer")
+                .with_label("every transaction finishes")
                 .within(|view, delay| u64::from(view.count()) * (8 * delay + 4 * view.options().epsilon)),
         ]
     }
@@ -64,15 +64,17 @@ type Global<'a> = GlobalState<'a, Spanner>;
 fn external_consistency(view: &Global<'_>) -> Option<Violation> {
     let (client, timestamp, earlier_timestamp) = view.ghost().inversion?;
     let (timestamp, earlier_timestamp) = (Time(timestamp), Time(earlier_timestamp));
-    let sentence = format!(
-        "{client}'s transaction has timestamp {timestamp}, and one that had ended before has {earlier_timestamp}"
-    );
+    let sentence =
+        format!("{client} got timestamp {timestamp} after a transaction with {earlier_timestamp} had finished");
     Some(Violation { process: Some(client), variable: "operation", sentence })
 }
 
 fn past_is_immutable(view: &Global<'_>) -> Option<Violation> {
     let (id, Spanner::Shard(shard)) = view.touched()? else { return None };
-    let sentence = format!("{id} writes at {}, and a later time was read already", Time(shard.missed_write.0?));
+    let sentence = format!(
+        "{id} commits a write at {}, which changes a snapshot that was already read",
+        Time(shard.missed_write.0?)
+    );
     Some(Violation { process: Some(id), variable: "versions", sentence })
 }
 
@@ -80,7 +82,7 @@ fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let is_waiting = |process: &Spanner| matches!(process, Spanner::Client(client) if client.pending_request.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} waits for an answer")),
+        Some(down) => LivenessProgress::Blocked(format!("{id} is waiting for a reply, and {down} is down")),
+        None => LivenessProgress::NotYet(format!("{id} is still waiting for a reply")),
     }
 }

@@ -13,34 +13,36 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "one-after-other",
-            title: "Two shards whose clocks differ",
-            headline: "C has written x, and then D writes y at a shard whose clock is 70 ms behind: whose timestamp is smaller?",
-            look: "C's. The shard of x answered only when its timestamp was certainly past. D's shard then takes the latest time that it \
-                   can be, which is never before the true one, although its clock is behind.",
+            title: "Commit wait with skewed clocks",
+            headline: "C writes x, and then D writes y on a shard whose clock is 70 ms behind. Which write gets the \
+                       lower timestamp?",
+            look: "C’s write does. A replied only after its commit timestamp had definitely passed. B then uses the \
+                   latest time in its TrueTime interval, which is never before the true time.",
             ..in_turn(Plan::new(&CARD)).shows(5..9, ENDS)
         },
         BuiltinScenario {
             id: "write-both",
-            title: "A write at two shards",
-            headline: "C writes x and y together: how long does it wait for the clocks?",
-            look: "Hardly. To ask the other shard took 20 ms, longer than the clocks can be apart, so the timestamp is past when the answer \
-                   comes. Where shards are far from each other, the wait costs nothing.",
+            title: "A write across two shards",
+            headline: "C writes x and y in one transaction. How long is the commit wait?",
+            look: "No extra wait is needed. The round trip of two-phase commit takes 20 ms, which is longer than the \
+                   clock uncertainty, so the timestamp has already passed.",
             ..Plan::new(&CARD).at(ms(50)).request(C, WriteBoth(5)).shows(2..7, ENDS)
         },
         BuiltinScenario {
             id: "read-beside-a-write",
-            title: "A read beside a write",
-            headline: "C writes 5 to x and y, and D reads both in the middle of it: can D see 5 in one and 0 in the other?",
-            look: "No. D takes a time and reads both as of then. The shards answer only when it is certain that nothing more will be \
-                   written at that time.",
+            title: "A snapshot read during a write",
+            headline: "D reads x and y while C is writing 5 to both. Can D see only half of the write?",
+            look: "No. D reads both shards at the same timestamp, and a shard answers only when no write can still \
+                   commit at or before that timestamp.",
             ..both(Plan::new(&CARD)).shows(5..12, ENDS)
         },
         BuiltinScenario {
             id: "wrong-clock",
-            title: "A clock that is wrong by more than ε",
-            headline: "The clock of x's shard is 200 ms ahead, and all believe that it is right within 7: what comes of it?",
-            look: "D's transaction gets a smaller timestamp than C's, which had ended before. All rules were kept. The promise is only as \
-                   good as the bound on the clocks.",
+            title: "A clock error larger than ε",
+            headline: "A’s clock is 200 ms fast, but TrueTime claims that it is accurate to within 7 ms. What goes \
+                       wrong?",
+            look: "D’s write gets a lower timestamp than C’s, which had already finished. Every process followed the \
+                   protocol, but external consistency depends on the error bound being true.",
             ..Plan::new(&CARD)
                 .clock(X, 200 * MS, 0)
                 .at(ms(100))
@@ -51,26 +53,28 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "no-wait",
-            title: "A commit without a wait",
-            headline: "C hears at once that x is written, and D writes y after that: whose timestamp is smaller?",
-            look: "D's. Its shard's clock is behind, and C's timestamp still lies in the future. With the rule on, C is told only when \
-                   that time is past.",
+            title: "Committing without commit wait",
+            headline: "A replies to C immediately, and then D writes y. Which write gets the lower timestamp?",
+            look: "D’s write does, because B’s clock is behind and C’s timestamp is still in the future. With commit \
+                   wait, C gets its reply only after that timestamp has passed.",
             ..in_turn(Plan::new(&CARD).variant("no-wait")).shows(4..7, INVERTED)
         },
         BuiltinScenario {
             id: "earliest",
-            title: "The earliest time as timestamp",
-            headline: "Each transaction takes the earliest time that it can be: does the order hold?",
-            look: "No. D's shard is behind and takes an earlier time still. With the rule on, each takes the latest time that it can be, \
-                   which is never before the true one.",
+            title: "Using the earliest time as the timestamp",
+            headline: "Each write takes the earliest time in its TrueTime interval. Do the timestamps still follow \
+                       real-time order?",
+            look: "No. B’s clock is behind, so the start of its interval is before C’s timestamp. The correct \
+                   algorithm uses the latest time, which is never before the true time.",
             ..in_turn(Plan::new(&CARD).variant("earliest")).shows(5..9, INVERTED)
         },
         BuiltinScenario {
             id: "answer-at-once",
-            title: "An answer beside a write",
-            headline: "C writes x and y, and D reads both before y's shard knows when: what does D see?",
-            look: "x = 5 and y = 0, although both were written at one time. With the rule on, y's shard waits with its answer until it knows \
-                   that time.",
+            title: "Reading past a prepared write",
+            headline: "C writes x and y, and B answers D’s read before it learns the commit timestamp. What does D \
+                       see?",
+            look: "D sees x = 5 and y = 0, even though both writes have the same timestamp. In the correct algorithm, \
+                   B holds the read until it knows the commit timestamp.",
             ..Plan::new(&CARD)
                 .variant("answer-at-once")
                 .at(ms(50))
@@ -81,10 +85,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "no-promise",
-            title: "A read where nobody writes",
-            headline: "D reads x and y, and nobody writes: when does it get an answer?",
-            look: "Never. The shards wait for a later write, to be sure that there is no earlier one. With the rule on, they promise not \
-                   to give out such a time any more, and answer.",
+            title: "A read that waits forever",
+            headline: "D reads x and y while no client is writing. When does it get a reply?",
+            look: "It never does. The shards can’t rule out a write below D’s timestamp until they see one above it. \
+                   In the correct algorithm, a read reserves its timestamp, so the shards can answer right away.",
             ..Plan::new(&CARD)
                 .variant("no-promise")
                 .at(ms(50))

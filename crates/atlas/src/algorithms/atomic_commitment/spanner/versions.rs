@@ -4,7 +4,7 @@ use crate::sim::prelude::*;
 
 /// Versions by their timestamps, in microseconds. Before the first, the value is 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Versions(Vec<(u64, u32)>);
+pub struct Versions(pub(super) Vec<(u64, u32)>);
 
 impl Versions {
     /// Adds a version. They need not come in order.

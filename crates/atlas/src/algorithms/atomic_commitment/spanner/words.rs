@@ -1,105 +1,167 @@
-//! Steps of Spanner’s commit wait in words, for somebody who watches a run.
+//! The narration of Spanner's commit wait.
 
+use super::view::{COMMITTING, WAITING, exact_millis};
 use super::*;
-use crate::algorithms::words::names;
+use crate::algorithms::words::{names, receiver_names};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Spanner>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match step.after {
-        _ if step.ignore_reason() == Some(reason::TRANSACTION_OVER) => {
-            Some(format!("{from}’s message comes too late: that is over."))
+type Step<'a> = StepView<'a, Spanner>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    let (narration, owner) = match step.after {
+        _ if step.ignore_reason().is_some() => {
+            return Some(Narration::routine(format!("{me} ignores a late message from {}.", step.sender()?)));
         }
-        _ if step.ignore_reason().is_some() => None,
-        Spanner::Client(after) => tell_client(step, from, after),
-        Spanner::Shard(after) => tell_shard(step, from, after),
-    }
+        _ if matches!(step.cause, StepCause::Start) => {
+            return Some(Narration::new(
+                format!("Shard {X} stores x, shard {Y} stores y, and the other processes are clients."),
+                "TrueTime doesn’t return an exact time. It returns an uncertainty interval, from earliest to latest, \
+                 that should contain the true time.",
+            ));
+        }
+        Spanner::Client(_) => (client(step)?, me),
+        Spanner::Shard(after) => {
+            let owner = match step.cause {
+                StepCause::Message {
+                    message:
+                        Message::Prepare { transaction, .. }
+                        | Message::Prepared { transaction, .. }
+                        | Message::Commit { transaction, .. },
+                    ..
+                } => transaction.0,
+                _ => step.sender().or_else(|| Some(committed(step)?.0))?,
+            };
+            (shard(step, after)?, owner)
+        }
+    };
+    Some(narration.scope(format!("{owner}’s transaction")))
 }
 
-fn tell_client(step: &StepView<'_, Spanner>, from: ProcessId, after: &Client) -> Option<String> {
-    let me = step.me;
-    Some(match &step.cause {
-        StepCause::Request(Request::ReadBoth) => {
-            format!("{me} wants to read x and y as of one time: {me} asks both shards.")
+fn client(step: &Step<'_>) -> Option<Narration> {
+    let (me, to) = (step.me, receiver_names(step));
+    Some(match (&step.cause, step.indications().next()) {
+        (StepCause::Request(Request::ReadBoth), _) => {
+            let (_, Message::Read { at, .. }) = step.sent().next()? else { return None };
+            Narration::new(
+                format!("{me} picks timestamp {} and sends READ to {to}.", exact_millis(*at)),
+                "This is a read-only transaction. It takes no locks, and reads a snapshot of both shards at the latest \
+                 time in the client’s TrueTime interval.",
+            )
         }
-        StepCause::Request(request) => {
-            format!("{me} wants to {}: {me} asks {}.", request.description(), step.sent().next()?.0)
+        (StepCause::Request(request), _) => Narration::new(
+            format!("{me} wants to {}, so it sends WRITE to {to}.", request.description()),
+            "External consistency requires this write to get a higher timestamp than every transaction that has \
+             already finished.",
+        ),
+        (StepCause::Message { from, .. }, Some(Indication::Written { at })) => Narration::new(
+            format!("{me} receives DONE from {from}, with commit timestamp {}.", exact_millis(*at)),
+            "The transaction has now finished, so any write that starts later must get a higher timestamp.",
+        )
+        .caption(format!("done at {}", exact_millis(*at))),
+        (StepCause::Message { from, .. }, Some(Indication::Read { x, y, at })) => Narration::new(
+            format!("{me} receives {from}’s VALUE and has now read x = {x} and y = {y}."),
+            format!("The snapshot read should show exactly the writes with timestamps up to {}.", exact_millis(*at)),
+        )
+        .key("Snapshot read")
+        .caption(format!("reads {x}, {y}")),
+        (StepCause::Message { from, message: Message::Value { value, .. } }, _) => {
+            Narration::new(format!("{me} receives VALUE {value} from {from} and waits for the other shard."), "")
         }
-        StepCause::Message { message: Message::Done { at, .. }, .. } => {
-            format!("{from} has answered: {me}’s write is done, with timestamp {}.", Time(*at))
-        }
-        StepCause::Message { .. } => match (after.read_values.get(&X), after.read_values.get(&Y)) {
-            (Some(x), Some(y)) => {
-                format!("Both have answered: {me} reads x = {x} and y = {y}, as of {}.", Time(after.read_timestamp))
-            }
-            (Some(_), None) => format!("{from} has answered: {me} still waits for {Y}."),
-            _ => format!("{from} has answered: {me} still waits for {X}."),
-        },
         _ => return None,
     })
 }
 
-fn tell_shard(step: &StepView<'_, Spanner>, from: ProcessId, after: &Shard) -> Option<String> {
-    let me = step.me;
-    let variable = if me == X { "x" } else { "y" };
-    let done_reply = step.sent().find_map(|(to, message)| match message {
-        Message::Done { at, .. } => Some((to, Time(*at))),
+/// The client and the timestamp of the write that the step commits.
+fn committed(step: &Step<'_>) -> Option<(ProcessId, String)> {
+    step.sent().find_map(|(to, message)| match message {
+        Message::Done { at, .. } => Some((to, exact_millis(*at))),
         _ => None,
-    });
-    let readers: Set<ProcessId> =
-        step.sent().filter(|(_, message)| matches!(message, Message::Value { .. })).map(|(to, _)| to).collect();
-    let lock_timestamp = after.lock.as_ref().map(|write| write.timestamp);
-    Some(match &step.cause {
-        StepCause::Timer { .. } => {
-            let (client, at) = done_reply?;
-            format!("Timestamp {at} is surely past by now: {me} tells {client} that the write is done.")
-        }
-        StepCause::Message { message: Message::Commit { at, .. }, .. } => {
-            let at = Time(*at);
-            match readers.is_empty() {
-                true => format!("{from} names the timestamp, {at}: {me} writes {variable} with the same one."),
-                false => {
-                    let readers = names(&readers);
-                    format!("{from} names the timestamp, {at}: {me} writes {variable} and can now answer {readers}.")
-                }
-            }
-        }
-        StepCause::Message { message: Message::Read { at, .. }, .. } => match readers.contains(&from) {
-            true if lock_timestamp.is_some_and(|lock_timestamp| lock_timestamp > 0 && lock_timestamp <= *at) => {
-                format!("{me} answers {from} at once, although an earlier write may still come.")
-            }
-            true => {
-                let at = Time(*at);
-                format!("{me} will write nothing more with a timestamp up to {at}: {me} answers {from}.")
-            }
-            false if step.ran_line(label::PROMISE) => {
-                format!("One write is still under way, and may get an earlier timestamp: {me} lets {from} wait.")
-            }
-            false => format!("{me} does not promise anything and cannot be sure: {me} lets {from} wait."),
-        },
-        StepCause::Message { message, .. } => {
-            let is_ready = matches!(message, Message::Prepared { .. });
-            match done_reply {
-                Some((client, at)) => {
-                    format!("{me} gives the write timestamp {at} and does not wait: {me} answers {client}.")
-                }
-                None if step.ran_line(label::CHOOSE) && is_ready => {
-                    let at = Time(lock_timestamp?);
-                    format!("{from} is ready too: {me} gives the write timestamp {at} and waits until {at} is past.")
-                }
-                None if step.ran_line(label::CHOOSE) => {
-                    let at = Time(lock_timestamp?);
-                    format!("{me} gives the write timestamp {at} and waits until {at} is surely past.")
-                }
-                None if step.ran_line(label::PREPARE) => {
-                    format!("{me} locks {variable} and tells {from} the earliest timestamp that {variable} can take.")
-                }
-                None if step.ran_line(label::LOCK) => {
-                    format!("The write needs {Y} too: {me} locks {variable} and asks {Y} to lock the other value.")
-                }
-                None => format!("Another write is under way at {me}: {from} must wait."),
-            }
-        }
-        _ => return None,
     })
+}
+
+fn shard(step: &Step<'_>, after: &Shard) -> Option<Narration> {
+    let (me, variable) = (step.me, if step.me == X { "x" } else { "y" });
+    let StepCause::Message { from, message } = step.cause else {
+        let (client, at) = committed(step)?;
+        let narration = Narration::new(
+            format!("{me}’s commit wait ends, so it commits and sends DONE to {client}."),
+            format!(
+                "The wait lasts until the earliest time in {me}’s TrueTime interval is past {at}. If the interval is \
+                 accurate, that timestamp is now in the past."
+            ),
+        );
+        return Some(narration.key(format!("Commit at {at}")).caption("commits"));
+    };
+    Some(match (message, committed(step)) {
+        (&Message::Read { at, .. }, _) => read(step, after, from, at),
+        (&Message::Commit { at, .. }, _) => {
+            let answers = step.sent().filter(|(_, message)| matches!(message, Message::Value { .. }));
+            let readers: Vec<ProcessId> = answers.map(|(to, _)| to).collect();
+            let mut reason = "Both shards use the same commit timestamp, so the two writes appear at the same instant.".to_owned();
+            if !readers.is_empty() {
+                reason += &format!(" Now that {me} knows it, it can answer the READ from {}.", names(readers));
+            }
+            Narration::new(format!("{me} receives COMMIT and writes {variable} at timestamp {}.", exact_millis(at)), reason)
+                .phase(COMMITTING)
+                .caption("commits")
+        }
+        (_, Some((client, at))) => Narration::new(
+            format!("{me} commits at timestamp {at} and immediately sends DONE to {client}."),
+            if matches!(message, Message::Prepared { .. }) {
+                format!("{from}’s PREPARED completes the first phase of two-phase commit. That round trip counts toward the commit wait, and {me} doesn’t wait any longer.")
+            } else {
+                format!("{me} doesn’t do a commit wait. That’s only safe if the timestamp is already in the past on every clock.")
+            },
+        )
+        .phase(COMMITTING)
+        .key(format!("Commit at {at}"))
+        .caption("commits"),
+        _ if step.ran_line(label::CHOOSE) => Narration::new(
+            format!("{me} picks commit timestamp {} and starts its commit wait.", exact_millis(after.lock.as_ref()?.timestamp)),
+            format!("The timestamp comes from {me}’s TrueTime interval. {me} holds the lock and hides the write until it is sure that this time has passed."),
+        )
+        .phase(WAITING)
+        .caption("commit wait"),
+        _ if step.ran_line(label::PREPARE) => Narration::new(
+            format!("{me} receives PREPARE, locks {variable}, and replies with PREPARED."),
+            format!("PREPARED carries a lower bound for the commit timestamp, which is higher than any timestamp that {me} has used."),
+        )
+        .caption(format!("locks {variable}")),
+        _ if step.ran_line(label::LOCK) => Narration::new(
+            format!("{me} receives {from}’s WRITE, locks {variable}, and sends PREPARE to {Y}."),
+            format!("The transaction writes to both shards, so {me} runs two-phase commit as its coordinator."),
+        )
+        .caption(format!("locks {variable}")),
+        _ => Narration::new(
+            format!("{me} queues the write from {from} because {variable} is locked."),
+            "Only one transaction at a time can hold the write lock.",
+        ),
+    })
+}
+
+fn read(step: &Step<'_>, after: &Shard, from: ProcessId, at: u64) -> Narration {
+    let (me, time) = (step.me, exact_millis(at));
+    let may_precede = after.lock.as_ref().is_some_and(|write| (1..=at).contains(&write.timestamp));
+    let is_answered = step.sent().any(|(to, _)| to == from);
+    let reason = match (is_answered, may_precede) {
+        (true, true) => format!(
+            "The pending write could still commit at or before {time}. {me} should wait for it, but that rule is disabled."
+        ),
+        (true, false) => {
+            format!("{me} will give every future write a timestamp above {time}, so this snapshot can never change.")
+        }
+        (false, true) => {
+            format!("The pending write could commit at or before {time}, so {me} has to wait for its outcome.")
+        }
+        (false, false) => format!(
+            "{me} doesn’t reserve the timestamps up to {time}, so it can’t rule out a future write that belongs in the snapshot."
+        ),
+    };
+    if is_answered {
+        Narration::new(format!("{me} answers {from}’s READ with VALUE {}.", after.versions.at(at)), reason)
+    } else {
+        Narration::new(format!("{me} receives {from}’s READ but can’t answer it yet."), reason)
+            .key("Read waits")
+            .caption("read waits")
+    }
 }
