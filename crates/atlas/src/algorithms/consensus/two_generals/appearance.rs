@@ -3,8 +3,9 @@
 use super::*;
 
 impl Appearance for TwoGenerals {
-    const TAKEAWAY: &'static str = "If every message may be lost, no number of them makes both sides certain.";
+    const TAKEAWAY: &'static str = "If any message can be lost, no number of acknowledgments can guarantee agreement.";
     const NEXT: &'static str = "two-phase-commit";
+    const VIEW: ViewSpec = view::VIEW;
 
     fn role(&self) -> Role {
         let (name, style) = match (self.decision, self.plan) {
@@ -16,18 +17,16 @@ impl Appearance for TwoGenerals {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
-    /// One cell for each message received: each adds one level of “knows that”.
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let cells = self.got.iter().map(|number| HeldCell::new("", number)).collect();
-        let label = self.decision.map_or("", |decision| match decision {
-            Decision::Attack => "attacks",
-            Decision::Hold => "does not attack",
-        });
-        Some(Holdings { cells, label: label.to_owned(), settled: true, ..Holdings::default() })
+    fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(view::settings_note(settings))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

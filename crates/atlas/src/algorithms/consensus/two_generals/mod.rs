@@ -13,6 +13,7 @@ mod label;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use scenarios::scenarios;
@@ -133,7 +134,7 @@ impl Algorithm for TwoGenerals {
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         let is_idle = id == "one-is-enough" && settings.number("length") == 1;
-        is_idle.then_some("with one message, whoever knows of the plan has every message")
+        is_idle.then_some("with one message, a general who knows the plan has every message")
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -8,16 +8,21 @@ pub fn all() -> &'static [Property<TwoGenerals>] {
         &[
             Property::always(
                 "agreement",
-                "Both attack or both hold. On a link that may lose messages no protocol that ever attacks can promise it.",
+                "Both attack or both hold. No protocol that ever attacks can guarantee this over a lossy link.",
                 agreement,
-            ).with_label("both attack, or neither").with_evidence(|_| Evidence::between(Some((ProcessId(0), ProcessId(1))))),
-            Property::always("validity", "Nobody attacks unless A has proposed it.", validity).with_label("no attack without a plan"),
+            )
+            .with_label("both generals make the same decision")
+            .with_evidence(|_| Evidence::between(Some((ProcessId(0), ProcessId(1))))),
+            Property::always("validity", "Neither general attacks unless A has proposed it.", validity)
+                .with_label("no attack without a plan"),
             Property::always(
                 "non-triviality",
                 "If A has proposed an attack and every message arrives before the deadline, both attack.",
                 non_triviality,
-            ).with_label("if all arrives, both attack"),
-            Property::eventually("both decide", "Both generals decide at their deadlines.", both_decide).with_label("both decide"),
+            )
+            .with_label("both attack if no message is lost"),
+            Property::eventually("both decide", "Both generals decide at their deadlines.", both_decide)
+                .with_label("both generals decide"),
         ]
     }
 }
@@ -35,7 +40,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
         (Decision::Hold, Decision::Attack) => (b, a),
         (Decision::Attack, Decision::Attack) | (Decision::Hold, Decision::Hold) => return None,
     };
-    let sentence = format!("{attacker} attacks alone, {other} holds");
+    let sentence = format!("{attacker} attacks alone while {other} holds");
     Some(Violation { process: Some(attacker), variable: "decision", sentence })
 }
 
@@ -44,7 +49,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     (general.decision == Some(Decision::Attack) && !*view.ghost()).then(|| Violation {
         process: Some(id),
         variable: "decision",
-        sentence: format!("{id} attacks, but nobody has proposed it"),
+        sentence: format!("{id} attacks, but no attack was proposed"),
     })
 }
 
@@ -54,14 +59,14 @@ fn non_triviality(view: &Global<'_>) -> Option<Violation> {
     (*view.ghost() && all_arrived).then(|| Violation {
         process: Some(id),
         variable: "decision",
-        sentence: format!("{id} holds, although an attack was proposed and no message is missing"),
+        sentence: format!("{id} holds even though an attack was proposed and no message is missing"),
     })
 }
 
 fn both_decide(view: &Global<'_>) -> LivenessProgress {
     let crashed = ProcessId::all(view.count()).find(|&process| !view.is_up(process));
     if let Some(crashed) = crashed {
-        return LivenessProgress::Blocked(format!("{crashed} is crashed"));
+        return LivenessProgress::Blocked(format!("{crashed} is down"));
     }
     match view.live().find(|(_, general)| general.decision.is_none()) {
         Some((id, _)) => LivenessProgress::NotYet(format!("{id} has not decided")),

@@ -13,53 +13,53 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "last-messenger",
-            title: "The last messenger is caught",
-            headline: "B has acknowledged the plan, A has acknowledged that, and the messenger never arrives: who attacks?",
-            look: "A, alone. It has everything that it will ever get: whether its last message arrives or not, all looks the \
-                   same to A. But B must hold, for that message is missing. Set the length to anything you like and drop the \
-                   last message again.",
+            title: "The last message is lost",
+            headline: "B acknowledges A’s plan, and A acknowledges that in turn, but this last message is lost. Who \
+                       attacks?",
+            look: "Only A does. A sees exactly the same thing whether or not its last message arrives, but B is \
+                   missing a message and must hold. Try any handshake length, and drop the last message again.",
             ..drop(propose(length(3)), 25, A, B, 1).shows(3..7, NOT_TO_BE_HAD)
         },
         BuiltinScenario {
             id: "all-arrive",
-            title: "Every messenger arrives",
-            headline: "Four messages, and each arrives: what does A know now that it did not know after the second?",
-            look: "One “knows that” more with every message. A knows that B knows that A knows that B knows the plan, and so on \
-                   as long as one likes; that everybody knows it without end, which acting together takes, no number of \
-                   messages can bring about.",
+            title: "Every message arrives",
+            headline: "All four messages arrive. What does each additional acknowledgment achieve?",
+            look: "Each one adds a level of “I know that you know.” Coordinated action requires common knowledge, \
+                   which means infinitely many levels, so no finite handshake can provide it.",
             ..propose(length(4)).shows(3..8, DECIDE)
         },
         BuiltinScenario {
             id: "one-less",
             title: "A shorter handshake",
-            headline: "If A's acknowledgement can be lost without harm it can as well be left out: does that help?",
-            look: "The handshake has two messages now and B sends the last one. It is caught, B attacks alone. Leave this one \
-                   out too, and A attacks alone when the plan itself is caught; leave that out, and nobody ever attacks.",
+            headline: "If the last acknowledgment can’t be relied on, why not leave it out?",
+            look: "Now B sends the last message, and B attacks alone when it is lost. Remove that one too, and A can \
+                   attack alone. Repeating this argument down to zero messages proves the impossibility result.",
             ..drop(propose(length(2)), 15, B, A, 0).shows(2..6, NOT_TO_BE_HAD)
         },
         BuiltinScenario {
             id: "one-in-the-middle",
-            title: "An earlier messenger is caught",
-            headline: "The second of four messages is lost: will the two generals still do the same?",
-            look: "Nothing more is sent, so to each general some message is missing, and both hold. Only the loss of the last \
-                   message parts them. Where that is one depends on the length; that there is one does not.",
+            title: "An earlier message is lost",
+            headline: "The second of four messages is lost. Will the generals still agree?",
+            look: "Yes. The handshake stops, so both generals are missing a message and both hold. Only losing the \
+                   last message makes them disagree, but every handshake has a last message.",
             ..drop(propose(length(4)), 15, B, A, 0).shows(2..6, DECIDE)
         },
         BuiltinScenario {
             id: "send-again",
-            title: "Sending again until the deadline",
-            headline: "Three of ten messengers are caught, but each general sends its last message again every 25 ms: is it \
-                       solved?",
-            look: "Here it goes well: the plan is caught twice, and still all arrive in time and both attack. With r copies of the last message \
-                   disagreement has the chance 0.3 to the power of r. The seed decides, and no r makes it 0.",
+            title: "Retransmitting until the deadline",
+            headline: "The channel loses 30% of messages, but each general retransmits every 25 ms. Does that solve \
+                       the problem?",
+            look: "In this run, a copy of each message arrives in time, and both generals attack. With r copies of \
+                   the last message, the chance that all are lost is 0.3 to the power of r. That gets small, but it \
+                   never reaches zero.",
             ..lossy().shows(4..18, DECIDE)
         },
         BuiltinScenario {
             id: "in-vain",
-            title: "Every copy is caught",
-            headline: "B sends its acknowledgement again every 10 ms, and every messenger is caught: what has it gained?",
-            look: "Nothing: from where B stands, this run and one in which the first copy arrived look alike. It attacks. “Fair \
-                   loss” says that of infinitely many copies some arrive, and a deadline leaves time for finitely many.",
+            title: "Every retransmission is lost",
+            headline: "B retransmits its acknowledgment every 10 ms, but every copy is lost. What will B do?",
+            look: "B attacks, because it can’t tell that none of its copies arrived. Fair-loss links deliver a \
+                   message that is sent infinitely often, but a deadline allows only finitely many attempts.",
             ..with_fault(
                 propose(length(2).set("resend", 10).set("deadline", 75)),
                 5,
@@ -70,25 +70,26 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "never-attack",
             title: "Agreement without messages",
-            headline: "With a handshake of no messages the two always agree: what is wrong with that?",
-            look: "Both hold, whatever A proposes. This is where leaving out the last message ends: agreement without \
-                   messages can be had only by attacking never, or always. Neither is worth a general.",
+            headline: "With no messages at all, the generals always agree. What’s wrong with that?",
+            look: "They both hold, no matter what A proposes. Without messages, the only ways to agree are to never \
+                   attack or to always attack, and neither solves the problem.",
             ..propose(length(0)).shows(1..4, ExpectedOutcome::Unpromised("non-triviality"))
         },
         BuiltinScenario {
             id: "always-attack",
             title: "Attacking without a plan",
-            headline: "Nobody has proposed anything, and both attack: do they agree?",
-            look: "They do, on every link and in every run. But what they agree on is no longer what anybody wanted: A's \
-                   proposal makes no difference. With the rule on, both hold.",
+            headline: "No attack has been proposed, but both generals attack anyway. Do they agree?",
+            look: "They agree in every run, but the decision no longer depends on A’s proposal, which violates \
+                   validity. In the original protocol, both would hold.",
             ..Plan::new(&CARD).variant("always-attack").shows(0..3, ExpectedOutcome::Violates("validity"))
         },
         BuiltinScenario {
             id: "one-is-enough",
-            title: "Attacking without an answer",
-            headline: "The plan itself is caught on its way to B: what does A do, and what should it?",
-            look: "A knows of the plan, for it is its own, and attacks alone. With the rule on it holds: no acknowledgement has \
-                   come, so for all it knows B has never heard of it.",
+            title: "Attacking without an acknowledgment",
+            headline: "In this scenario, any general who knows the plan attacks. What happens when A’s proposal is \
+                       lost?",
+            look: "A knows its own plan, so it attacks alone. In the original protocol, A would hold because no \
+                   acknowledgment arrived.",
             ..drop(propose(length(4).variant("one-is-enough")), 5, A, B, 0).shows(1..5, AGREEMENT_FAILS)
         },
     ]

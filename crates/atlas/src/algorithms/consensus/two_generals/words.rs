@@ -1,50 +1,93 @@
-//! Steps of the two generals in words, for somebody who watches a run.
+//! The narration of the two generals.
 
+use super::view::{ACKNOWLEDGING, DECIDING, PROPOSING};
 use super::*;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    match step.ignore_reason() {
-        Some(reason::DUPLICATE_MESSAGE) => {
-            return Some(format!("The same message comes again: {me} has it already."));
+type Step<'a> = StepView<'a, TwoGenerals>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, other) = (step.me, ProcessId(u16::from(step.after.is_proposer)));
+    let sent = step.sent().next().map(|(_, message)| name(message.number));
+    Some(match (&step.cause, step.ignore_reason(), sent) {
+        (StepCause::Message { message, .. }, Some(reason::DUPLICATE_MESSAGE), _) => {
+            Narration::routine(format!("{me} ignores a duplicate of {}.", name(message.number)))
         }
-        Some(reason::HAS_DECIDED) if step.sender().is_some() => {
-            return Some(format!("The message comes too late: {me} has decided already."));
+        (StepCause::Message { message, .. }, Some(_), _) => {
+            Narration::routine(format!("{me} has already decided, so it ignores {}.", name(message.number)))
         }
-        Some(_) => return None,
-        None => {}
-    }
-    let to = step.sent().next().map(|(to, _)| to);
-    Some(match (&step.cause, to) {
-        (StepCause::Request(Request(plan)), Some(to)) => {
-            format!("{me} wants both to attack at {plan} ms: {me} sends a messenger to {to}.")
-        }
-        (StepCause::Request(Request(plan)), None) => {
-            format!("{me} wants both to attack at {plan} ms, but here nobody sends a messenger.")
-        }
-        (StepCause::Message { from, .. }, Some(_)) => {
-            format!("The message has arrived, but {from} cannot know that: {me} sends an answer.")
-        }
-        (StepCause::Message { .. }, None) => {
-            format!("The last message has arrived: {me} has all that {me} will ever get.")
-        }
-        _ if step.ran_line(label::RESEND) => {
-            format!("No answer yet, so the messenger may be caught: {me} sends another one.")
-        }
-        _ if step.ran_line(label::ATTACK) => match after.plan {
-            Some(_) => format!("Now {me} must decide. {me} has all the messages that it needs here: {me} attacks."),
-            None => format!("Now {me} must decide. {me} has no plan, but attacks anyway."),
-        },
-        _ if step.ran_line(label::HOLD) => match after.plan {
-            None if after.is_proposer => format!("Now {me} must decide. {me} has no plan: {me} does not attack."),
-            None => format!("Now {me} must decide. No message has come: {me} does not attack."),
-            // It has a plan, and has sent nothing.
-            Some(_) if after.got.is_empty() && after.unanswered.is_none() => {
-                format!("Now {me} must decide. No message can arrive here: {me} does not attack.")
-            }
-            Some(_) => format!("Now {me} must decide. One message for {me} is missing: {me} does not attack."),
-        },
-        _ => return None,
+        (_, Some(_), _) | (StepCause::Recovery, ..) => return None,
+        (StepCause::Start, ..) => Narration::new(
+            "The two generals must either both attack or both hold.",
+            "They can only communicate over an unreliable channel, where any message may be lost. Each general has to \
+             decide by the deadline.",
+        ),
+        (StepCause::Request(Request(time)), _, Some(_)) => Narration::new(
+            format!("{me} sends {other} a PROPOSAL to attack at {time} ms."),
+            format!(
+                "The message may be lost, so {me} won’t know that {other} has the plan unless an acknowledgment comes back."
+            ),
+        ),
+        (StepCause::Request(Request(time)), ..) => Narration::new(
+            format!("{me} wants to attack at {time} ms but sends no PROPOSAL."),
+            format!("This handshake has no messages, so {other} can’t learn about the plan."),
+        )
+        .phase(PROPOSING),
+        (StepCause::Message { message, .. }, _, Some(reply)) => Narration::new(
+            format!("{me} receives {} and replies with {reply}.", name(message.number)),
+            format!(
+                "{} But {other} can’t tell that this message arrived, so it needs an acknowledgment.",
+                knowledge(me, other, message.number)
+            ),
+        )
+        .phase(ACKNOWLEDGING),
+        (StepCause::Message { message, .. }, ..) => Narration::new(
+            format!("{me} receives {}, the last message of the handshake.", name(message.number)),
+            format!(
+                "{} But {other} will never find out that this message arrived, so the plan isn’t common knowledge.",
+                knowledge(me, other, message.number)
+            ),
+        )
+        .key("Last message"),
+        (StepCause::Timer { .. }, _, Some(copy)) => Narration::new(
+            format!("{me} hasn’t received a reply, so it retransmits {copy}."),
+            "Each copy makes delivery more likely, but no finite number of copies can guarantee it.",
+        ),
+        (StepCause::Timer { .. }, ..) => decision(step, other)?,
     })
+}
+
+fn name(number: u32) -> String {
+    if number == 1 { "the PROPOSAL".to_owned() } else { format!("ACK #{number}") }
+}
+
+/// What a general learns from the message with this number.
+fn knowledge(me: ProcessId, other: ProcessId, number: u32) -> String {
+    match number {
+        1 => format!("{me} now knows the plan."),
+        2 => format!("{me} now knows that {other} knows the plan."),
+        3 => format!("{me} now knows that {other} knows that {me} knows the plan."),
+        _ => format!("{me}’s chain of “I know that you know” is now {number} levels deep."),
+    }
+}
+
+fn decision(step: &Step<'_>, other: ProcessId) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let decision = after.decision?;
+    let reason = match (decision, after.plan, after.unanswered) {
+        (Decision::Attack, None, _) => format!("{me} has no plan, but in this variant a general always attacks."),
+        (Decision::Attack, _, Some(number)) => {
+            format!("{me} can’t tell whether {} arrived, so it has to act the same way in both cases.", name(number))
+        }
+        (Decision::Attack, ..) => format!("{me} knows the plan and isn’t waiting for any more messages."),
+        (Decision::Hold, None, _) => {
+            format!("{me} doesn’t know about any plan, and attacking alone would mean defeat.")
+        }
+        (Decision::Hold, _, Some(number)) => {
+            format!("{me} never received ACK #{}, so it can’t be sure that {other} will attack.", number + 1)
+        }
+        (Decision::Hold, ..) => format!("Without the full handshake, {me} can’t be sure that {other} will attack."),
+    };
+    let verb = decision.label();
+    let narration = Narration::new(format!("{me} reaches the deadline and decides to {verb}."), reason);
+    Some(narration.phase(DECIDING).key(format!("{me} {verb}s")).caption(format!("{verb}s")))
 }
