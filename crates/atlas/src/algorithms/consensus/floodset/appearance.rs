@@ -3,8 +3,10 @@
 use super::*;
 
 impl Appearance for FloodSet {
-    const TAKEAWAY: &'static str = "If at most f processes crash, all know the same values after f + 1 rounds.";
+    const TAKEAWAY: &'static str =
+        "With at most f crashes, every live process knows the same values after f + 1 rounds.";
     const NEXT: &'static str = "ben-or";
+    const VIEW: ViewSpec = view::VIEW;
 
     fn role(&self) -> Role {
         let (name, style) = match self.decided {
@@ -15,18 +17,24 @@ impl Appearance for FloodSet {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(view::settings_note(settings))
     }
 
     fn badge(&self) -> Option<Badge> {
         (self.round > 0).then_some(Badge { letter: 'R', number: self.round })
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let cells = self.values.iter().map(|value| HeldCell::new("", value)).collect();
-        let (label, result) = self.decided.map_or(("", String::new()), |value| ("decides", value.to_string()));
-        Some(Holdings { cells, label: label.to_owned(), result, settled: self.decided.is_some(), count: None })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -10,6 +10,7 @@ mod label;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use properties::Ghost;

@@ -12,17 +12,17 @@ pub fn all() -> &'static [Property<FloodSet>] {
             Property::always("agreement", "No two processes decide different values.", |view: &Global<'_>| {
                 view.ghost().violation()
             })
-            .with_label("all decide the same")
+            .with_label("all processes decide the same value")
             .with_evidence(|view| view.ghost().evidence()),
-            Property::always("validity", "What is decided is the value of some process.", validity)
-                .with_label("only a value that somebody had")
+            Property::always("validity", "The decided value is the input of some process.", validity)
+                .with_label("the decision is some process’s input")
                 .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::eventually(
                 "everybody decides",
-                "Whoever does not crash decides after f + 1 rounds.",
+                "Every process that doesn’t crash decides after f + 1 rounds.",
                 everybody_decides,
             )
-            .with_label("everybody decides")
+            .with_label("every live process decides")
             .within(|view, _| (u64::from(view.options().failures) + 2) * view.options().round),
         ]
     }
@@ -34,7 +34,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     let (id, value) = view.ghost().first_decision?;
     let is_input = ProcessId::all(view.count()).any(|process| initial_value(process, view.options()) == value);
     (!is_input).then(|| {
-        let sentence = format!("{id} decides {value}, which nobody had");
+        let sentence = format!("{id} decides {value}, which wasn’t any process’s input");
         Violation { process: Some(id), variable: "decided", sentence }
     })
 }

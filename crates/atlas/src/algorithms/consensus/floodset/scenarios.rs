@@ -11,47 +11,49 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "nobody-crashes",
             title: "Two rounds without a crash",
-            headline: "Everybody has told everybody its value: what is the second round for?",
-            look: "Here for nothing: all have the same values already. But nobody can know that. Had somebody crashed in the first \
-                   round, some would have heard from it and others not, and the second round makes up for that.",
+            headline: "After the first round, every process knows every value. What is the second round for?",
+            look: "In this run, it changes nothing, but the processes can’t know that. If one had crashed partway \
+                   through its broadcast, only some would have its value, and the second round would spread it.",
             ..Plan::new(&CARD).shows(8..37, DECIDES)
         },
         BuiltinScenario {
             id: "half-heard",
-            title: "A crash in the middle of a round",
-            headline: "A tells only B its value, and crashes: who will decide it?",
-            look: "All. B passes A's value on in the second round, in which nobody crashes. One round without a crash is enough, and \
-                   with one crash at most, one of two rounds is like that.",
+            title: "A crash in the middle of a broadcast",
+            headline: "A sends its value only to B and then crashes. Which processes will decide that value?",
+            look: "Every live process will, because B passes it on in round 2. With at most one crash, one of the two \
+                   rounds must be free of crashes, and that’s enough.",
             ..half_heard(Plan::new(&CARD)).shows(5..31, DECIDES)
         },
         BuiltinScenario {
             id: "hidden-value",
-            title: "A value that hides for two rounds",
-            headline: "A tells only B, and crashes; then B tells only C, and crashes: when does D hear of A's value?",
-            look: "In the third round, from C. A value can stay hidden for as many rounds as there are crashes. So for two crashes it \
-                   takes three rounds, and no algorithm can do with fewer.",
+            title: "Why it takes f + 1 rounds",
+            headline: "A reaches only B before it crashes, and then B reaches only C. When does D learn A’s value?",
+            look: "D learns it from C in round 3. Each crash can hide a value for one more round, so tolerating two \
+                   crashes takes three rounds. No deterministic algorithm can guarantee fewer.",
             ..hidden_value(Plan::new(&CARD)).shows(6..38, DECIDES)
         },
         BuiltinScenario {
             id: "too-many-crashes",
-            title: "One crash more than allowed",
-            headline: "The algorithm is set to bear one crash, and there are two: will C and D agree?",
-            look: "No. After two rounds C knows A's value and D does not. f is a promise about the world, and nobody can check it from \
-                   inside.",
+            title: "More than f crashes",
+            headline: "The algorithm is configured to tolerate one crash, but two processes crash. Will C and D agree?",
+            look: "No. After two rounds, C knows A’s value but D doesn’t. The bound f is an assumption, and the \
+                   guarantee holds only if it is true.",
             ..hidden_value(Plan::new(&CARD)).set("failures", 1).shows(6..30, ExpectedOutcome::Unpromised("agreement"))
         },
         BuiltinScenario {
             id: "one-round-less",
-            title: "Two rounds for two crashes",
-            headline: "Two processes crash, and the others decide after two rounds: what do C and D decide?",
-            look: "C decides 1, which it has just heard of, and D decides 2. With the rule on, there is a third round, in which C tells D.",
+            title: "Only f rounds",
+            headline: "Two processes crash, and the others decide after only two rounds. What will C and D decide?",
+            look: "C decides 1, which it has just learned, and D decides 2. In the correct algorithm, C passes the \
+                   value to D in a third round.",
             ..hidden_value(Plan::new(&CARD).variant("one-round-less")).shows(6..30, DISAGREE)
         },
         BuiltinScenario {
             id: "stop-when-unchanged",
-            title: "Nothing new, so it is done?",
-            headline: "C and D have heard nothing new in the first round: may they decide?",
-            look: "They decide 2. But B has heard of 1, and decides that. With the rule on, C and D stay, and hear of it in the next round.",
+            title: "Stopping early when nothing is new",
+            headline: "C and D learn nothing new in the first round. Is it safe for them to decide?",
+            look: "No. They decide 2, but B has received 1 and decides that instead. In the correct algorithm, C and \
+                   D stay for another round and learn about 1.",
             ..half_heard(Plan::new(&CARD).set("inputs", 1).variant("stop-when-unchanged")).shows(5..23, DISAGREE)
         },
     ]

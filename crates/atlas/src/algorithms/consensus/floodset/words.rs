@@ -1,35 +1,61 @@
-//! Steps of FloodSet in words, for somebody who watches a run.
+//! The narration of FloodSet.
 
+use super::view::{DECIDING, set_text};
 use super::*;
+use crate::algorithms::words::{join_with_and, receiver_names};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, FloodSet>) -> Option<String> {
+pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let join_values = |values: Vec<String>| values.join(", ");
-    let values = join_values(after.values.iter().map(u32::to_string).collect());
-    Some(match step.cause {
-        StepCause::Start => "Each server knows only its own value.".to_owned(),
-        StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
-            format!("{from}’s message comes after its round: {me} ignores it.")
+    let (round, known) = (after.round, set_text(&after.values));
+    let narration = match step.cause {
+        StepCause::Start => {
+            return Some(Narration::new(
+                "Each process starts out knowing only its own input value.",
+                "FloodSet solves consensus in a synchronous system, where every message arrives within its round. It \
+                 needs f + 1 rounds to tolerate f crashes.",
+            ));
+        }
+        StepCause::Recovery => return Some(Narration::new(format!("{me} recovers but no longer takes part."), "FloodSet assumes that crashes are permanent.")),
+        StepCause::Message { from, message } if step.ignore_reason().is_some() => {
+            return Some(Narration::routine(format!("{me} ignores {from}’s VALUES because it isn’t in round {}.", message.round)));
         }
         StepCause::Message { from, message } => {
-            let known = &step.before?.values;
-            let new_values: Vec<String> =
-                message.values.iter().filter(|value| !known.contains(*value)).map(u32::to_string).collect();
-            match new_values.len() {
-                0 => format!("{from} tells only what {me} knows already."),
-                1 => format!("{me} hears a new value from {from}: {}.", join_values(new_values)),
-                _ => format!("{me} hears new values from {from}: {}.", join_values(new_values)),
+            let before = &step.before?.values;
+            let new: Vec<String> = message.values.iter().filter(|value| !before.contains(*value)).map(u32::to_string).collect();
+            if new.is_empty() {
+                Narration::routine(format!("{me} receives {from}’s VALUES, which contains nothing new."))
+            } else {
+                let new = if new.len() > 4 { format!("{} values", new.len()) } else { join_with_and(&new) };
+                let narration = Narration::new(
+                    format!("{me} receives {from}’s VALUES and adds {new} to its set."),
+                    match round {
+                        1 => format!("Each process keeps every value that it sees, so {me}’s set is now {known}."),
+                        _ => format!("{me} missed this in the earlier rounds, but {from} has passed it on. Its set is now {known}."),
+                    },
+                );
+                if round > 1 { narration.key(format!("{me} learns more")).caption(format!("learns {new}")) } else { narration }
             }
         }
-        StepCause::Timer { .. } if step.ran_line(label::DECIDE) => {
+        _ if step.ran_line(label::DECIDE) => {
             let value = after.decided?;
-            format!("{me} needs no further round: {me} knows {values} and decides the least value, {value}.")
+            Narration::new(
+                format!("{me} decides {value}, the smallest value in its set."),
+                "Every process applies the same rule, so agreement depends on their having the same set. Validity \
+                 holds because each value was some process’s input.",
+            )
+            .phase(DECIDING)
+            .key(format!("{value} decided"))
+            .caption(format!("decides {value}"))
         }
-        StepCause::Timer { .. } if step.ran_line(label::TELL) => match after.round {
-            1 => format!("{me} knows only its own value, {values}: {me} tells it to all others."),
-            round => format!("Round {round}: {me} tells all others what {me} knows by now: {values}."),
-        },
+        _ if step.ran_line(label::TELL) => Narration::new(
+            format!("{me} starts round {round} and sends VALUES {known} to {}.", receiver_names(step)),
+            match round {
+                1 => "In each round, every process broadcasts all the values that it knows. At first, that’s only its own input.",
+                _ => "Another process may have crashed partway through its last broadcast, so each process passes on everything it knows.",
+            },
+        )
+        .key(format!("Round {round}")),
         _ => return None,
-    })
+    };
+    Some(narration.scope(format!("Round {round}")))
 }

@@ -1,0 +1,36 @@
+//! The state table, message labels, and phases of FloodSet.
+
+use super::*;
+
+pub const FLOODING: &str = "Exchange values";
+pub const DECIDING: &str = "Decide";
+
+pub const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("W").note("known values"),
+        StateColumn::new("decided"),
+        StateColumn::new("round"),
+        StateColumn::new("Round ends").short("Timer").timer(&[]),
+    ])
+    .messages(&[MessageLabel::new("VALUES", "{values} · round {round}").phase(FLOODING)])
+    .phases(&[&[FLOODING, DECIDING]])
+    .parameters(&[("failures", "f")])
+    .meanings(&[("W", "every value that it has seen"), ("values", "every value that the sender has seen")]);
+
+pub fn settings_note(settings: &PlanSettings<'_>) -> String {
+    let rounds = if settings.variant("one-round-less") { "only f" } else { "f + 1" };
+    format!("Up to f processes may crash, and the algorithm runs {rounds} rounds.")
+}
+
+pub fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    vec![("round", message.round.into()), ("values", Value::text(set_text(&message.values)))]
+}
+
+/// A set of values, as in “{1, 2}”.
+pub fn set_text(values: &Set<u32>) -> String {
+    format!("{{{}}}", values.iter().map(u32::to_string).collect::<Vec<_>>().join(", "))
+}
+
+pub fn state_row(process: &FloodSet) -> StateRow {
+    StateRow::new("process").cell("W", StateCell::value(set_text(&process.values)))
+}
