@@ -4,8 +4,9 @@ use super::*;
 
 impl Appearance for BenOr {
     const TAKEAWAY: &'static str =
-        "Coins bring a decision where, with a crash and no time limits, no fixed rule always does.";
+        "Coin flips get around FLP, so asynchronous consensus terminates with probability 1.";
     const NEXT: &'static str = "paxos";
+    const VIEW: ViewSpec = view::VIEW;
     const CHARTED: &'static [&'static str] = &["round"];
 
     fn role(&self) -> Role {
@@ -18,8 +19,20 @@ impl Appearance for BenOr {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self, env)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(view::settings_note(settings))
     }
 
     fn badge(&self) -> Option<Badge> {

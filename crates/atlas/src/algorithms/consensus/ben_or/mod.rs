@@ -15,6 +15,7 @@ mod messages;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use messages::{Indication, Message};
@@ -128,9 +129,11 @@ impl Algorithm for BenOr {
         match id {
             "no-adopt" if settings.number("coin") == 0 => Some("without a coin, a process keeps its value"),
             "no-adopt" | "decide-at-one" if max_failures(settings) == 0 => {
-                Some("where no crash is borne, one proposal is enough")
+                Some("when no crash is tolerated, one proposal is enough")
             }
-            "half-of-heard" if max_failures(settings) == 0 => Some("where no crash is borne, everybody is heard"),
+            "half-of-heard" if max_failures(settings) == 0 => {
+                Some("when no crash is tolerated, every process receives every report")
+            }
             "decide-at-one" if stays_tied => Some("without a coin, no value is ever that of more than half"),
             _ => None,
         }

@@ -34,22 +34,26 @@ pub fn all() -> &'static [Property<BenOr>] {
             Property::always("agreement", "No two processes decide different values.", |view: &Global<'_>| {
                 view.ghost().decisions.violation()
             })
-            .with_label("all decide the same")
+            .with_label("all processes decide the same value")
             .with_evidence(|view| view.ghost().decisions.evidence()),
-            Property::always("validity", "If all begin with the same value, that one is decided.", validity)
-                .with_label("what all have, all decide"),
+            Property::always(
+                "validity",
+                "If every process starts with the same value, that value is decided.",
+                validity,
+            )
+            .with_label("a unanimous input is the decision"),
             Property::always(
                 "one proposal a round",
                 "In one round all proposals are for the same value.",
                 one_proposal,
             )
-            .with_label("one proposed value in each round"),
+            .with_label("at most one value is proposed per round"),
             Property::eventually(
                 "everybody decides",
-                "Whoever does not crash decides, with probability 1.",
+                "Every process that doesn’t crash decides, with probability 1.",
                 everybody_decides,
             )
-            .with_label("everybody decides"),
+            .with_label("every live process decides"),
         ]
     }
 }
@@ -61,14 +65,14 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     let ones = view.options().ones;
     let is_nobodys_input = if value == 1 { ones == 0 } else { ones >= view.count() };
     is_nobodys_input.then(|| {
-        let sentence = format!("{id} decides {value}, and all began with the other value");
+        let sentence = format!("{id} decides {value}, but every process started with the other value");
         Violation { process: Some(id), variable: "decided", sentence }
     })
 }
 
 fn one_proposal(view: &Global<'_>) -> Option<Violation> {
     let (id, round) = view.ghost().proposal_conflict?;
-    let sentence = format!("{id} proposes another value in round {round} than somebody else");
+    let sentence = format!("{id} proposes a second, different value in round {round}");
     Some(Violation { process: Some(id), variable: "x", sentence })
 }
 
@@ -77,12 +81,12 @@ fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(undecided) else { return LivenessProgress::Reached };
     let (live_count, quorum_size) = (view.live().count(), usize::from(view.count()) - view.options().failures);
     if live_count < quorum_size {
-        return LivenessProgress::Blocked(format!("{live_count} processes are up, and each waits for {quorum_size}"));
+        return LivenessProgress::Blocked(format!(
+            "each phase needs {quorum_size} live processes, but there are only {live_count}"
+        ));
     }
     if view.options().no_coin {
-        return LivenessProgress::Blocked(format!(
-            "{id} has not decided, and without a coin messages can arrive so that it never does"
-        ));
+        return LivenessProgress::Blocked(format!("{id} hasn’t decided, and without coin flips it may never decide"));
     }
     LivenessProgress::NotYet(format!("{id} has not decided"))
 }

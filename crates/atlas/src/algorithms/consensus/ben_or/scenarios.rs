@@ -10,74 +10,79 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "all-alike",
-            title: "Everybody begins with 1",
-            headline: "All four have the value 1: do they need a coin?",
-            look: "No. Everybody sees 1 in more than half of the reports, everybody proposes it, and after two message delays all \
-                   have decided.",
+            title: "Every process starts with 1",
+            headline: "All four processes start with 1. Do they need to flip any coins?",
+            look: "No. Every process sees a majority for 1 and proposes it, so they all decide after two message \
+                   delays.",
             ..Plan::new(&CARD).set("ones", 4).shows(4..49, DECIDES)
         },
         BuiltinScenario {
             id: "two-and-two",
-            title: "Two against two",
-            headline: "Two processes have 1 and two have 0: who will give way?",
-            look: "Whoever the coins say. Nobody sees a majority, so nobody proposes, and all toss. Once three or four coins fall \
-                   alike, there is a value that can be proposed.",
+            title: "Coin flips break a tie",
+            headline: "Two processes start with 1 and two start with 0. Which value wins?",
+            look: "The coins decide. No process sees a majority, so they all flip. Once three or four coins match, \
+                   that value can be proposed.",
             ..Plan::new(&CARD).shows(4..70, DECIDES)
         },
         BuiltinScenario {
             id: "one-crashes",
-            title: "One does not answer",
-            headline: "D is down, and nobody can know whether it is only slow: for how many answers can A wait?",
-            look: "For three, its own included. More could be too many, and fewer would not be safe. So the three who are left decide \
-                   without D.",
+            title: "One process crashes",
+            headline: "D has crashed, but the others can’t tell whether it is only slow. How many reports can A wait \
+                       for?",
+            look: "It can wait for three, counting its own. Waiting for all four could take forever, so the remaining \
+                   processes decide without D.",
             ..Plan::new(&CARD).set("ones", 3).at(ms(1)).crash(D).shows(5..36, DECIDES)
         },
         BuiltinScenario {
             id: "one-is-late",
-            title: "One has heard less than the others",
-            headline: "C has decided 1, and B has heard of only one proposal for it: what does B do?",
-            look: "It takes over the 1. If one process can decide, so many have proposed 1 that everybody hears of at least one of them. So \
-                   in the next round all have 1, and the last one decides too.",
+            title: "Adopting a proposed value",
+            headline: "C has decided 1, but B has seen only one proposal for it. What does B do?",
+            look: "B adopts 1. If any process decides, so many proposed that value that every process sees at least \
+                   one of them. They all start the next round with 1, so B decides too.",
             ..reordering(Plan::new(&CARD).set("ones", 3), 21).shows(18..38, DECIDES)
         },
         BuiltinScenario {
             id: "no-coin",
-            title: "Nobody may toss a coin",
-            headline: "A has 1, B and C have 0, and everybody keeps its value if there is no majority: when do they decide?",
-            look: "Never. A's messages always overtake those between B and C, so that each hears of one 0 and one 1. Nobody has crashed \
-                   and every message arrives. Whatever algorithm one takes that can bear a crash, some order of messages does this to it, unless it uses \
-                   chance.",
+            title: "No termination without coin flips",
+            headline: "A starts with 1, and B and C start with 0. If processes keep their estimates instead of \
+                       flipping coins, when will they decide?",
+            look: "They never will. A’s messages are always the fastest, so each process sees one 0 and one 1, even \
+                   though nothing fails. The FLP result says that every deterministic algorithm that tolerates a \
+                   crash has such a run.",
             ..slow_pair(Plan::new(&CARD).set("coin", 0)).shows(3..60, ExpectedOutcome::Blocks("everybody decides"))
         },
         BuiltinScenario {
             id: "coin-helps",
-            title: "The same delays, with a coin",
-            headline: "A's messages overtake all others, as if somebody wanted to prevent a decision: does a coin help?",
-            look: "Yes. Whoever arranges the messages cannot know how the coins will fall, and sooner or later all three fall alike.",
+            title: "The same delays, with coin flips",
+            headline: "A’s messages are always the fastest, which prevents a majority. Do coin flips help?",
+            look: "Yes. The message delays can’t control the coins, so sooner or later enough of them match.",
             ..slow_pair(Plan::new(&CARD)).shows(3..36, DECIDES)
         },
         BuiltinScenario {
             id: "no-adopt",
-            title: "One proposal is not followed",
-            headline: "B has decided 0, and the others have heard of only one proposal for it: what may they do?",
-            look: "They toss coins, all three get 1, and decide that. With the rule on, they take over the 0, and then everybody has it.",
+            title: "Flipping a coin instead of adopting",
+            headline: "B has decided 0, and the others have each seen only one proposal for it. What if they flip \
+                       coins anyway?",
+            look: "All three get 1 and go on to decide it. In the correct algorithm, they adopt 0, so it is the only \
+                   value left in the next round.",
             ..reordering(Plan::new(&CARD).variant("no-adopt"), 1497).shows(46..65, DISAGREE)
         },
         BuiltinScenario {
             id: "half-of-heard",
-            title: "Most of those that were heard",
-            headline: "Two have 0 and two have 1, and each waits for three reports: can two values have most of them?",
-            look: "Yes: one process hears 0, 0 and 1, and another 0, 1 and 1. So both values are proposed in one round. With the rule on, it \
-                   takes three of four, and only one value can have those.",
+            title: "A majority of the reports received",
+            headline: "In this scenario, a value needs only a majority of the three reports that a process receives. \
+                       Can two values be proposed?",
+            look: "Yes. One process sees 0, 0, and 1, while another sees 0, 1, and 1. The correct algorithm requires \
+                   a majority of all four processes, which only one value can have.",
             ..reordering(Plan::new(&CARD).variant("half-of-heard"), 1)
                 .shows(4..20, ExpectedOutcome::Violates("one proposal a round"))
         },
         BuiltinScenario {
             id: "decide-at-one",
-            title: "One proposal decides",
-            headline: "C has heard of a single proposal, its own for 1, and decides: what do the others know?",
-            look: "Nothing of it. They have tossed coins, have 0, and decide that. With the rule on, more must propose a value than can \
-                   crash, so that nobody misses all of their proposals.",
+            title: "Deciding on a single proposal",
+            headline: "C decides 1 after seeing only its own proposal for it. What do the others do?",
+            look: "They miss that proposal, flip coins, and decide 0. The correct algorithm requires more than f \
+                   proposals, so no process can miss all of them.",
             ..reordering(Plan::new(&CARD).variant("decide-at-one"), 1363).shows(45..62, DISAGREE)
         },
     ]

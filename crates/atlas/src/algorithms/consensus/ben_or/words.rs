@@ -1,75 +1,131 @@
-//! Steps of Ben-Or’s consensus in words, for somebody who watches a run.
+//! The narration of Ben-Or's consensus.
 
+use super::view::{ENDING, PROPOSING, proposal_text};
 use super::*;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
-    let (me, after, process_count) = (step.me, step.after, step.process_count);
-    let StepCause::Message { from, message } = &step.cause else {
-        return matches!(step.cause, StepCause::Start).then(|| "Each server tells the others its value.".to_owned());
+type Step<'a> = StepView<'a, BenOr>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let StepCause::Message { from, message } = step.cause else {
+        return matches!(step.cause, StepCause::Start).then(|| {
+            Narration::new(
+                "Each process starts round 1 by broadcasting a REPORT of its estimate.",
+                "The system is asynchronous, so the FLP result rules out a deterministic solution. This algorithm is \
+                 randomized, and it terminates with probability 1.",
+            )
+            .scope("Round 1")
+        });
     };
-    let (before, value) = (step.before?, after.value);
-    let (Message::Report { round, .. } | Message::Proposal { round, .. }) = message;
-    let proposals = known_proposals(step, before, *from, message);
-    let vote_count = proposals.values().flatten().count();
-    let proposal_count = proposals.len();
-    Some(match step.ignore_reason() {
+    let before = step.before?;
+    let (round, name, value) = match *message {
+        Message::Report { round, value } => (round, "REPORT", value.to_string()),
+        Message::Proposal { round, value } => (round, "PROPOSAL", proposal_text(value)),
+    };
+    let narration = match step.ignore_reason() {
         Some(reason::ENOUGH_OTHER_ANSWERS) => {
-            format!("{from}’s message comes late: {me} has heard enough others already.")
+            Narration::routine(format!("{me} ignores {from}’s {name} because it has already moved on."))
         }
-        Some(_) => format!("{from}’s message comes late: {me} has decided and stopped."),
-        // The process has advanced several rounds in this step.
-        None if after.round > before.round + 1 => return None,
-        None if step.ran_line(label::HALT) => {
-            format!("{me} decided a round ago and has helped the others since: {me} stops.")
+        Some(_) => Narration::routine(format!("{me} has halted, so it ignores {from}’s {name}.")),
+        None if step.ran_line(label::HALT) && after.round == before.round => Narration::new(
+            format!("{me} finishes one extra round and halts."),
+            format!("{me} decided in the previous round, and it stayed only to help the other processes decide."),
+        )
+        .phase(ENDING)
+        .caption("halts"),
+        None if after.round > before.round => round_ended(step, before, from, message)?,
+        None if step.ran_line(label::PROPOSE) => proposed(step)?,
+        None if after.holds(message) => Narration::routine(format!("{me} saves {from}’s {name} for later.")),
+        None => Narration::new(
+            format!("{me} receives {name} {value} from {from} and keeps waiting."),
+            "In each phase, a process waits for n − f messages, counting its own. It can’t wait for more, because f \
+             processes may have crashed.",
+        ),
+    };
+    Some(narration.scope(format!("Round {round}")))
+}
+
+fn proposed(step: &Step<'_>) -> Option<Narration> {
+    let (me, after, total) = (step.me, step.after, usize::from(step.process_count));
+    let reports = after.reports.get(&after.round)?;
+    let narration = match *after.proposals.get(&after.round)?.get(&me)? {
+        Some(value) => {
+            let count = reports.values().filter(|other| **other == value).count();
+            Narration::new(
+                format!("{me} has {count} REPORTs for {value}, so it broadcasts PROPOSAL {value}."),
+                if 2 * count > total {
+                    format!(
+                        "That’s a majority of all {total} processes. Only one value can have a majority, so no other value can be proposed in this round."
+                    )
+                } else {
+                    format!(
+                        "That’s a majority of the reports that {me} received, but not of all {total} processes, so a different value can be proposed too."
+                    )
+                },
+            )
         }
-        None if step.ran_line(label::DECIDE) && vote_count == 1 => {
-            format!("{me} has heard one proposal for {value}, and decides {value} at once.")
-        }
-        None if step.ran_line(label::DECIDE) => {
-            format!("{vote_count} of {proposal_count} propose {value}, which is enough: {me} decides {value}.")
-        }
-        None if step.ran_line(label::ADOPT) => {
-            format!("{vote_count} of {proposal_count} propose {value}, too few to decide: {me} takes over {value}.")
-        }
-        None if step.ran_line(label::TOSS) && vote_count > 0 => {
-            format!("{me} has heard a proposal, but tosses a coin anyway and gets {value}.")
-        }
-        None if step.ran_line(label::TOSS) => {
-            format!("{me} has heard no proposal of a value: {me} tosses a coin and gets {value}.")
-        }
-        None if step.ran_line(label::KEEP) => {
-            format!("{me} has heard no proposal of a value, and there are no coins here: {me} keeps {value}.")
-        }
-        None if step.ran_line(label::PROPOSE) => {
-            let reports = after.reports.get(&after.round)?;
-            match after.proposals.get(&after.round)?.get(&me)? {
-                Some(value)
-                    if 2 * reports.values().filter(|other| *other == value).count() > usize::from(process_count) =>
-                {
-                    format!("More than half of all have {value}: {me} proposes {value}.")
-                }
-                Some(value) => format!("Most of those that {me} has heard have {value}: {me} proposes {value}."),
-                None => format!("{me} has heard no value from more than half of all: {me} proposes none."),
+        None => Narration::new(
+            format!("{me} sees no majority in its {} REPORTs, so it broadcasts a “?” PROPOSAL.", reports.len()),
+            format!(
+                "To propose a value, {me} would need that value from a majority of the {total} processes. The “?” stands for no value."
+            ),
+        ),
+    };
+    Some(narration.phase(PROPOSING))
+}
+
+/// A step in which the process finishes a round and reports its estimate for the next one.
+fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after, value) = (step.me, step.after, step.after.value);
+    let count = known_proposals(step, before, from, message).values().flatten().count();
+    let seen = if count == 1 { "one PROPOSAL".to_owned() } else { format!("{count} PROPOSALs") };
+    let narration = if step.ran_line(label::DECIDE) {
+        let value = after.decided?;
+        let headline = match after.decision_round == before.round {
+            true => format!("{me} has {seen} for {value}, so it decides {value}."),
+            false => format!("{me} catches up using saved messages and decides {value}."),
+        };
+        let reason = match count {
+            1 => {
+                "One proposal is enough only if no process can crash. Otherwise, the other processes might never see it."
             }
-        }
-        None if *round > after.round => format!("{from} is in the next round already: {me} keeps this for later."),
-        None => match message {
-            Message::Report { value, .. } => {
-                let received_count = after.reports.get(round).map_or(0, Map::len);
-                format!(
-                    "{from} has {value}: {me} has heard the values of {received_count} of {process_count}, and waits for more."
-                )
+            _ => {
+                "With more than f proposals for a value, every other process will receive at least one of them before it ends this round."
             }
-            Message::Proposal { value, .. } => {
-                let received_count = after.proposals.get(round).map_or(0, Map::len);
-                let value = value.map_or("none".to_owned(), |value| value.to_string());
-                format!(
-                    "{from} proposes {value}: {me} has heard the proposals of {received_count} of {process_count}, and waits for more."
-                )
-            }
-        },
-    })
+        };
+        Narration::new(headline, reason).key(format!("{value} decided")).caption(format!("decides {value}"))
+    } else if after.round > before.round + 1 {
+        Narration::new(
+            format!("{me} catches up to round {} using saved messages.", after.round),
+            format!("The messages for those rounds had already arrived. {me}’s estimate is now {value}."),
+        )
+    } else if step.ran_line(label::ADOPT) {
+        Narration::new(
+            format!("{me} has only {seen} for {value}, so it adopts {value} without deciding."),
+            format!("Deciding takes more than f proposals. But another process may have decided {value}, so {me} must carry it into the next round."),
+        )
+        .key(format!("{value} adopted"))
+        .caption(format!("adopts {value}"))
+    } else if step.ran_line(label::KEEP) {
+        Narration::new(
+            format!("{me} has no proposed value to adopt, so it keeps its estimate, {value}."),
+            "Coin flips are disabled, so the next round can start in exactly the same state as this one.",
+        )
+        .caption(format!("keeps {value}"))
+    } else {
+        let (headline, reason) = match count {
+            0 => (
+                format!("{me} has only “?” PROPOSALs, so it flips a coin and gets {value}."),
+                "The coin flip becomes its estimate for the next round. Sooner or later, enough coins will match to form a majority.",
+            ),
+            _ => (
+                format!("{me} ignores a proposed value, flips a coin, and gets {value}."),
+                "This is unsafe, because another process may already have decided the value that was proposed.",
+            ),
+        };
+        Narration::new(headline, reason).caption(format!("coin: {value}"))
+    };
+    Some(narration.phase(ENDING))
 }
 
 /// Proposals that the process knows for the round it was in before the step, including the incoming one and its own.

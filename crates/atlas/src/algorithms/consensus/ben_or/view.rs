@@ -1,0 +1,56 @@
+//! The state table, message labels, and phases of Ben-Or's consensus.
+
+use super::*;
+
+pub const REPORTING: &str = "Report";
+pub const PROPOSING: &str = "Propose";
+pub const ENDING: &str = "Decide, adopt, or flip";
+
+pub const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("x").shown_as("estimate"),
+        StateColumn::new("decided"),
+        StateColumn::new("reports").note("in this round"),
+        StateColumn::new("proposals").note("? means no value"),
+        StateColumn::new("k").shown_as("round"),
+    ])
+    .messages(&[
+        MessageLabel::new("REPORT", "{x} · round {k}").phase(REPORTING),
+        MessageLabel::new("PROPOSAL", "{v} · round {k}").phase(PROPOSING),
+    ])
+    .phases(&[&[REPORTING, PROPOSING, ENDING]])
+    .meanings(&[
+        ("k", "the round"),
+        ("x", "the current estimate, 0 or 1"),
+        ("v", "the majority’s value, or ? if it saw none"),
+        ("proposed", "whether it has proposed in this round"),
+        ("reports", "reports received, by round and sender"),
+        ("proposals", "proposals received, by round and sender"),
+    ]);
+
+pub fn settings_note(settings: &PlanSettings<'_>) -> String {
+    format!("Up to f = {} of the n = {} processes may crash.", max_failures(settings), settings.processes())
+}
+
+pub fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+    match *message {
+        Message::Proposal { round, value } => vec![("k", round.into()), ("v", Value::text(proposal_text(value)))],
+        Message::Report { .. } => crate::sim::Message::fields(message),
+    }
+}
+
+/// A proposed value, or the paper's “?” for a proposal without one.
+pub fn proposal_text(value: Option<u32>) -> String {
+    value.map_or("?".to_owned(), |value| value.to_string())
+}
+
+pub fn state_row(process: &BenOr, env: &LocalEnv) -> StateRow {
+    let slots = |text: &dyn Fn(ProcessId) -> Option<String>| {
+        StateCell::slots(ProcessId::all(env.process_count).map(|sender| text(sender).unwrap_or_default()))
+    };
+    let (reports, proposals) = (process.reports.get(&process.round), process.proposals.get(&process.round));
+    StateRow::new("process")
+        .note(if process.halted { "halted" } else { "" })
+        .cell("reports", slots(&|sender| Some(reports?.get(&sender)?.to_string())))
+        .cell("proposals", slots(&|sender| Some(proposal_text(*proposals?.get(&sender)?))))
+}
