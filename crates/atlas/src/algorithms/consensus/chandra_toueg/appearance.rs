@@ -3,9 +3,9 @@
 use super::*;
 
 impl Appearance for ChandraToueg {
-    const TAKEAWAY: &'static str =
-        "Wrong suspicions cost time, but never agreement, if a majority stands behind a value.";
+    const TAKEAWAY: &'static str = "False suspicions can delay a decision, but overlapping majorities keep it safe.";
     const NEXT: &'static str = "paxos";
+    const VIEW: ViewSpec = view::VIEW;
 
     fn role(&self) -> Role {
         let style = match self.phase {
@@ -17,26 +17,20 @@ impl Appearance for ChandraToueg {
         Role { name: self.phase.label(), style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
+    }
+
+    fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
+        view::shown_fields(message)
     }
 
     fn badge(&self) -> Option<Badge> {
         self.decided.is_none().then_some(Badge { letter: 'r', number: self.round })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let quorum_and_total = (env.process_count / 2 + 1, env.process_count);
-        let agreed: Vec<ProcessId> = self.replies.iter().filter(|(_, taken)| **taken).map(|(&who, _)| who).collect();
-        let count = match self.phase {
-            Phase::Collecting => Some(HeldCount::new("ask", self.estimates.keys(), quorum_and_total)),
-            Phase::Agreed if !agreed.is_empty() => Some(HeldCount::new("agree", &agreed, quorum_and_total)),
-            _ => None,
-        };
-        Some(match self.decided {
-            Some(v) => Holdings { settled: true, ..Holdings::result("decides", v) },
-            None => Holdings::result("holds", self.x).with_count(count),
-        })
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

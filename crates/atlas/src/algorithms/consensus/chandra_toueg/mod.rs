@@ -14,6 +14,7 @@ mod label;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use properties::Ghost;
@@ -166,7 +167,11 @@ impl Algorithm for ChandraToueg {
 
 /// Coordinator of a round, in rotation: A in round 1.
 fn coordinator(round: u32, ctx: &Ctx<'_>) -> ProcessId {
-    ProcessId(((round - 1) % u32::from(ctx.count())) as u16)
+    coordinator_of(round, ctx.count())
+}
+
+fn coordinator_of(round: u32, process_count: u16) -> ProcessId {
+    ProcessId(((round - 1) % u32::from(process_count)) as u16)
 }
 
 fn quorum_size(ctx: &Ctx<'_>) -> usize {

@@ -28,18 +28,18 @@ pub fn all() -> &'static [Property<ChandraToueg>] {
                 "No two processes decide different values, even if one of them crashes afterwards.",
                 agreement,
             )
-            .with_label("all decide the same")
+            .with_label("all processes decide the same value")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop)
             .with_evidence(|view| Evidence::between(view.ghost().disagreement().map(|((a, _), (b, _))| (a, b)))),
-            Property::always("validity", "What is decided was somebody's own value.", validity)
-                .with_label("nothing is made up")
+            Property::always("validity", "The decided value is the input of some process.", validity)
+                .with_label("the decision is some process’s input")
                 .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::eventually(
                 "everybody decides",
                 "Every process that stays up decides, as long as a majority is up.",
                 everybody_decides,
             )
-            .with_label("everybody decides"),
+            .with_label("every live process decides"),
         ]
     }
 }
@@ -48,14 +48,14 @@ type Global<'a> = GlobalState<'a, ChandraToueg>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let ((first, v), (other, other_v)) = view.ghost().disagreement()?;
-    let sentence = format!("{first} decides {v}, {other} decides {other_v}");
+    let sentence = format!("{first} decides {v}, but {other} decides {other_v}");
     Some(Violation { process: Some(other), variable: "decided", sentence })
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
     let is_invented = |(_, v): &(&ProcessId, &Proposal)| !(1..=u32::from(view.count())).contains(*v);
     let (&process, v) = view.ghost().0.iter().find(is_invented)?;
-    let sentence = format!("{process} decides {v}, which nobody has proposed");
+    let sentence = format!("{process} decides {v}, which wasn’t any process’s input");
     Some(Violation { process: Some(process), variable: "decided", sentence })
 }
 
@@ -64,7 +64,7 @@ fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     if view.live().count() < usize::from(view.majority()) {
-        return LivenessProgress::Blocked(format!("{id} has not decided, and no majority is up"));
+        return LivenessProgress::Blocked(format!("{id} has not decided, and fewer than a majority are up"));
     }
-    LivenessProgress::NotYet(format!("{id} is in round {}", process.round))
+    LivenessProgress::NotYet(format!("{id} is still undecided in round {}", process.round))
 }

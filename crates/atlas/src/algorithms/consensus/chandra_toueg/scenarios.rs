@@ -11,58 +11,61 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "one-round",
-            title: "Agreement in one round",
-            headline: "Five processes hold five values, and A is the coordinator: how many must agree with it?",
-            look: "Three of five, A included. A proposes 1 as soon as it knows what three hold, and decides when three have taken it. \
-                   The others learn it one delay later.",
+            title: "Consensus in one round",
+            headline: "Five processes start with five different values, and A is the coordinator. How many must adopt \
+                       its proposal?",
+            look: "Three of the five must, counting A. It proposes 1 as soon as it has three estimates, and decides \
+                   once it has three acks. The others learn the decision one message delay later.",
             ..plan(5).shows(4..33, DECIDED)
         },
         BuiltinScenario {
             id: "decided-unheard",
-            title: "Decided, and nobody has heard of it",
-            headline: "A has decided 1 and is gone, and nobody has heard of it. B is the next coordinator: what will it propose?",
-            look: "1, although B began with 2. C has taken 1 in round 1 and says so. Whatever a majority has taken, any other majority \
-                   has somebody who knows it.",
+            title: "The coordinator decides and crashes",
+            headline: "A decides 1 and crashes before its DECIDE arrives. What will the next coordinator, B, propose?",
+            look: "B proposes 1, even though it started with 2. C adopted 1 in round 1 and reports that in its \
+                   estimate. Any two majorities overlap, so a decided value is never missed.",
             ..decides_alone(plan(3)).shows(8..23, DECIDED)
         },
         BuiltinScenario {
             id: "slow-coordinator",
-            title: "A coordinator that is only slow",
-            headline: "A is up, but its proposal is late, and B and C believe that it has crashed: does that do harm?",
-            look: "It costs a round. B proposes its own value, because only A has adopted a proposal, and B hasn't heard from A. \
-                   All decide B's value, and A's proposal comes too late to count.",
+            title: "A false suspicion",
+            headline: "A is alive, but its proposal is so late that B and C suspect it. Does that do any harm?",
+            look: "It only costs a round. B’s majority doesn’t include A, which is the only process that adopted 1, \
+                   so B proposes 2. Every process decides 2.",
             ..late_proposal(plan(3)).shows(4..40, DECIDED)
         },
         BuiltinScenario {
             id: "impatient",
-            title: "Everybody is too impatient",
-            headline: "All wait only 8 ms, and a message takes 10: every coordinator is suspected. Will there be a decision?",
-            look: "Yes, later. Nothing is decided as long as everybody is suspected, and nothing wrong either. Since they wait 8 ms longer \
-                   in each round, one coordinator has enough time at last.",
+            title: "Timeouts that are too short",
+            headline: "The timeout starts at 8 ms, but a message takes 10 ms. Will the processes ever decide?",
+            look: "Yes. The first coordinators are suspected, but no wrong value is decided. The timeout grows by 8 \
+                   ms each round, so eventually a coordinator has enough time.",
             ..plan(3).set("patience", 8).shows(6..80, DECIDED)
         },
         BuiltinScenario {
             id: "own-estimate",
-            title: "A coordinator that proposes its own value",
-            headline: "A has decided 1 with C's help, and is gone. B does not ask who holds what: what comes of it?",
-            look: "B proposes 2, and C takes it: A has decided 1, B and C decide 2. With the rule on, B proposes what C has taken in \
-                   round 1.",
+            title: "A coordinator that ignores timestamps",
+            headline: "A decides 1 with C’s ack and crashes. What happens if B proposes its own estimate instead of \
+                       the most recent one?",
+            look: "B and C decide 2, even though A decided 1. In the correct algorithm, B proposes the value that C \
+                   adopted in round 1.",
             ..decides_alone(plan(3).variant("own-estimate")).shows(8..23, SPLIT)
         },
         BuiltinScenario {
             id: "half",
-            title: "One of three is enough",
-            headline: "A decides alone, and crashes. B asks nobody else either: what does it decide?",
-            look: "2. Two halves need not have anybody in common, so B cannot know of A's decision. With the rule on, A would have \
-                   needed one of the others.",
+            title: "Quorums that don’t overlap",
+            headline: "In this scenario, one of the three processes counts as a quorum. A decides on its own and \
+                       crashes. What will B decide?",
+            look: "B decides 2, because its quorum doesn’t overlap with A’s. With majority quorums, A would have \
+                   needed an ack from B or C.",
             ..alone(plan(3).variant("half")).shows(1..15, SPLIT)
         },
         BuiltinScenario {
             id: "no-suspicion",
-            title: "Nobody suspects the coordinator",
-            headline: "A has crashed, and B and C wait for its proposal: for how long?",
-            look: "For ever. A process that may not suspect anybody cannot go on without A. With the rule on, B is the next \
-                   coordinator after 60 ms.",
+            title: "No failure detector",
+            headline: "A has crashed, and B and C are waiting for its proposal. How long will they wait?",
+            look: "They wait forever, because they can’t move on without suspecting A. With the failure detector, B \
+                   becomes the coordinator after 60 ms.",
             ..plan(3)
                 .variant("no-suspicion")
                 .at(ms(5))

@@ -1,85 +1,124 @@
-//! Steps of Chandra and Toueg's consensus in words, for somebody who watches a run.
+//! The narration of Chandra and Toueg's consensus.
 
+use super::view::{ACKNOWLEDGING, DECIDING, ESTIMATING, PROPOSING};
 use super::*;
-use crate::algorithms::words::timer_duration;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let round_coordinator = ProcessId(((after.round - 1) % u32::from(step.process_count)) as u16);
-    let Some(before) = step.before else {
-        return Some(format!(
-            "Each has a value of its own, and sends it to {round_coordinator}, the first coordinator."
-        ));
+type Step<'a> = StepView<'a, ChandraToueg>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after, total) = (step.me, step.after, step.process_count);
+    let (round, coordinator) = (after.round, coordinator_of(after.round, total));
+    let next = if coordinator == me {
+        format!("coordinates round {round} itself")
+    } else {
+        format!("sends its ESTIMATE to {coordinator} for round {round}")
     };
-    let majority = usize::from(step.process_count / 2 + 1);
-    let proposal_text = |value: u32| format!("{me} proposes {value}");
-    Some(match &step.cause {
-        StepCause::Timer { .. } if step.ran_line(label::SUSPECT) && round_coordinator == me => {
-            format!("No word from the coordinator for {}: now it is {me}’s turn.", timer_duration(step))
-        }
+    let narration = match step.cause {
+        StepCause::Message { from, message } if step.ignore_reason().is_some() => return Some(ignored(step, from, message)),
+        StepCause::Message { from, message: Message::Decide { v } } => Narration::new(
+            format!("{me} receives DECIDE {v} from {from} and decides {v}."),
+            "It relays DECIDE to every other process, in case the sender crashed partway through its broadcast.",
+        )
+        .key(format!("{v} decided"))
+        .caption(format!("decides {v}")),
+        _ if step.ran_line(label::DECIDE) => decided(step),
+        StepCause::Start | StepCause::Recovery => Narration::new(
+            format!("Round 1 begins with each process sending its ESTIMATE to {coordinator}."),
+            "The algorithm uses a rotating coordinator and an eventually strong failure detector, which may suspect \
+             live processes for a while but eventually stops suspecting one of them.",
+        ),
         StepCause::Timer { .. } if step.ran_line(label::SUSPECT) => {
-            format!("No word from the coordinator for {}: {me} goes on to {round_coordinator}.", timer_duration(step))
+            let suspect = coordinator_of(step.before?.round, total);
+            Narration::new(
+                format!("{me} suspects {suspect}, sends it REPLY nack, and moves to round {round}."),
+                format!("No proposal arrived in time, so {me}’s failure detector suspects {suspect}, perhaps wrongly. {me} now {next}."),
+            )
+            .phase(ESTIMATING)
+            .key(format!("{suspect} suspected"))
+            .caption(format!("suspects {suspect}"))
         }
-        StepCause::Timer { .. } => {
-            format!("Nothing is decided after {}: {me} goes on to round {}.", timer_duration(step), after.round)
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} times out without a decision and moves to round {round}."),
+            format!("{me} keeps its estimate, {}, and {next}. The timeout grows with each round.", after.x),
+        )
+        .phase(ESTIMATING),
+        _ if step.ran_line(label::GIVE_UP) => Narration::new(
+            format!("{me} has received a REPLY nack, so it moves to round {round}."),
+            format!("The coordinator decides only if the first majority of replies are all acks. {me} now {next}."),
+        )
+        .phase(ESTIMATING),
+        StepCause::Message { from, message: Message::Propose { v, .. } } => Narration::new(
+            format!("{me} receives PROPOSE {v} from {from} and sends REPLY ack."),
+            format!("{me} adopts {v} as its estimate and sets its timestamp to {round}, so that later coordinators can see how recent it is."),
+        )
+        .phase(ACKNOWLEDGING)
+        .caption(format!("adopts {v}")),
+        _ if step.ran_line(label::PROPOSE) => proposed(step),
+        StepCause::Message { from, message: Message::Estimate { x, .. } } => Narration::new(
+            format!("{me} receives ESTIMATE {x} from {from} and waits for more."),
+            "The coordinator needs estimates from a majority, counting its own, before it can propose.",
+        ),
+        StepCause::Message { from, message: Message::Reply { taken, .. } } => Narration::new(
+            format!("{me} receives REPLY {} from {from} and waits for more.", if *taken { "ack" } else { "nack" }),
+            "The coordinator needs replies from a majority, counting its own, and it can decide only if they are all acks.",
+        ),
+        StepCause::Request(_) => return None,
+    };
+    Some(narration.scope(format!("Round {round}")))
+}
+
+fn proposed(step: &Step<'_>) -> Narration {
+    let (me, after, value) = (step.me, step.after, step.after.x);
+    let latest = after.estimates.values().map(|estimate| estimate.ts).max().unwrap_or(0);
+    let holder = after.estimates.iter().find(|(_, estimate)| estimate.ts == latest && estimate.x == value);
+    let reason = match holder {
+        _ if latest == 0 => {
+            "None of these estimates was adopted in an earlier round, so the coordinator is free to pick any of them."
+                .to_owned()
         }
-        StepCause::Message { from, message } => match (message, step.ignore_reason()) {
-            (_, Some(reason::DECIDED)) => format!("{me} has decided already: {from}’s message changes nothing."),
-            (Message::Estimate { round, .. }, Some(_)) if *round < before.round => {
-                format!("{from}’s value comes too late: {me} has gone on to round {}.", before.round)
-            }
-            (Message::Estimate { .. }, Some(_)) => format!("{me} has proposed already, and needs no more values."),
-            (Message::Propose { .. }, Some(_)) => {
-                format!("{from}’s proposal comes too late: {me} has gone on to round {}.", before.round)
-            }
-            (_, Some(_)) => format!("{from} answers in a round that is over: {me} does not count it."),
-            (Message::Decide { v }, _) => {
-                format!("{from} has decided {v}: {me} decides the same, and tells all others.")
-            }
-            (Message::Estimate { .. }, _) if step.ran_line(label::GIVE_UP) => {
-                format!("{me} can propose at last, but has a no already: {me} goes on to round {}.", after.round)
-            }
-            (Message::Estimate { .. }, _) if step.ran_line(label::PROPOSE) => {
-                let max_ts = after.estimates.values().map(|estimate| estimate.ts).max().unwrap_or(0);
-                match max_ts {
-                    0 => format!(
-                        "{me} knows what {} of {} hold: {}.",
-                        after.estimates.len(),
-                        step.process_count,
-                        proposal_text(after.x)
-                    ),
-                    round if after.estimates.values().any(|estimate| estimate.ts == round && estimate.x == after.x) => {
-                        format!("Somebody has held {} since round {round}, so {}.", after.x, proposal_text(after.x))
-                    }
-                    _ => format!("{me} does not look who holds the latest value: {}, its own.", proposal_text(after.x)),
-                }
-            }
-            (Message::Estimate { x, .. }, _) => format!("{from} holds {x}: {me} waits for what a majority holds."),
-            (Message::Propose { v, .. }, _) => format!("{from} proposes {v}: {me} takes it, and says yes."),
-            (Message::Reply { .. }, _) if step.ran_line(label::DECIDE) => {
-                let reply_count = after.replies.len();
-                match reply_count >= majority {
-                    true => {
-                        format!(
-                            "{reply_count} of {} hold {}, a majority: {me} decides {}.",
-                            step.process_count, after.x, after.x
-                        )
-                    }
-                    false => format!(
-                        "{reply_count} of {} hold {}, and that counts as enough here: {me} decides.",
-                        step.process_count, after.x
-                    ),
-                }
-            }
-            (Message::Reply { .. }, _) if step.ran_line(label::GIVE_UP) => {
-                format!("Not all of a majority have said yes: {me} goes on to round {}.", after.round)
-            }
-            (Message::Reply { taken: true, .. }, _) => {
-                format!("{from} says yes: {me} needs {majority} of {}.", step.process_count)
-            }
-            (Message::Reply { .. }, _) => format!("{from} says no, because it has waited too long."),
-        },
-        _ => return None,
+        Some((holder, _)) => format!(
+            "{holder} adopted {value} in round {latest}, which is the highest timestamp. That value may already be decided, so {me} must propose it."
+        ),
+        None => format!(
+            "{me} proposes its own estimate and ignores the one adopted in round {latest}, which may already be decided."
+        ),
+    };
+    Narration::new(format!("{me} has {} ESTIMATEs, so it broadcasts PROPOSE {value}.", after.estimates.len()), reason)
+        .phase(PROPOSING)
+        .caption(format!("proposes {value}"))
+}
+
+/// The step in which a coordinator decides.
+fn decided(step: &Step<'_>) -> Narration {
+    let (me, value, count, total) = (step.me, step.after.x, step.after.replies.len(), step.process_count);
+    let reason = if 2 * count > usize::from(total) {
+        format!(
+            "{count} of the {total} processes have adopted {value}. That’s a majority, so every later coordinator will receive this value in at least one ESTIMATE."
+        )
+    } else {
+        format!(
+            "This variant accepts {count} of {total} as a quorum. That isn’t a majority, so two quorums may not overlap."
+        )
+    };
+    Narration::new(format!("{me} has a quorum of acks, so it decides {value} and broadcasts DECIDE."), reason)
+        .phase(DECIDING)
+        .key(format!("{value} decided"))
+        .caption(format!("decides {value}"))
+}
+
+fn ignored(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
+    let (me, after) = (step.me, step.after);
+    let (name, round) = match *message {
+        Message::Estimate { round, .. } => ("ESTIMATE", round),
+        Message::Propose { round, .. } => ("PROPOSE", round),
+        Message::Reply { round, .. } => ("REPLY", round),
+        Message::Decide { .. } => ("DECIDE", after.round),
+    };
+    Narration::routine(match after.phase {
+        Phase::Decided => format!("{me} has already decided, so it ignores {from}’s {name}."),
+        _ if round < after.round => {
+            format!("{me} is in round {}, so it ignores {from}’s {name} from round {round}.", after.round)
+        }
+        _ => format!("{me} has already proposed, so it ignores {from}’s {name}."),
     })
 }
