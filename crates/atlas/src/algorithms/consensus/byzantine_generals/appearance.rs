@@ -3,8 +3,9 @@
 use super::*;
 
 impl Appearance for General {
-    const TAKEAWAY: &'static str = "It takes four generals to bear one liar: among three, nobody can tell who lies.";
+    const TAKEAWAY: &'static str = "With oral messages, it takes 3m + 1 generals to tolerate m traitors.";
     const NEXT: &'static str = "pbft";
+    const VIEW: ViewSpec = view::VIEW;
 
     fn role(&self) -> Role {
         match (self.decision, self.me) {
@@ -15,25 +16,20 @@ impl Appearance for General {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
+
+    fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {
+        view::state_row(self)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(view::settings_note(settings))
     }
 
     fn badge(&self) -> Option<Badge> {
         (self.round > 0 && self.decision.is_none()).then_some(Badge { letter: 'r', number: u32::from(self.round) })
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let who: Vec<ProcessId> =
-            self.votes().into_iter().filter(|(_, vote)| *vote == Order::Attack).map(|(who, _)| who).collect();
-        let lieutenant_count = self.general_count - 1;
-        let attack_count = (self.me != COMMANDER)
-            .then(|| HeldCount::new("say attack", &who, (lieutenant_count / 2 + 1, lieutenant_count)));
-        Some(match self.decision {
-            Some(Order::Attack) => Holdings::settled("attacks").with_count(attack_count),
-            Some(Order::Retreat) => Holdings::settled("retreats").with_count(attack_count),
-            None => Holdings::default().with_count(attack_count),
-        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -64,7 +60,7 @@ impl Appearance for General {
 impl General {
     /// Votes from the orders that have arrived. Silence is left out, so that an order on its way is not shown as
     /// "retreat".
-    fn votes(&self) -> Vec<(ProcessId, Order)> {
+    pub(super) fn votes(&self) -> Vec<(ProcessId, Order)> {
         let depth = self.orders.keys().map(Vec::len).max().unwrap_or(1);
         let votes = self.votes_under(&vec![COMMANDER], depth, true);
         votes.iter().filter_map(|(who, vote)| Some((*who, (*vote)?))).collect()

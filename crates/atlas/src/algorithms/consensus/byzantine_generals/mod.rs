@@ -14,6 +14,7 @@ mod label;
 mod properties;
 mod reason;
 mod scenarios;
+mod view;
 mod words;
 
 pub use scenarios::scenarios;

@@ -7,14 +7,14 @@ pub(super) fn all() -> &'static [Property<General>] {
     const {
         &[
             Property::always("agreement", "IC1: all loyal lieutenants obey the same order.", agreement)
-                .with_label("all loyal generals do the same")
+                .with_label("all loyal lieutenants agree")
                 .with_evidence(agreement_evidence),
             Property::always(
                 "validity",
                 "IC2: if the commander is loyal, every loyal lieutenant obeys the order he sends.",
                 validity,
             )
-            .with_label("loyal orders are obeyed")
+            .with_label("a loyal commander is obeyed")
             .with_evidence(validity_evidence),
             Property::eventually(
                 "every loyal general decides",
@@ -38,7 +38,7 @@ fn decisions<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Order
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, order) = decisions(view).next()?;
     let (other, other_order) = decisions(view).find(|(_, decision)| *decision != order)?;
-    let sentence = format!("{first} decides to {}, {other} to {}", order.label(), other_order.label());
+    let sentence = format!("{first} decides to {}, but {other} decides to {}", order.label(), other_order.label());
     Some(Violation { process: Some(other), variable: "decision", sentence })
 }
 
@@ -49,7 +49,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     let order = view.options().order;
     let (lieutenant, decision) = decisions(view).find(|(_, decision)| *decision != order)?;
     let sentence = format!(
-        "{lieutenant} decides to {}, but the loyal commander's order was to {}",
+        "{lieutenant} decides to {}, but the loyal commander’s order was to {}",
         decision.label(),
         order.label()
     );
@@ -61,7 +61,7 @@ fn every_loyal_general_decides(view: &Global<'_>) -> LivenessProgress {
     match undecided {
         None => LivenessProgress::Reached,
         Some((id, general)) if general.round > view.options().rounds => {
-            LivenessProgress::Blocked(format!("{id} was down and has slept through the rounds"))
+            LivenessProgress::Blocked(format!("{id} was down and missed the rounds"))
         }
         Some((id, general)) => LivenessProgress::NotYet(format!("{id} is in round {}", general.round)),
     }

@@ -1,70 +1,120 @@
-//! Steps of the Byzantine generals in words, for somebody who watches a run. Whether a general lies cannot be told from
-//! his own steps, so the words are true of traitors too.
+//! The narration of the Byzantine generals. A general's own steps don't show whether it is a traitor, so every sentence
+//! has to be true of traitors too.
 
+use super::view::{DECIDING, ORDERING, RELAYING};
 use super::*;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, General>) -> Option<String> {
+type Step<'a> = StepView<'a, General>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    Some(match &step.cause {
-        StepCause::Message { from, message: Message { path, order } } => {
-            let order = order.label();
-            match (step.ignore_reason(), &path[..]) {
-                (Some(reason::ROUND_OVER), _) => {
-                    format!("{from}’s message comes after its round: {me} has counted the silence as “retreat”.")
-                }
-                (Some(reason::DUPLICATE_PATH), _) => {
-                    format!("{from} says this a second time: only the first time counts.")
-                }
-                (Some(_), _) => format!("{from} says something that {from} cannot have heard: {me} ignores it."),
-                (None, [_]) => format!("{from}, the commander, orders {me} to {order}."),
-                (None, [commander, _]) => format!("{from} says that {commander} ordered “{order}”."),
-                (None, [.., via, _]) => format!("{from} says that {via} has heard “{order}”."),
-                (None, []) => return None,
-            }
+    let narration = match step.cause {
+        StepCause::Start => {
+            return Some(Narration::new(
+                format!("{COMMANDER} is the commander, and the other generals are lieutenants."),
+                "The loyal lieutenants must agree, and they must obey a loyal commander. Oral messages carry no \
+                 signatures, so a traitor can lie about what it was told.",
+            ));
         }
-        StepCause::Timer { .. } if step.ran_line(label::ORDER) => {
-            let order = step.sent().next()?.1.order.label();
-            format!("{me} is the commander, and the order is “{order}”: {me} sends word to all others.")
-        }
+        StepCause::Message { from, message } => received(step, from, message)?,
+        StepCause::Timer { .. } if step.ran_line(label::DECIDE) => return decision(step),
+        StepCause::Timer { .. } if step.ran_line(label::ORDER) => Narration::new(
+            format!("{me}, the commander, sends out its ORDER."),
+            "If the commander is loyal, every lieutenant gets the same order. If it is a traitor, it can send \
+             different orders, or none at all.",
+        )
+        .phase(ORDERING),
         StepCause::Timer { .. } if step.ran_line(label::RELAY) => {
             match after.orders.keys().any(|path| path.len() + 1 == usize::from(after.round)) {
-                true => {
-                    format!("Some may lie, so all compare what they have heard: {me} sends its part to the others.")
-                }
-                false => format!("{me} has heard nothing, which counts as “retreat”: {me} tells the others so."),
+                false => Narration::new(
+                    format!("{me} has received no ORDER in time, so it relays the default, retreat."),
+                    "Rounds are synchronous, so a lieutenant treats a missing message as an order to retreat.",
+                ),
+                true if after.round == 2 => Narration::new(
+                    format!("{me} relays the commander’s ORDER to the other lieutenants."),
+                    "The commander may have lied, so the lieutenants compare what they were told. Loyal ones relay \
+                     the order unchanged, but a traitor can alter it.",
+                ),
+                true => Narration::new(
+                    format!("{me} relays each ORDER that it received in round {}.", after.round - 1),
+                    "The lieutenants may have lied too, so they compare those reports as well. Tolerating m traitors \
+                     takes m rounds of relaying.",
+                ),
             }
+            .phase(RELAYING)
         }
-        StepCause::Timer { .. } if step.ran_line(label::DECIDE) => tell_decision(step)?,
-        StepCause::Timer { .. } if me == COMMANDER => format!("The next round begins: {me} has nothing more to say."),
-        StepCause::Timer { .. } => format!("The first round begins: {me} waits for the order of {COMMANDER}."),
-        _ => return None,
+        StepCause::Timer { .. } if me == COMMANDER => {
+            Narration::routine(format!("{me} has nothing to send in round {}.", after.round))
+        }
+        StepCause::Timer { .. } => {
+            Narration::routine(format!("{me} starts round 1 and waits for the commander’s ORDER."))
+        }
+        StepCause::Recovery | StepCause::Request(_) => return None,
+    };
+    Some(narration.scope(format!("Round {}", after.round)))
+}
+
+fn received(step: &Step<'_>, from: ProcessId, Message { path, order }: &Message) -> Option<Narration> {
+    let (me, order) = (step.me, order.label());
+    Some(match (step.ignore_reason(), &path[..]) {
+        (Some(reason::ROUND_OVER), _) => Narration::new(
+            format!("{me} ignores {from}’s ORDER {order} because its round has ended."),
+            format!("{me} can’t tell a slow message from a silent traitor, so it has already moved on without it."),
+        ),
+        (Some(reason::DUPLICATE_PATH), _) => Narration::routine(format!("{me} ignores a duplicate ORDER from {from}.")),
+        (Some(_), _) => Narration::routine(format!("{me} ignores {from}’s ORDER because its path is invalid.")),
+        (None, [_]) => Narration::new(
+            format!("{me} receives ORDER {order} from the commander, {from}."),
+            format!("{me} records the order, but it doesn’t know what the other lieutenants were told."),
+        )
+        .phase(ORDERING),
+        (None, [.., source, _]) => Narration::new(
+            format!("{me} receives ORDER {order} from {from}, who claims that {source} said so."),
+            format!(
+                "{me} records this under the path {}. Without a signature, it can’t check what {source} really said.",
+                path_name(path)
+            ),
+        )
+        .phase(RELAYING),
+        (None, []) => return None,
     })
 }
 
-fn tell_decision(step: &StepView<'_, General>) -> Option<String> {
+fn decision(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
     let (decision, rounds) = (after.decision?, usize::from(step.before?.round));
     let verb = decision.label();
     if me == COMMANDER {
-        return Some(format!("The rounds are over: {me} keeps to the order and {verb}s."));
+        return Some(Narration::routine(format!("The last round ends, and {me} sticks to its own plan to {verb}.")));
     }
-    if rounds <= 1 {
-        return Some(format!("{me} asks nobody and does what {me} was told: {me} {verb}s."));
-    }
-    // Silence may count as “retreat” or not at all. Vote counts are given only if both readings yield the same votes.
     let votes = |no_default: bool| -> Vec<Order> {
         after.votes_under(&vec![COMMANDER], rounds, no_default).into_iter().filter_map(|(_, vote)| vote).collect()
     };
     let (with_defaults, received) = (votes(false), votes(true));
-    let attack_count = with_defaults.iter().filter(|vote| **vote == Order::Attack).count();
-    Some(match decision {
-        _ if with_defaults != received => format!("The rounds are over: by the votes that count here, {me} {verb}s."),
-        Order::Attack => {
-            format!("{attack_count} of {} votes say “attack”, a majority: {me} attacks.", with_defaults.len())
+    let count = |votes: &[Order]| votes.iter().filter(|vote| **vote == Order::Attack).count();
+    let (attacks, total) = (count(&with_defaults), with_defaults.len());
+    let reason = match decision {
+        _ if rounds <= 1 => format!("No orders were relayed, so {me} can only go by what the commander told it."),
+        Order::Attack if 2 * attacks <= total => format!(
+            "{me} leaves missing orders out instead of counting them as retreat, so attack wins with {} of {} votes.",
+            count(&received),
+            received.len()
+        ),
+        Order::Attack => format!(
+            "{attacks} of {me}’s {total} votes are for attack, which is a majority. It doesn’t need to know who the traitors are."
+        ),
+        Order::Retreat if 2 * attacks == total => format!(
+            "{me}’s {total} votes are tied, and it can’t tell who is lying. Without a majority, it uses the default, retreat."
+        ),
+        Order::Retreat if with_defaults != received => {
+            format!("Some orders never arrived in time, and attack has no majority. {me} uses the default, retreat.")
         }
-        Order::Retreat => {
-            format!("Only {attack_count} of {} votes say “attack”, no majority: {me} retreats.", with_defaults.len())
-        }
-    })
+        Order::Retreat => format!("{} of {me}’s {total} votes are for retreat, which is a majority.", total - attacks),
+    };
+    let headline = match rounds {
+        0 | 1 => format!("{me} decides to {verb} without comparing orders."),
+        _ => format!("{me} counts the orders that it heard and decides to {verb}."),
+    };
+    let narration = Narration::new(headline, reason).phase(DECIDING).compares(me, "val", None);
+    Some(narration.key(format!("Decision: {verb}")).caption(format!("{verb}s")))
 }

@@ -1,0 +1,44 @@
+//! The state table, message labels, and phases of the Byzantine generals.
+
+use super::*;
+
+pub const ORDERING: &str = "Commander’s order";
+pub const RELAYING: &str = "Relay";
+pub const DECIDING: &str = "Take the majority";
+
+pub const VIEW: ViewSpec = ViewSpec::new()
+    .columns(&[
+        StateColumn::new("val").shown_as("Orders heard").short("Orders").note("according to each general"),
+        StateColumn::new("decision"),
+    ])
+    .messages(&[MessageLabel::new("ORDER attack", "path {path}"), MessageLabel::new("ORDER retreat", "path {path}")])
+    .phases(&[&[ORDERING, RELAYING, DECIDING]])
+    .parameters(&[("m", "m")])
+    .meanings(&[
+        ("path", "the generals that the order has passed through"),
+        ("order", "what the sender claims the order is"),
+        ("val", "the order received along each path"),
+    ]);
+
+pub fn settings_note(settings: &PlanSettings<'_>) -> String {
+    format!("OM(m) needs 3m + 1 = {} generals, and there are {}.", 3 * settings.number("m") + 1, settings.processes())
+}
+
+pub fn state_row(general: &General) -> StateRow {
+    if general.me == COMMANDER {
+        return StateRow::new("commander").cell("val", None);
+    }
+    let votes = general.votes();
+    let slot = |source: ProcessId| {
+        // A lieutenant's own vote is the order that it got directly, which belongs in the commander's slot.
+        let voter = if source == COMMANDER { general.me } else { source };
+        match votes.iter().find(|(who, _)| *who == voter && source != general.me) {
+            Some((_, order)) => {
+                let text = if general.general_count > 5 { order.short_label() } else { order.label() };
+                CellItem::new(text).tint(if *order == Order::Attack { 3 } else { 2 })
+            }
+            None => CellItem::new(""),
+        }
+    };
+    StateRow::new("lieutenant").cell("val", StateCell::Slots(ProcessId::all(general.general_count).map(slot).collect()))
+}
