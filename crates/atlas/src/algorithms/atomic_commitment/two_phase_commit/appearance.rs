@@ -4,7 +4,7 @@ use super::*;
 
 impl Appearance for TwoPhaseCommit {
     const TAKEAWAY: &'static str =
-        "A participant that votes yes must wait for the decision, even if the coordinator crashes.";
+        "After voting yes, a participant must wait for the decision, even if the coordinator fails.";
     const NEXT: &'static str = "three-phase-commit";
     const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];

@@ -58,7 +58,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "Rolling back without checking the primary",
             headline: "D’s transfer has committed at the primary, but E rolls back the lock at C without checking. \
                        What will E read?",
-            look: "E reads 3 and 2, so 7 has disappeared. A secondary lock doesn’t show whether its transaction \
+            look: "E reads 3 and 2, so 7 has disappeared. The secondary lock doesn’t show whether its transaction \
                    committed, which is why the correct algorithm checks the primary.",
             ..halfway(plan().variant("skip-primary"), 115).shows(22..28, HALF)
         },
