@@ -181,16 +181,18 @@ impl Appearance for Greeting {
         }
     }
 
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        Some(match self.missing.is_empty() {
-            true => Holdings::settled("has met all"),
-            false => Holdings::result("waits for", self.missing.to_value()),
-        })
-    }
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[StateColumn::new("missing").note("no answer yet"), StateColumn::new("Timer").timer(&["answer"])])
+        .messages(&[
+            MessageLabel::new("HELLO", "").phase("Greet"),
+            MessageLabel::new("WELCOME", "").phase("Answer").reply(),
+        ])
+        .phases(&[&["Greet", "Answer"]]);
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        let (me, missing) = (step.me, step.after.missing.to_value());
-        step.ran_line("again").then(|| format!("No answer has come from {missing}: {me} greets again."))
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        let headline = format!("{} times out and sends HELLO again.", step.me);
+        let reason = "The link may lose messages, so a process repeats its greeting until it gets an answer.";
+        step.ran_line("again").then(|| Narration::new(headline, reason).caption("retries"))
     }
 }
 

@@ -8,6 +8,7 @@ use crate::check::{
     SearchGoal, SearchLimits, StagedCheck, StopReason, Symmetry, apply_initial_faults,
 };
 use crate::document::Document;
+use crate::model::Time;
 use crate::scene::words::sentence;
 use crate::session::{MAY_WAIT, reasons_not_promised};
 use crate::sim::{Action, PropertyInfo, PropertyKind, PropertyStatus, World};
@@ -18,6 +19,7 @@ use super::arguments::{CheckArguments, Reduction, SearchedLinks};
 use super::error::CommandError;
 use super::outcome::{ExitOutcome, print_stderr};
 use super::progress::Progress;
+use super::walker::{RunWalker, WalkedEvent};
 use super::{run, serve, source};
 
 /// The verdict as JSON, on all properties together. These names are public: add, never rename.
@@ -41,6 +43,9 @@ struct Report {
     alike: Option<Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     schedule: Option<Vec<ScheduleStep>>,
+    /// The events of the counterexample, as `orrery run --json` prints them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    events: Vec<run::Event>,
 }
 
 #[derive(Serialize)]
@@ -196,6 +201,9 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         unfinished.filter(|coverage| !coverage.whole).for_each(|coverage| coverage.limit = Some("time"));
     }
     if options.json {
+        if let Some(document) = &forked_document {
+            walk_counterexample(document, start_event, |walked| report.events.push(run::event_record(walked, None)))?;
+        }
         serde_json::to_writer(&mut *out, &report)?;
         writeln!(out)?;
     } else {
@@ -385,6 +393,7 @@ fn build_report(
         peak_bytes,
         unmet_assumptions: unmet.map(|unmet| format!("{} {unmet}", world.algorithm().card().name)).collect(),
         alike: staged_check.query().symmetry.as_ref().map(Symmetry::names),
+        events: Vec::new(),
         schedule: shortest_found.map(|(_, counterexample)| {
             let to_report = |next: &ReplayStep| match next {
                 ReplayStep::Act(action) => ScheduleStep::Act(action.clone()),
@@ -502,6 +511,27 @@ fn write_totals(
     Ok(())
 }
 
+/// Visits the events of a counterexample, and returns its recording.
+fn walk_counterexample(
+    document: &Document,
+    start_event: u32,
+    mut visit: impl FnMut(&WalkedEvent<'_>),
+) -> Result<Recording, CommandError> {
+    let replayed = document.replay().map_err(CommandError::Link)?;
+    let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
+    recording.record_to(document.view.event + 1);
+    let mut walker = RunWalker::new(recording.clone());
+    loop {
+        let walked = walker.current_event();
+        if walked.event > start_event {
+            visit(&walked);
+        }
+        if walked.event >= document.view.event || !walker.advance(Time(u64::MAX)) {
+            return Ok(recording);
+        }
+    }
+}
+
 /// The counterexample in sentences.
 fn write_counterexample(
     document: &Document,
@@ -509,20 +539,18 @@ fn write_counterexample(
     counterexample: &Counterexample,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    let replayed = document.replay().map_err(CommandError::Link)?;
-    let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
+    let mut steps = Vec::new();
+    let recording = walk_counterexample(document, start_event, |walked| steps.push(walked.sentence_with_contents()))?;
     let last_event = document.view.event;
-    recording.record_to(last_event + 1);
     writeln!(out)?;
-    for event in start_event + 1..=last_event.min(recording.last()) {
-        let step_number = (event - start_event) as usize;
+    for (step_number, sentence) in (1..).zip(steps) {
         let cycle_start = counterexample.schedule.round.is_some_and(|cycle_start| {
             step_number == 1 + counterexample.schedule.choices[..cycle_start].iter().map(Vec::len).sum::<usize>()
         });
         if cycle_start {
-            writeln!(out, "             from here on it goes round for ever")?;
+            writeln!(out, "             from here on, these steps repeat forever")?;
         }
-        writeln!(out, "{step_number:>10}   {}", sentence::event(&recording, event))?;
+        writeln!(out, "{step_number:>10}   {sentence}")?;
     }
     // Describe each violation that the counterexample causes.
     let property_infos = recording.algorithm().properties();

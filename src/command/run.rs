@@ -19,7 +19,7 @@ use super::walker::{RunWalker, WalkedEvent};
 
 /// Event as JSON. These names are public: add, never rename.
 #[derive(Serialize)]
-struct Event {
+pub struct Event {
     n: u32,
     at_us: u64,
     process: Option<String>,
@@ -189,7 +189,7 @@ fn variables(world: &World) -> Map<String, Map<&'static str, String>> {
         .collect()
 }
 
-fn event_record(walked: &WalkedEvent<'_>, narration: Option<NarratedStep>) -> Event {
+pub fn event_record(walked: &WalkedEvent<'_>, narration: Option<NarratedStep>) -> Event {
     let row = walked.row;
     let message = walked.message();
     Event {

@@ -146,9 +146,14 @@ impl WalkedEvent<'_> {
 
     /// Like [`WalkedEvent::description`], with the contents of the messages that it names.
     pub fn description_with_contents(&self) -> String {
+        self.with_remarks(self.sentence_with_contents())
+    }
+
+    /// What was received and sent, with the contents of the messages.
+    pub fn sentence_with_contents(&self) -> String {
         let received = self.message().zip(self.fields());
         let received = received.as_ref().map(|((name, ..), fields)| (*name, fields));
-        self.with_remarks(with_contents(&sentence::event(self.recording, self.event), received, &self.sent()))
+        with_contents(&sentence::event(self.recording, self.event), received, &self.sent())
     }
 
     /// Adds why the event was ignored, and what the process reported.

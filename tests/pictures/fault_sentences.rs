@@ -4,21 +4,26 @@ use orrery::catalog;
 use orrery::faults::{Fault, When};
 use orrery::links::CutPolicy;
 use orrery::model::ProcessId;
-use orrery::scene::words::{script, telling};
+use orrery::scene::words::script;
 use orrery::session::{ActMessage, Session};
 use orrery::sim::Action;
+use orrery_scene::internal::narration;
 
 const B: ProcessId = ProcessId(1);
 
 fn narrate(fault: Fault) -> String {
     let mut session = Session::free_run(catalog::find("ricart-agrawala").unwrap());
     session.update(ActMessage::Action(Action::Fault(fault)));
-    telling::narrate(session.recording(), session.playback.event)
+    let told = narration(session.recording(), session.playback.event);
+    format!("{} {}", told.headline, told.reason)
 }
 
 #[test]
 fn it_is_the_crashed_process_that_forgets() {
-    assert_eq!(narrate(Fault::Crash { process: B }), "You crash B, and it forgets everything.");
+    assert_eq!(
+        narrate(Fault::Crash { process: B }),
+        "You crash B. It stores nothing on disk, so all of its state is lost."
+    );
 }
 
 #[test]

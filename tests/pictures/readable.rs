@@ -1,66 +1,76 @@
-//! The calm picture of every question and every run can be read: on a laptop, on a phone, and in front of a room.
+//! The picture of every question can be read on a laptop, on a phone, and on a projector.
 
 use std::collections::BTreeMap;
 
 use orrery::catalog;
 use orrery::question::{GivenAnswer, QuestionRef, Questions};
-use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
-use orrery::scene::simple::{Screen, simple};
-use orrery::session::{Density, PlaybackMessage, QuestionMessage, Session};
+use orrery::scene::draw::display_list::HitTarget;
+use orrery::session::{Density, Phase, QuestionMessage, QuestionView, Session};
+use orrery_scene::internal::{ColumnChoice, Outline, QuestionMarks, RunOptions, Screen};
 
-use super::overlaps::{Found, written};
+use super::overlaps::Found;
 use super::watched::report;
-use super::watched_beyond::crowded;
+use crate::support::run_view::{SCREENS, faults, picture};
 
-/// A screen, the size of its picture, and the room that buttons take beyond now, px.
-type Size = (Screen, f32, f32, f32);
-
-/// Windows of 1366 × 657, 1280 × 720 and 390 × 844 px, and projectors of 1024 × 768, 1280 × 720 and 1920 × 1080.
-const SIZES: [Size; 6] = [
-    (Screen::Laptop, 1366.0, 441.0, 296.0),
-    (Screen::Laptop, 1280.0, 504.0, 296.0),
-    (Screen::Phone, 390.0, 628.0, 84.0),
-    (Screen::Room, 1024.0, 564.0, 0.0),
-    (Screen::Room, 1280.0, 516.0, 0.0),
-    (Screen::Room, 1920.0, 928.0, 0.0),
-];
+/// On a phone, the answers take their height from the picture.
+const PHONE_ANSWERS_HEIGHT: f32 = 110.0;
 
 fn opened(algorithm: &str, scenario: &str, index: u16) -> Session {
     let mut session = Session::landing();
     session.update(QuestionMessage::SetDensity(Density::Simple));
-    session.update(QuestionMessage::Open(QuestionRef {
-        algorithm: Some(algorithm.to_owned()),
-        scenario: scenario.to_owned(),
-        index,
-    }));
+    let (algorithm, scenario) = (Some(algorithm.to_owned()), scenario.to_owned());
+    session.update(QuestionMessage::Open(QuestionRef { algorithm, scenario, index }));
     session.update(QuestionMessage::Arrive);
     session
 }
 
-/// Draws the picture, and notes words that stand on each other, are cut, or are too small.
-fn read(session: &Session, (screen, width, height, acts): Size, place: &str, found: &mut Found) -> DisplayList {
-    let mut options = session.calm_options(screen);
-    if session.is_watched() {
-        session.add_watch_options(&mut options);
-        options.now_panel.iter_mut().for_each(|now| now.buttons_width = acts);
+fn options(view: &QuestionView, screen: Screen, event: u32) -> RunOptions {
+    let (text, is_answered) = (format!("{} {}", view.situation, view.ask), view.phase == Phase::Told);
+    let question = QuestionMarks {
+        stop: view.stop,
+        is_answered,
+        about: view.about,
+        text,
+        choices: view.answer_marks(),
+        chosen: None,
+    };
+    let highlighted = view.lit.iter().copied().filter(|lit| *lit <= event).collect();
+    RunOptions {
+        screen,
+        question: Some(question),
+        notes: view.notes.iter().cloned().collect(),
+        highlighted,
+        ..RunOptions::default()
     }
-    let event = session.playback.event;
-    let list = simple(&session.scene_input(event as f32, None, 1.0), &options, width, height);
-    let place = format!("{place}, event {event}, {screen:?} {width}");
-    written(&list, &place, found);
-    crowded(&list, screen == Screen::Room, &place, found);
-    for item in &list.items {
-        if let DrawItem::Text(text) = item
-            && text.text.contains('…')
-        {
-            found.entry("a word that is cut").or_default().push(format!("{place}: “{}”", text.text));
+}
+
+fn check(session: &Session, scenario: &str, place: &str, found: &mut Found) {
+    let (view, event) = (session.question_view().expect("it is asked"), session.playback.event);
+    let input = session.scene_input(event as f32, None, 1.0);
+    let choice = ColumnChoice { scenario: Some(scenario.to_owned()), ..ColumnChoice::default() };
+    let outline = Outline::of(session.recording(), &choice, event);
+    let noted = view.notes.iter().filter(|(_, note)| !note.is_empty()).map(|(event, _)| event);
+    let events =
+        noted.chain(&view.lit).filter(|named| (1..=event).contains(named)).map(|named| HitTarget::Event(*named));
+    let named: Vec<HitTarget> = events.chain(view.answer_marks().into_iter().map(|(mark, _)| mark)).collect();
+    for (screen, (width, height)) in SCREENS {
+        let size = (width, if screen == Screen::Phone { height - PHONE_ANSWERS_HEIGHT } else { height });
+        let options = options(&view, screen, event);
+        for fault in faults(&input, &outline, &options, size) {
+            found.entry("something that can't be read").or_default().push(format!("{place}, {screen:?}: {fault}"));
+        }
+        let list = picture(&input, &outline, &options, size).list;
+        if let Some(missing) = named.iter().find(|mark| list.label(**mark).is_none()) {
+            found
+                .entry("something named that is out of view")
+                .or_default()
+                .push(format!("{place}, {screen:?}: {missing:?}"));
         }
     }
-    list
 }
 
 #[test]
-fn every_question_and_every_answer_keeps_in_view_what_it_names() {
+fn every_question_and_every_answer_can_be_read_and_keeps_in_view_what_it_names() {
     let (questions, mut found) = (Questions::shipped(), Found::new());
     for entry in catalog::ALL {
         let mut counts = BTreeMap::new();
@@ -68,47 +78,13 @@ fn every_question_and_every_answer_keeps_in_view_what_it_names() {
             let index = *counts.entry(&question.scenario).and_modify(|count| *count += 1).or_insert(0);
             let mut session = opened(entry.card.id, &question.scenario, index);
             for state in ["asked", "answered"] {
-                let place = format!("{} {} {index} {state}", entry.card.id, question.scenario);
+                let place =
+                    format!("{} {} {index} {state} at {}", entry.card.id, question.scenario, session.playback.event);
                 let view = session.question_view().expect("it is asked");
                 assert!(!session.is_playhead_away_from(&view), "{place}: the sentence would be that of a step");
-                let noted = view.notes.iter().filter(|(_, note)| !note.is_empty()).map(|(event, _)| event);
-                let named = noted.chain(&view.lit).filter(|event| (1..=session.playback.event).contains(event));
-                let named: Vec<HitTarget> = named.map(|event| HitTarget::Event(*event)).collect();
-                for size in SIZES {
-                    let list = read(&session, size, &place, &mut found);
-                    if let Some(missing) = named.iter().find(|mark| list.label(**mark).is_none()) {
-                        found
-                            .entry("a named event out of view")
-                            .or_default()
-                            .push(format!("{place}, {size:?}: {missing:?}"));
-                    }
-                }
+                check(&session, &question.scenario, &place, &mut found);
                 session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
                 session.update(QuestionMessage::Arrive);
-            }
-        }
-    }
-    report(&found);
-}
-
-/// At every mark of its story; with `ORRERY_ALL=1` at every event.
-#[test]
-fn every_word_of_every_run_can_be_read() {
-    let mut found = Found::new();
-    for entry in catalog::ALL {
-        for (number, scenario) in (entry.scenarios)().into_iter().enumerate() {
-            let mut session = opened(entry.card.id, scenario.id, 0);
-            session.update(QuestionMessage::Leave);
-            assert!(session.is_watched());
-            let mut events = session.story_milestones();
-            if number == 0 || crate::support::plays_all() {
-                events = (0..=events[events.len() - 1]).collect();
-            }
-            for event in events {
-                session.update(PlaybackMessage::Seek(event));
-                for size in SIZES {
-                    read(&session, size, &format!("{} {}", entry.card.id, scenario.id), &mut found);
-                }
             }
         }
     }

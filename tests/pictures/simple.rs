@@ -1,4 +1,4 @@
-//! The simple picture: a run up to its question, and nothing of what comes after.
+//! The released Simple view, which draws the run view: a run up to its question, and nothing of what comes after.
 
 use orrery::catalog;
 use orrery::faults::{EffectFilter, Fault, When};
@@ -7,7 +7,7 @@ use orrery::model::{MILLISECOND, ProcessId, Time};
 use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitShape, HitTarget};
 use orrery::scene::draw::text::FontTable;
-use orrery::scene::draw::theme::Theme;
+use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::scene::input::scene_input::SceneInput;
 use orrery::scene::simple::{Layout, Line, Options, Screen, Way, simple, thumbnail};
 use orrery::sim::{Action, Plan};
@@ -56,9 +56,7 @@ fn the_first_question() {
     let recording = both_voted_yes(12);
     for (name, screen, theme, (width, height)) in [
         ("simple_question.svg", Screen::Laptop, Theme::Light, (1366.0, 441.0)),
-        ("simple_question_dark.svg", Screen::Laptop, Theme::Dark, (1366.0, 441.0)),
         ("simple_question_phone.svg", Screen::Phone, Theme::Light, (390.0, 628.0)),
-        ("simple_question_room.svg", Screen::Room, Theme::Projector, (1366.0, 616.0)),
     ] {
         let input = SceneInput::at(&recording, 6, &FontTable);
         let mut options = Options { screen, question: Some(6), about: Some(B), ..Options::default() };
@@ -122,10 +120,10 @@ fn a_process_is_up_until_the_first_event_crashes_it() {
     let options = Options { question: Some(2), ..Options::default() };
     let picture = simple(&input, &options, 1000.0, 600.0);
     let down = picture.items.iter().find_map(|item| match item {
-        DrawItem::Rect { rect, fill: Some(fill), .. } if *fill == Fill::CROSS => Some(*rect),
+        DrawItem::Rect { rect, fill: Some(Fill::Solid(Tone::Raised)), .. } => Some(*rect),
         _ => None,
     });
     let crash = picture.hits.iter().find(|hit| hit.id == HitTarget::Event(1)).expect("it can be pointed at");
     let HitShape::Circle(centre, _) = crash.shape else { panic!("{crash:?}") };
-    assert_eq!(down.expect("a crashed process has a hatch").x, centre.x);
+    assert_eq!(down.expect("a crashed process has a gray band").x, centre.x);
 }

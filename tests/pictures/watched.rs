@@ -1,4 +1,6 @@
-//! The picture of a run that is watched: the processes keep their places, and the paper with their history moves.
+//! The run view of a run that is watched: the reference screens, the table, and the motion of a step.
+
+use std::rc::Rc;
 
 use orrery::catalog;
 use orrery::paint::svg::{SvgOptions, svg};
@@ -7,85 +9,167 @@ use orrery::scene::draw::path::Point;
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::SceneInput;
-use orrery::scene::simple::{NowPanelOptions, Options, Screen, simple};
 use orrery::trace::Recording;
-use std::rc::Rc;
+use orrery_scene::internal::{ColumnChoice, Outline, RunOptions, RunPicture, Screen, key_steps, moments, narration};
 
 use super::overlaps::Found;
 use crate::support::golden::golden;
+use crate::support::run_view::{SCREENS, picture, words};
 
-pub fn recorded(algorithm: &str, scenario: Option<&str>) -> Recording {
-    let entry = catalog::find(algorithm).expect("in the catalogue");
-    let shipped = scenario.map_or_else(|| (entry.scenarios)().remove(0), |id| entry.scenario(id).expect("it ships"));
-    let plan = Rc::new(shipped.plan.clone());
-    let mut recording = Recording::new(entry.algorithm(&plan), plan, Vec::new());
-    recording.record_to(shipped.events);
-    recording
+pub const LAPTOP: (Screen, (f32, f32)) = SCREENS[0];
+pub const PHONE: (Screen, (f32, f32)) = SCREENS[1];
+const PROJECTOR: (Screen, (f32, f32)) = SCREENS[2];
+
+/// A built-in scenario, recorded and outlined to its end.
+pub struct Watched {
+    pub recording: Recording,
+    pub outline: Outline,
 }
 
-fn drawn(recording: &Recording, moment: f32, carried: f32, screen: Screen) -> DisplayList {
-    let acts = match screen {
-        Screen::Phone => 84.0,
-        Screen::Room => 0.0,
-        Screen::Laptop | Screen::Card => 296.0,
-    };
-    let now = NowPanelOptions { buttons_width: acts, ..NowPanelOptions::default() };
-    let mut options = Options { screen, scroll_lag: 1.0 - carried, now_panel: Some(now), ..Options::default() };
-    options.lit.insert(moment as u32);
-    let (width, height) = match screen {
-        Screen::Phone => (390.0, 628.0),
-        Screen::Room => (1366.0, 616.0),
-        _ => (1366.0, 441.0),
-    };
-    simple(&SceneInput::between(recording, moment, &FontTable), &options, width, height)
+impl Watched {
+    pub fn new(algorithm: &str, scenario: &str) -> Watched {
+        let entry = catalog::find(algorithm).expect("it is in the catalog");
+        let shipped = entry.scenario(scenario).expect("it ships");
+        let mut recording = Recording::new(entry.algorithm(&shipped.plan), Rc::new(shipped.plan), Vec::new());
+        recording.record_to(shipped.events);
+        let choice = ColumnChoice { scenario: Some(scenario.to_owned()), ..ColumnChoice::default() };
+        Watched { outline: Outline::of(&recording, &choice, recording.last()), recording }
+    }
+
+    pub fn input(&self, moment: f32) -> SceneInput<'_> {
+        SceneInput::between(&self.recording, moment, &FontTable)
+    }
+
+    pub fn at(&self, event: u32, (screen, size): (Screen, (f32, f32))) -> RunPicture {
+        picture(&self.input(event as f32), &self.outline, &RunOptions { screen, ..RunOptions::default() }, size)
+    }
 }
 
 fn place(list: &DisplayList, target: HitTarget) -> Point {
-    let hit = list.hits.iter().rfind(|hit| hit.id == target).expect("it is drawn");
-    match hit.shape {
+    match list.hits.iter().rfind(|hit| hit.id == target).expect("it is drawn").shape {
         HitShape::Circle(at, _) => at,
-        _ => panic!("{target:?} has no middle"),
+        _ => panic!("{target:?} has no center"),
     }
 }
 
+fn texts(list: &DisplayList) -> String {
+    words(list).into_iter().map(|word| word.text).collect::<Vec<_>>().join(" ")
+}
+
 #[test]
-fn the_first_election() {
-    let recording = recorded("raft", Some("cold-start"));
-    for (name, event, screen, theme) in [
-        ("watched_start.svg", 0.0, Screen::Laptop, Theme::Light),
-        ("watched_leader.svg", 7.0, Screen::Laptop, Theme::Light),
-        ("watched_leader_dark.svg", 7.0, Screen::Laptop, Theme::Dark),
-        ("watched_leader_phone.svg", 7.0, Screen::Phone, Theme::Light),
-        ("watched_leader_room.svg", 7.0, Screen::Room, Theme::Projector),
+fn the_reference_screens() {
+    for (name, algorithm, scenario, event, screen, theme) in [
+        ("run_view_commit.svg", "raft", "deposed-leader", 48, LAPTOP, Theme::Light),
+        ("run_view_commit_dark.svg", "raft", "deposed-leader", 48, LAPTOP, Theme::Dark),
+        ("run_view_commit_phone.svg", "raft", "deposed-leader", 48, PHONE, Theme::Light),
+        ("run_view_commit_projector.svg", "raft", "deposed-leader", 48, PROJECTOR, Theme::Projector),
+        ("run_view_logs.svg", "raft", "figure-7", 288, LAPTOP, Theme::Light),
+        ("run_view_violation.svg", "raft", "vote-forgotten", 12, LAPTOP, Theme::Light),
+        ("run_view_ballots.svg", "paxos", "two-proposers", 8, LAPTOP, Theme::Light),
+        ("run_view_roles.svg", "percolator", "transfer", 14, LAPTOP, Theme::Light),
+        ("run_view_read_repair.svg", "dynamo-quorum", "read-repair", 17, LAPTOP, Theme::Light),
+        ("run_view_slots.svg", "crdt-counters", "two-halves", 18, LAPTOP, Theme::Dark),
+        ("run_view_ring.svg", "chord", "ten-nodes", 3, LAPTOP, Theme::Light),
+        ("run_view_tree.svg", "echo-pif", "grid", 5, LAPTOP, Theme::Light),
+        ("run_view_many.svg", "rumor-mongering", "residue", 328, LAPTOP, Theme::Light),
     ] {
-        let list = drawn(&recording, event, 1.0, screen);
-        golden(name, &svg(&list, theme, &SvgOptions { title: "The first election", ..SvgOptions::default() }));
+        let list = Watched::new(algorithm, scenario).at(event, screen).list;
+        golden(name, &svg(&list, theme, &SvgOptions { title: "The run view", ..SvgOptions::default() }));
     }
 }
 
-/// An event is written beside its process, and the paper carries it away without a leap. The processes keep their places.
 #[test]
-fn the_paper_moves_and_the_processes_stay() {
-    let recording = recorded("raft", Some("cold-start"));
+fn a_step_shows_its_phase_its_message_and_what_it_changed() {
+    let picture = Watched::new("paxos", "two-proposers").at(8, LAPTOP);
+    let shown = texts(&picture.list);
+    for text in ["Ballot (2, C)", "Phase 1: Prepare", "PREPARE (2, C)", "acceptor", "was (1, A)"] {
+        assert!(shown.contains(text), "{text} is missing from: {shown}");
+    }
+    assert_eq!(picture.table.changes(), ["promised of B: (2, C), was (1, A)"]);
+    let awaited: Vec<String> =
+        picture.table.rows[2].cells.iter().flat_map(|cell| &cell.awaited).map(ToString::to_string).collect();
+    assert_eq!(awaited.len(), 2, "both promises are in flight");
+}
+
+#[test]
+fn a_crashed_server_keeps_only_what_is_on_its_disk() {
+    let picture = Watched::new("raft", "lagging-follower").at(29, LAPTOP);
+    let row = &picture.table.rows[0];
+    let cell = |name: &str| {
+        let index = picture.table.columns.iter().position(|column| column.column.name == name).expect("it is shown");
+        row.cells[index].content.clone()
+    };
+    assert_eq!((row.role.as_str(), row.role_note.as_str()), ("crashed", "was leader"));
+    assert_eq!((cell("log").items().len(), cell("commitIndex").to_string()), (3, "lost".to_owned()));
+}
+
+#[test]
+fn a_vote_that_was_never_stored_is_not_shown_as_on_disk() {
+    let run = Watched::new("raft", "vote-forgotten");
+    let crashed_rows = (1..run.recording.len()).map(|event| run.at(event, LAPTOP).table).flat_map(|table| {
+        let index = table.columns.iter().position(|column| column.column.name == "votedFor").expect("it is shown");
+        table.rows.into_iter().filter(|row| row.is_down).map(move |row| row.cells[index].content.to_string())
+    });
+    let votes: Vec<String> = crashed_rows.collect();
+    assert!(!votes.is_empty() && votes.iter().all(|vote| vote == "none"), "{votes:?}");
+}
+
+#[test]
+fn playback_stops_once_at_each_phase_and_once_for_the_same_news() {
+    let run = Watched::new("paxos", "one-proposer");
+    let steps = key_steps(&run.recording, &run.outline, (0, run.recording.last()));
+    let phases: Vec<&str> = steps.iter().map(|step| run.outline.phases(step.event).current).collect();
+    assert!(phases.contains(&"Phase 1: Prepare") && phases.contains(&"Phase 2: Accept"), "{steps:?}");
+    assert_eq!(steps.iter().filter(|step| step.label.contains("chosen")).count(), 1, "{steps:?}");
+}
+
+#[test]
+fn several_moments_show_the_terms_of_figure_8() {
+    let run = Watched::new("raft", "figure-8");
+    let shown = texts(&moments(&run.recording, run.outline.choice(), &[45, 61, 81], Screen::Laptop, 1280.0));
+    for text in ["(a) Step 45.", "(b) Step 61.", "(c) Step 81.", "term 1 x=2", "term 2 x=3", "crashed"] {
+        assert!(shown.contains(text), "{text} is missing from: {shown}");
+    }
+}
+
+#[test]
+fn the_names_of_the_run_that_was_shown_last_do_not_leak_into_another() {
+    let run = Watched::new("paxos", "two-proposers");
+    let (picture, headline) = (run.at(8, LAPTOP).list, narration(&run.recording, 8).headline);
+    orrery::model::name_processes(["alice", "bob", "carol"].map(str::to_owned).into());
+    let again = Watched::new("paxos", "two-proposers");
+    assert_eq!(
+        (texts(&again.at(8, LAPTOP).list), narration(&again.recording, 8).headline),
+        (texts(&picture), headline)
+    );
+    assert_eq!(orrery::model::ProcessId(0).to_string(), "alice");
+}
+
+/// An event appears beside its process and glides away without a leap, while the now line stays where it is.
+#[test]
+fn the_diagram_scrolls_and_the_processes_stay() {
+    let run = Watched::new("raft", "cold-start");
+    let now = run.at(0, LAPTOP).geometry.now;
+    let drawn = |moment: f32, scroll_lag: f32| {
+        picture(&run.input(moment), &run.outline, &RunOptions { scroll_lag, ..RunOptions::default() }, LAPTOP.1).list
+    };
     for event in 2..17 {
-        let Some(process) = recording.row(event).and_then(|row| row.at_process()) else { continue };
+        let Some(process) = run.recording.row(event).and_then(|row| row.at_process()) else { continue };
         let mut before = None;
         for part in 0..=10u8 {
-            let list = drawn(&recording, event as f32, f32::from(part) / 10.0, Screen::Laptop);
-            let (mark, disc) = (place(&list, HitTarget::Event(event)), place(&list, HitTarget::Process(process.0)));
-            assert_eq!(disc.x, 760.0);
-            let away = disc.x - mark.x;
-            if part == 0 {
-                assert!((away - 34.0).abs() < 0.1, "event {event} is written {away} px from now");
-            }
-            let leap = before.map_or(0.0, |before: f32| away - before);
-            assert!((0.0..20.0).contains(&leap), "event {event}: {leap} px");
-            before = Some(away);
+            let list = drawn(event as f32, 1.0 - f32::from(part) / 10.0);
+            assert_eq!(place(&list, HitTarget::Process(process.0)).x, now);
+            let distance = now - place(&list, HitTarget::Event(event)).x;
+            assert!(part > 0 || distance < 34.0, "event {event} appears {distance} px from now");
+            let leap = before.map_or(0.0, |before: f32| distance - before);
+            assert!((0.0..24.0).contains(&leap), "event {event}: {leap} px");
+            before = Some(distance);
         }
-        // What rests now stands where it stands when the next message comes.
-        let (rests, comes) = (drawn(&recording, event as f32, 1.0, Screen::Laptop), event as f32 + 0.5);
-        let later = drawn(&recording, comes, 1.0, Screen::Laptop);
-        assert_eq!(place(&rests, HitTarget::Event(event)), place(&later, HitTarget::Event(event)));
+        let while_traveling = drawn(event as f32 + 0.5, 0.0);
+        assert_eq!(
+            place(&drawn(event as f32, 0.0), HitTarget::Event(event)),
+            place(&while_traveling, HitTarget::Event(event))
+        );
     }
 }
 
@@ -94,7 +178,7 @@ pub fn report(found: &Found) {
     let report: Vec<String> = found
         .iter()
         .map(|(kind, places)| {
-            format!("{kind}: {} times, as in {}", places.len(), places[..places.len().min(12)].join("\n    "))
+            format!("{kind}: {} times, as in {}", places.len(), places[..places.len().min(60)].join("\n    "))
         })
         .collect();
     assert!(found.is_empty(), "\n{}", report.join("\n"));

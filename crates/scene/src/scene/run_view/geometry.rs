@@ -1,5 +1,6 @@
 //! Divides the picture into its parts, and places the lanes and the now line.
 
+use super::diagram::palette::Palette;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::rich_text::{Span, TextBlock, text_width};
@@ -161,7 +162,16 @@ impl Geometry {
     fn axis_at(&self, input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, event: u32) -> TimeAxis {
         let has_lane = |process: ProcessId| self.lane(process).is_some();
         let room = self.now - self.start() - 16.0 * self.sizes.scale;
-        AxisPlanner { input, outline, options, has_lane: &has_lane, room, sizes: self.sizes }.plan(event)
+        AxisPlanner {
+            input,
+            outline,
+            options,
+            palette: Palette::of(input),
+            has_lane: &has_lane,
+            room,
+            sizes: self.sizes,
+        }
+        .plan(event)
     }
 
     /// The geometry while the diagram scrolls to make room for the newest event.

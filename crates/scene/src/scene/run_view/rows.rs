@@ -1,10 +1,12 @@
 //! Reads a process's role and cells from a world, whatever the algorithm has declared.
 
+use std::rc::Rc;
+
 use crate::model::{ProcessId, Time, Variable};
 use crate::scene::words::short::short_duration;
 use crate::sim::{
-    CellItem, ColumnStyle, DynValue, HandlerEffects, HandlerEnv, Host, LocalEnv, StateCell, StateColumn, StateRow,
-    World,
+    CellItem, ColumnStyle, DynValue, HandlerEffects, HandlerEnv, Host, InFlight, LocalEnv, StateCell, StateColumn,
+    StateRow, World,
 };
 
 /// The name of the column for an algorithm that describes a process in one piece.
@@ -25,12 +27,23 @@ impl Reading {
 
     /// The state that a crashed process would have if it recovered now.
     pub fn after_recovery(world: &World, process: ProcessId) -> Option<Reading> {
-        let (host, plan) = (world.host(process)?, world.plan());
-        let now = host.clock(world.true_time());
-        let has_legacy_rules = plan.rules_version() <= 2;
-        let env = HandlerEnv { me: process, count: plan.processes, now, seed: plan.seed, has_legacy_rules };
+        let (host, env) = (world.host(process)?, handler_env(world, process)?);
         let state = world.algorithm().recover(host.stable.as_deref(), &env, &mut HandlerEffects::default());
-        Some(Reading::of_state(world, process, &*state, now))
+        Some(Reading::of_state(world, process, &*state, env.now))
+    }
+
+    /// The state that the receiver would have if this message arrived now, unless it would ignore the message.
+    pub fn after_message(world: &World, message: &InFlight) -> Option<Reading> {
+        let (process, mut effects) = (message.id.to, HandlerEffects::default());
+        let (mut state, env) = (world.host(process)?.state.as_ref()?.copy(), handler_env(world, process)?);
+        world.algorithm().message(
+            Rc::get_mut(&mut state)?,
+            message.claims,
+            message.payload.clone(),
+            &env,
+            &mut effects,
+        );
+        effects.ignored.is_none().then(|| Reading::of_state(world, process, &*state, env.now))
     }
 
     fn of_state(world: &World, process: ProcessId, state: &dyn DynValue, clock: Time) -> Reading {
@@ -77,6 +90,12 @@ impl Reading {
             _ => self.cell(column),
         }
     }
+}
+
+fn handler_env(world: &World, process: ProcessId) -> Option<HandlerEnv> {
+    let plan = world.plan();
+    let (now, has_legacy_rules) = (world.clock(process)?, plan.rules_version() <= 2);
+    Some(HandlerEnv { me: process, count: plan.processes, now, seed: plan.seed, has_legacy_rules })
 }
 
 /// The time left on the next of these timers. The timer is named unless the column has only one.

@@ -3,6 +3,7 @@
 //! Distances follow causality and not the clock: a message needs room for its label, and events at the same instant
 //! share a column. Recent messages get more room than older ones. Positions depend only on the past.
 
+use super::diagram::palette::Palette;
 use super::options::RunOptions;
 use super::outline::Outline;
 use super::sizes::Sizes;
@@ -55,6 +56,7 @@ pub struct AxisPlanner<'a> {
     pub input: &'a SceneInput<'a>,
     pub outline: &'a Outline,
     pub options: &'a RunOptions,
+    pub palette: Palette<'a>,
     pub has_lane: &'a dyn Fn(ProcessId) -> bool,
     /// The length of the lanes.
     pub room: f32,
@@ -105,7 +107,9 @@ impl AxisPlanner<'_> {
         let first_named = named.first().copied().unwrap_or(now);
         let first = self.options.first_event.unwrap_or(now.saturating_sub(LOOKBACK).min(first_named));
         let rows = self.input.recording.rows(first, now);
-        let events: Vec<(u32, &EventRow)> = rows.filter(|(event, row)| self.is_drawn(*event, row)).collect();
+        let events: Vec<(u32, &EventRow)> = rows
+            .filter(|(event, row)| named.contains(event) && self.is_on_a_lane(row) || self.is_drawn(*event, row))
+            .collect();
         let fits = |axis: &TimeAxis, event: u32| {
             axis.events.first().is_none_or(|(oldest, _)| *oldest <= event && axis.distance(event) <= self.room)
         };
@@ -128,13 +132,17 @@ impl AxisPlanner<'_> {
         whole.or_else(|| ATTEMPTS.iter().find_map(with_omissions)).unwrap_or_else(|| self.lay_out(&events, now, 0.66))
     }
 
+    fn is_on_a_lane(&self, row: &EventRow) -> bool {
+        row.kind != EventKind::CrashArmed && self.input.shows(row) && row.at_process().is_none_or(self.has_lane)
+    }
+
+    /// Replies to heartbeats that change nothing are left out, except where a cut has to pass between all events.
     fn is_drawn(&self, event: u32, row: &EventRow) -> bool {
-        let is_hidden =
-            arriving(self.input.recording, event, row).is_some() && self.options.hidden_messages.contains(&row.message);
-        row.kind != EventKind::CrashArmed
-            && self.input.shows(row)
-            && row.at_process().is_none_or(self.has_lane)
-            && !is_hidden
+        let is_hidden = arriving(self.input.recording, event, row).is_some_and(|message| {
+            let is_idle_reply = self.palette.is_idle_reply(message) && self.outline.is_routine(event);
+            is_idle_reply && self.options.cuts.is_empty() || self.options.hidden_messages.contains(&row.message)
+        });
+        self.is_on_a_lane(row) && !is_hidden
     }
 
     fn is_omitted(&self, event: u32, row: &EventRow, omission: Omission, now: u32) -> bool {

@@ -96,10 +96,10 @@ fn process_fault(recording: &Recording, event: u32, row: &EventRow) -> Option<Na
         EventKind::Recover => (format!("{process} recovers."), "It had stored nothing, so it starts from scratch."),
         EventKind::Pause => (
             if by_user { format!("You pause {process}.") } else { format!("{process} pauses.") },
-            "It keeps its state, but it handles no messages or timers until it resumes. The others can't tell a pause from a crash.",
+            "It keeps its state, but it handles no messages or timers until it resumes. The others can’t tell a pause from a crash.",
         ),
         EventKind::Resume => {
-            (format!("{process} resumes."), "It continues where it stopped, and doesn't know that it was paused.")
+            (format!("{process} resumes."), "It continues where it stopped, and doesn’t know that it was paused.")
         }
         EventKind::Slow if matches!(recording.act(event), Some(Action::Fault(Fault::Slow { percent: 100, .. }))) => {
             (format!("{process} returns to its normal speed."), "")
@@ -107,7 +107,7 @@ fn process_fault(recording: &Recording, event: u32, row: &EventRow) -> Option<Na
         EventKind::Slow => {
             (format!("{process} starts running at a different speed."), "Its timers change speed with it.")
         }
-        EventKind::Clock => (format!("{process}’s clock changes."), "The process doesn't notice the change."),
+        EventKind::Clock => (format!("{process}’s clock changes."), "The process doesn’t notice the change."),
         EventKind::CrashArmed => {
             return Some(Narration::routine(format!("{process} is set to crash partway through a later step.")));
         }
@@ -126,13 +126,13 @@ fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
         EventKind::Omitted => {
             ("is never handled", "This is an omission failure: the receiver is up, but it misses the message.")
         }
-        EventKind::Corrupted => ("arrives corrupted", "Its checksum doesn't match, so the receiver discards it."),
+        EventKind::Corrupted => ("arrives corrupted", "Its checksum doesn’t match, so the receiver discards it."),
         EventKind::Drop => ("is lost", "Neither the sender nor the receiver is told about the loss."),
         EventKind::Hold => ("is held back", "It stays in the network until it is released."),
         EventKind::Release => ("is released", "It can now reach its receiver."),
-        EventKind::Delay => ("is delayed", "Until it arrives, the receiver can't tell a late message from a lost one."),
+        EventKind::Delay => ("is delayed", "Until it arrives, the receiver can’t tell a late message from a lost one."),
         EventKind::Duplicate => ("is duplicated", "The receiver will get the same message twice."),
-        EventKind::Corrupt => ("is corrupted in transit", "The receiver's checksum will detect the damage."),
+        EventKind::Corrupt => ("is corrupted in transit", "The receiver’s checksum will detect the damage."),
         EventKind::Forge => ("is forged", "Its content is no longer what the algorithm sent."),
         _ => return None,
     };
@@ -159,7 +159,7 @@ fn ignored(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> O
 fn crash_in_handler(recording: &Recording, row: &EventRow) -> Narration {
     let (process, sent) = (row.process, sentence::sent_by(recording, row));
     let Some(first) = sent.first() else {
-        let reason = "It crashes in the middle of a step, before any of that step's messages have left.";
+        let reason = "It crashes in the middle of a step, before any of that step’s messages have left.";
         return Narration::new(format!("{process} crashes before it can send anything."), reason);
     };
     let mut receivers: Vec<ProcessId> = sent.iter().map(|message| message.id.to).collect();
@@ -195,7 +195,7 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
         Fault::Isolate { group } => (partition(group), fate(&CutPolicy::Lose)),
         Fault::Partition { groups, one_way: true, in_transit } => {
             let (group, others) = sides(groups.first()?);
-            let outcome = if *in_transit == CutPolicy::Wait { "are held up" } else { "stop getting through" };
+            let outcome = if *in_transit == CutPolicy::Wait { "have to wait" } else { "stop getting through" };
             (format!("Messages from {group} to {others} {outcome}."), one_way_reason)
         }
         Fault::Partition { groups, in_transit, .. } => (partition(groups.first()?), fate(in_transit)),
@@ -218,7 +218,7 @@ fn byzantine_fault(recording: &Recording, event: u32) -> Option<Narration> {
     let Action::Fault(Fault::Byzantine { processes, to, strategy, .. }) = recording.act(event)? else { return None };
     let (who, targets) = (names(processes), if to.is_empty() { "the others".to_owned() } else { names(to) });
     let reason =
-        "Byzantine processes don't have to follow the algorithm, and the others aren't told which ones they are.";
+        "Byzantine processes don’t have to follow the algorithm, and the others aren’t told which ones they are.";
     Some(match strategy {
         ByzantineStrategy::Honest => Narration::new(format!("From now on, {who} will follow the algorithm again."), ""),
         ByzantineStrategy::Silent => {

@@ -96,7 +96,7 @@ pub fn flight_progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)
     // Of several messages that leave together on one link, each stays a little behind the one before it.
     let siblings = sent.map_or(serial, |sent| sent.first_sent.max(serial.saturating_sub(32)))..serial;
     let ahead = siblings.filter(|other| input.recording.message(*other).is_some_and(|other| other.id.to == row.id.to));
-    let traveled = 0.52 + 0.3 * elapsed / (elapsed + typical_delay) - 0.11 * ahead.count().min(3) as f32;
+    let traveled = 0.5 + 0.35 * elapsed / (elapsed + typical_delay) - 0.11 * ahead.count().min(3) as f32;
     if row.ended == input.event + 1 { traveled + (1.0 - traveled) * step_progress } else { traveled }
 }
 
@@ -117,7 +117,9 @@ pub fn lay_out(
         let relevance = relevance(input, options, geometry, palette, (serial, row), fate);
         let is_omitted = match fate {
             Fate::Arrived(event) if geometry.lane(row.id.to).is_some() => geometry.axis.is_omitted(event),
-            Fate::InFlight => relevance == Relevance::Idle && geometry.axis.is_omitted(row.sent),
+            Fate::InFlight => {
+                palette.is_idle_reply(row) || relevance == Relevance::Idle && geometry.axis.is_omitted(row.sent)
+            }
             _ => geometry.axis.is_omitted(row.sent),
         };
         let is_shown = is_in_figure && (relevance >= Relevance::Related || !is_omitted);
@@ -154,7 +156,12 @@ fn relevance(
 ) -> Relevance {
     let (recording, target) = (input.recording, HitTarget::Message(serial));
     let current = recording.row(input.event).map(|row| row.message);
-    let led_to_current = current.and_then(|current| recording.row(recording.message(current)?.sent));
+    // The last reply of an earlier exchange may have caused the current message, but it doesn't explain it.
+    let led_to_current = current.and_then(|current| recording.message(current)).is_some_and(|current| {
+        let is_cause =
+            recording.row(current.sent).is_some_and(|row| row.kind == EventKind::Deliver && row.message == serial);
+        is_cause && (!palette.is_reply(row) || row.id.from == current.id.to)
+    });
     let is_asked_about = options.open_question().is_some() && fate == Fate::InFlight && !palette.is_heartbeat(row);
     let age = match fate {
         Fate::InFlight => 0.0,
@@ -171,11 +178,7 @@ fn relevance(
         _ if row.sent == input.event => Relevance::New,
         _ if is_asked_about || options.choices().iter().any(|(choice, _)| *choice == target) => Relevance::Related,
         Fate::Arrived(event) if options.highlighted.contains(&event) => Relevance::Related,
-        Fate::Arrived(_)
-            if led_to_current.is_some_and(|row| row.kind == EventKind::Deliver && row.message == serial) =>
-        {
-            Relevance::Related
-        }
+        Fate::Arrived(_) if led_to_current => Relevance::Related,
         _ if palette.is_heartbeat(row) => Relevance::Idle,
         Fate::Arrived(_) if row.fate != DeliveryStatus::Delivered => Relevance::Idle,
         _ if options.first_event.is_some() || age < 1.7 * geometry.axis.hop => Relevance::Recent,

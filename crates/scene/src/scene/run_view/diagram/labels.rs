@@ -24,7 +24,7 @@ const MAX_NAMES: usize = 9;
 /// With this many lanes, only the current step is labeled.
 const CROWDED_LANES: usize = 8;
 /// The places on an arrow at which a label is tried, as shares of its visible length.
-const SHARES: [f32; 7] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.18, 0.82];
+const SHARES: [f32; 9] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.25, 0.75, 0.14, 0.86];
 const BOX_PADDING: Point = pt(8.0, 4.0);
 
 #[derive(Clone, Copy, PartialEq)]
@@ -112,6 +112,9 @@ impl<'a> Labeler<'a> {
         for arrow in by_importance().filter(|arrow| arrow.relevance >= Relevance::New) {
             let must_stay = labels.is_empty() || arrow.relevance == Relevance::Current;
             labels.extend(self.label_message(arrow, arrows, &mut labeled, (labels.len() < MAX_FULL_LABELS, must_stay)));
+            if arrow.relevance == Relevance::Current {
+                self.placer.avoid_at_cost(arrow.from, arrow.tip, 9.0);
+            }
         }
         let (urgent, others): (Vec<&Mark>, Vec<&Mark>) = marks.iter().rev().partition(|mark| self.is_urgent(mark));
         labels.extend(urgent.into_iter().filter_map(|mark| self.caption(mark, f32::MAX)));
@@ -230,9 +233,10 @@ impl<'a> Labeler<'a> {
                 max_width,
             ));
         }
+        let max_cost = if must_stay { 30.0 } else { 14.0 };
         let on_arrow = texts
             .iter()
-            .find_map(|text| Some((self.placer.best(self.places(arrow, size_of(text), true), 12.0)?, text)));
+            .find_map(|text| Some((self.placer.best(self.places(arrow, size_of(text), true), max_cost)?, text)));
         let (area, text) = match on_arrow {
             Some(found) => found,
             None if must_stay => texts.last().map(|text| (self.placer.anywhere(middle(arrow), size_of(text)), text))?,

@@ -103,7 +103,9 @@ fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {
 
 fn symbols(input: &SceneInput<'_>, arrows: &[Arrow], of_events: impl Iterator<Item = Symbol>) -> Vec<Symbol> {
     let mut colors: Vec<(_, Vec<String>)> = Vec::new();
-    for arrow in arrows.iter().filter(|arrow| !arrow.is_rejection) {
+    let mut requests_first: Vec<&Arrow> = arrows.iter().filter(|arrow| !arrow.is_rejection).collect();
+    requests_first.sort_by_key(|arrow| (arrow.is_reply, arrow.serial));
+    for arrow in requests_first {
         let Some(row) = input.recording.message(arrow.serial) else { continue };
         let name = message_name(&**input.recording.algorithm(), row.kind).to_owned();
         match colors.iter_mut().find(|(hue, _)| *hue == arrow.hue) {

@@ -70,6 +70,11 @@ impl<'a> Palette<'a> {
         is_heartbeat(row) || self.is_reply(row) && self.request_of(row).is_some_and(is_heartbeat)
     }
 
+    /// Whether the message only confirms a heartbeat.
+    pub fn is_idle_reply(&self, row: &MessageRow) -> bool {
+        self.is_reply(row) && row.sign != Some(ReplyVerdict::No) && self.is_heartbeat(row)
+    }
+
     pub fn hue(&self, row: &MessageRow) -> Hue {
         let own = |row: &MessageRow| {
             let index = self.style(row)?.colored_like;

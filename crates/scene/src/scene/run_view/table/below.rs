@@ -4,7 +4,9 @@ use super::beside::draw_disk;
 use super::cells::{cell_picture, pairs_picture};
 use super::model::StateTable;
 use super::plan::{ColumnPlan, ENTRY_HEIGHT, HEADING_HEIGHT, ROLE_HEIGHT, TablePlan};
-use super::strips::{ItemForm, Slot, draw_slot, is_committed, last_index, slot_heading, visible_slots};
+use super::strips::{
+    ItemForm, Slot, draw_committed_bar, draw_slot, is_committed, last_index, slot_heading, visible_slots,
+};
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Tone;
@@ -85,7 +87,7 @@ fn draw_cells(
             let area = Rect::new(middle - 0.5 * width + 2.0, slot_top(position), width, ENTRY_HEIGHT - 2.0);
             draw_slot(list, cell, *slot, (area, ItemForm::OneLine), sizes);
             if is_committed(&cell.content, last_index(*slot)) {
-                list.fill_rect(Rect::new(area.x - 5.0, area.y - 1.0, 3.0, ENTRY_HEIGHT), Fill::Solid(Tone::Ink0));
+                draw_committed_bar(list, cell, Rect::new(area.x - 5.0, area.y - 1.0, 3.0, ENTRY_HEIGHT));
             }
         }
     }

@@ -3,7 +3,9 @@
 use super::cells::{PADDING, cell_picture, pairs_picture, was_text};
 use super::model::{StateTable, TableCell, TableColumn};
 use super::plan::{ColumnPlan, TablePlan, column_gap};
-use super::strips::{ItemForm, Slot, draw_slot, is_committed, is_strip, last_index, slot_heading, visible_slots};
+use super::strips::{
+    ItemForm, Slot, draw_committed_bar, draw_slot, is_committed, is_strip, last_index, slot_heading, visible_slots,
+};
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
@@ -129,7 +131,7 @@ fn draw_strip(
     }
     if let Some((_, last)) = boxes.take_while(|(slot, _)| is_committed(&cell.content, last_index(*slot))).last() {
         let (y, x) = (top + height + 4.0, left.x + PADDING.x + 1.0);
-        list.fill_rect(Rect::new(x, y - 1.0, last.right() - x, 3.0 * sizes.scale.min(1.3)), Fill::Solid(Tone::Ink0));
+        draw_committed_bar(list, cell, Rect::new(x, y - 1.0, last.right() - x, 3.0 * sizes.scale.min(1.3)));
     }
     was.draw(list, pt(left.x + PADDING.x, top + height + 4.0), Anchor::Start);
 }

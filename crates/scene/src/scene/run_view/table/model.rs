@@ -8,10 +8,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::recorded;
-use crate::sim::{
-    Action, Cause, ColumnStyle, EventKind, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, Step, World,
-    flags,
-};
+use crate::sim::{ColumnStyle, EventKind, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, World, flags};
 
 /// The columns for a log that records no state.
 const LAST_EVENT: &str = "Last event";
@@ -278,19 +275,12 @@ impl TableReader<'_> {
 
     /// Whether the sender would join the quorum, or finish it, if this message arrived now.
     fn would_count(&self, message: &InFlight, column: &StateColumn) -> bool {
-        let world = &self.input.world;
-        let mut later = World::clone(world);
-        let action = Action::Deliver { message: message.id };
-        let mut step = Step::default();
-        if later.apply(&action, Cause::User, &mut step).is_err() || step.row.has(flags::IGNORED) {
-            return false;
-        }
-        let cell_in =
-            |world: &World| Reading::of(world, message.id.to, world.true_time()).map(|reading| reading.cell(column));
-        match (cell_in(world), cell_in(&later)) {
-            (_, Some(StateCell::Quorum { members, .. })) => members.contains(&message.id.from),
-            (Some(StateCell::Quorum { .. }), Some(_)) => true,
-            _ => false,
+        let (world, receiver) = (&self.input.world, message.id.to);
+        let is_collecting = |now: Reading| matches!(now.cell(column), StateCell::Quorum { .. });
+        match Reading::after_message(world, message).map(|later| later.cell(column)) {
+            Some(StateCell::Quorum { members, .. }) => members.contains(&message.id.from),
+            Some(_) => Reading::of(world, receiver, world.true_time()).is_some_and(is_collecting),
+            None => false,
         }
     }
 

@@ -56,11 +56,17 @@ pub fn is_committed(cell: &StateCell, index: u32) -> bool {
     matches!(cell, StateCell::Log { committed, .. } if index <= *committed)
 }
 
-/// Whether the current step wrote or removed this entry. If it changed no entry, those that it committed count.
+/// Whether the current step wrote or removed this entry.
 pub fn is_changed(cell: &TableCell, index: u32) -> bool {
-    let Some(was) = &cell.was else { return false };
-    let differs = entry(was, index) != entry(&cell.content, index);
-    differs || was.items() == cell.content.items() && is_committed(was, index) != is_committed(&cell.content, index)
+    cell.was.as_ref().is_some_and(|was| entry(was, index) != entry(&cell.content, index))
+}
+
+/// Draws the bar beside the committed entries. It is on yellow if the current step has changed nothing but the bar.
+pub fn draw_committed_bar(list: &mut DisplayList, cell: &TableCell, bar: Rect) {
+    if cell.was.as_ref().is_some_and(|was| was.items() == cell.content.items()) {
+        list.rect(bar.inflate(2.5), 3.0, Some(Fill::Solid(Tone::Selection)), None);
+    }
+    list.fill_rect(bar, Fill::Solid(Tone::Ink0));
 }
 
 /// The positions that a column shows in every row. If there are too many, they follow the entry that matters now.
@@ -132,7 +138,7 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
         _ if is_compared => Stroke::new(Tone::Ink0, 2.0),
         _ if is_changed => Stroke::new(Tone::Ink0, 1.25),
         Some(item) if item.is_pending => Stroke::new(Tone::Ink1, 1.0),
-        _ => Stroke::new(Tone::Hairline, 1.0),
+        _ => tint.map_or(Stroke::new(Tone::Hairline, 1.0), |hue| Stroke::new(Tone::Hue(hue), 0.6)),
     };
     let edge = if item.is_some_and(|item| item.is_pending) { edge.dash(Dash::Of(3.0, 2.0)) } else { edge };
     // A queue has no fixed positions, so its empty ones aren't drawn.
