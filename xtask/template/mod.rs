@@ -138,4 +138,31 @@ impl Appearance for NewAlgorithm {
             false => Role { name: "greeting", style: RoleStyle::Candidate },
         }
     }
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[StateColumn::new("missing").note("no answer yet"), StateColumn::new("Timer").timer(&["answer"])])
+        .messages(&[
+            MessageLabel::new("HELLO", "").phase("Greet"),
+            MessageLabel::new("WELCOME", "").phase("Answer").reply(),
+        ])
+        .phases(&[&["Greet", "Answer"]]);
+
+    /// The headline says what happened and names the message. The reason gives the rule behind it.
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        let (me, from) = (step.me, step.sender().unwrap_or(step.me));
+        Some(if step.ran_line(label::AGAIN) {
+            let reason = "The link may lose messages, so a process repeats its greeting until it gets an answer.";
+            Narration::new(format!("{me} times out and sends HELLO again."), reason).caption("retries")
+        } else if step.ran_line(label::GREET) {
+            Narration::new(format!("{me} sends HELLO to the others."), "It now waits for each of them to answer.")
+        } else if step.ran_line(label::ANSWER) {
+            Narration::new(format!("{me} answers {from}’s HELLO with WELCOME."), "Every greeting gets an answer.")
+        } else if step.ran_line(label::WELCOME) && step.after.missing.is_empty() {
+            Narration::new(format!("{from}’s WELCOME is the last one that {me} needs."), "").key("All have met")
+        } else if step.ran_line(label::WELCOME) {
+            Narration::new(format!("{me} receives WELCOME from {from}."), "It still waits for other answers.")
+        } else {
+            return None;
+        })
+    }
 }
