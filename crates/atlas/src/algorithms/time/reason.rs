@@ -1,3 +1,3 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const NO_LINK: &str = "there is no link to that process";
+pub const NO_LINK: &str = "it has no link to that process";

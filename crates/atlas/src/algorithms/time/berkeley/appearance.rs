@@ -1,12 +1,64 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::words::clock_text;
 
 impl Appearance for Berkeley {
-    const TAKEAWAY: &'static str = "Clocks can agree on their mean, although nobody knows the right time.";
+    const TAKEAWAY: &'static str = "Clocks can agree on their average even when no process knows the true time.";
     const NEXT: &'static str = "ntp-offset";
     const HAS_LEADER: bool = true;
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("Clock"),
+            StateColumn::new("ahead").shown_as("offset").note("measured by A"),
+            StateColumn::new("adjusted").shown_as("adjustment").short("adjusted"),
+        ])
+        .messages(&[
+            MessageLabel::new("POLL", "round {r}").phase(words::POLL),
+            MessageLabel::new("TIME", "{C}").phase(words::POLL).reply(),
+            MessageLabel::new("ADJUST", "by {δ} · to {avg}").phase(words::ADJUST),
+        ])
+        .phases(&[&[words::POLL, words::AVERAGE, words::ADJUST]])
+        .meanings(&[
+            ("r", "the round"),
+            ("C", "the member’s clock when it replied"),
+            ("δ", "how much to change the clock"),
+            ("avg", "the average time when it was sent"),
+            ("ahead", "each clock’s offset from the coordinator’s"),
+            ("S", "the clocks in the average"),
+            ("adjusted", "the last change to its clock"),
+            ("polled", "when it sent the pending POLL"),
+        ])
+        .scenarios(&[ScenarioView::of(&["wild-clock"]).parameters(&[("tolerance", "γ")])]);
+
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let offset = |(&process, estimate): (&ProcessId, &Estimate)| {
+            let is_outlier = self.polled_at.is_none() && !self.agreeing.contains(&process);
+            let item =
+                CellItem::new(signed_duration_text(estimate.ahead)).note(if is_outlier { "outlier" } else { "" });
+            (process, StateCell::Value(item.struck(is_outlier)))
+        };
+        let row = if self.is_master {
+            StateRow::new("coordinator").about("ahead", self.estimates.iter().map(offset))
+        } else {
+            StateRow::new("member")
+        };
+        row.cell("Clock", StateCell::value(clock_text(env.clock)))
+            .cell("adjusted", self.last_adjustment.map(|last| StateCell::value(signed_duration_text(last.by))))
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        match *message {
+            Message::Time { round, clock } => vec![("r", round.into()), ("C", Value::text(clock_text(clock)))],
+            _ => sim::Message::fields(message),
+        }
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         match (self.is_master, self.last_adjustment) {
@@ -16,17 +68,6 @@ impl Appearance for Berkeley {
             }
             (false, _) => Role { name: "client", style: RoleStyle::Plain },
         }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let is_polling = self.is_master && self.polled_at.is_some();
-        let needed_and_total = (env.process_count, env.process_count);
-        let clocks_read = is_polling.then(|| HeldCount::new("clocks read", self.estimates.keys(), needed_and_total));
-        Some(Holdings::result("", env.clock).with_count(clocks_read))
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -11,20 +11,23 @@ pub fn all() -> &'static [Property<Berkeley>] {
         &[
             Property::always(
                 "precision",
-                "When a round is over, two clocks that took part differ by at most the errors with which they were read, \
-             RTT/2 − d_min each, and their drift since.",
+                "When a round is over, two clocks that took part differ by at most the errors with which they were \
+                 read, RTT/2 − d_min each, and their drift since.",
                 precision,
-            ).with_label("after a round, the clocks agree"),
+            )
+            .with_label("clocks agree after a round"),
             Property::always(
                 "outliers do not count",
                 "No clock of the largest set of clocks that agree within γ is changed by more than γ.",
                 outliers_do_not_count,
-            ).with_label("a clock far off does not count"),
+            )
+            .with_label("outliers are ignored"),
             Property::eventually(
                 "every clock is adjusted",
                 "Some round reaches every process.",
                 every_clock_is_adjusted,
-            ).with_label("every clock is corrected"),
+            )
+            .with_label("every clock is adjusted"),
         ]
     }
 }
@@ -57,10 +60,10 @@ fn precision(view: &Global<'_>) -> Option<Violation> {
             let Estimate { err, .. } = second;
             if skew > first.err + err + slack {
                 let sentence = format!(
-                    "{one} and {other} differ by {} after the round, and were read to ± {} and ± {} µs",
-                    signed_duration_text(skew.cast_signed()),
-                    first.err,
-                    err
+                    "{one} and {other} differ by {} after the round, beyond their error bounds of {} and {}",
+                    Time(skew),
+                    Time(first.err),
+                    Time(*err)
                 );
                 return Some(Violation { process: Some(*one), variable: "adjusted", sentence });
             }
@@ -79,19 +82,20 @@ fn outliers_do_not_count(view: &Global<'_>) -> Option<Violation> {
         .iter()
         .filter_map(|process| Some((*process, adjustment_of(process)?)))
         .find(|(_, by)| by.unsigned_abs() > tolerance + ROUNDING_MICROS)?;
-    let sentence = format!("{process} agrees with most, and was changed by {}", signed_duration_text(by));
+    let sentence =
+        format!("{process}’s clock agreed with most others, but an outlier moved it by {}", signed_duration_text(by));
     Some(Violation { process: Some(process), variable: "adjusted", sentence })
 }
 
 fn every_clock_is_adjusted(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(MASTER) {
-        return LivenessProgress::Blocked(format!("the master, {MASTER}, is crashed"));
+        return LivenessProgress::Blocked(format!("the coordinator, {MASTER}, is down"));
     }
     match view.live().find(|(_, process)| process.last_adjustment.is_none()) {
         None => LivenessProgress::Reached,
-        Some((id, _)) if view.options().period == 0 && view.is_over() => LivenessProgress::Blocked(format!(
-            "{id} was not adjusted yet, and the master begins a round only when its user says so"
-        )),
-        Some((id, _)) => LivenessProgress::NotYet(format!("{id} was not adjusted yet")),
+        Some((id, _)) if view.options().period == 0 && view.is_over() => {
+            LivenessProgress::Blocked(format!("{id} hasn’t been adjusted yet, and periodic rounds are turned off"))
+        }
+        Some((id, _)) => LivenessProgress::NotYet(format!("{id} hasn’t been adjusted yet")),
     }
 }

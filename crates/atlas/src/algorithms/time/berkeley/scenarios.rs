@@ -14,36 +14,38 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "three-clocks",
             title: "Averaging three clocks",
-            headline: "A's clock shows 3:00, B's is 25 minutes ahead of it and C's 10 behind: what will A tell them?",
-            look: "The mean is 5 minutes ahead of A. So A itself goes forward by 5, B back by 20 and C forward by 15: all \
-                   three show 3:05, plus the 30 ms that the round has taken. Nobody knows whether that is the time.",
+            headline: "A’s clock reads 10 minutes, B’s reads 35 minutes, and C’s reads 0. None is known to be \
+                       correct. Which time will they agree on?",
+            look: "The offsets from A are 0, +25, and −10 minutes, so the average is +5. A moves forward by 5 \
+                   minutes, B moves back by 20, and C moves forward by 15.",
             ..poll(by_hand().set("tolerance", 2_400_000).clock(B, 25 * MINUTE, 0).clock(C, -10 * MINUTE, 0))
                 .shows(4..8, ADJUSTED)
         },
         BuiltinScenario {
             id: "by-hand",
             title: "Try it: the Berkeley algorithm",
-            headline: "Four clocks, some milliseconds apart: delay an answer, and see how much worse the round becomes.",
-            look: "Select A; “poll the clocks” is among its verbs, and any clock can be stepped. An answer that was slow \
-                   in one direction only is read wrongly, by at most half of its round trip; the error that A notes beside \
-                   each estimate says how far that can go.",
+            headline: "Four clocks differ by up to 42 ms, and the coordinator A polls them. Do they agree after one \
+                       round?",
+            look: "Click A to poll the clocks again, or move any clock. If you delay a message in one direction, A \
+                   misjudges that clock’s offset by up to half of the round-trip time.",
             ..poll(by_hand().processes(4).clock(B, 12 * MS, 0).clock(C, -30 * MS, 0).clock(D, 6 * MS, 0))
                 .shows(3..4, ExpectedOutcome::Holds { reached: &[] })
         },
         BuiltinScenario {
             id: "wild-clock",
-            title: "One clock an hour ahead",
-            headline: "D is an hour ahead of the other three: where will their mean be?",
-            look: "Three clocks agree within γ, and D with none of them, so D does not enter the mean. It is adjusted all \
-                   the same, by minus one hour and a little.",
+            title: "Ignoring an outlier",
+            headline: "D’s clock is an hour ahead of the other three. Does D’s clock affect the average?",
+            look: "The coordinator averages only the largest set of clocks that agree within the tolerance γ. D isn’t \
+                   in that set, but it still receives an adjustment, which sets it back by an hour.",
             ..poll(wild(by_hand())).shows(6..11, ADJUSTED)
         },
         BuiltinScenario {
             id: "drift",
             title: "Clocks that drift",
-            headline: "B gains a hundredth and C loses as much: how far apart are they between two rounds?",
-            look: "Every half second they are 10 ms apart and are brought together again. A's own clock is in between, and \
-                   is hardly changed at all.",
+            headline: "B’s clock runs 1% fast, and C’s runs 1% slow. The coordinator A starts a round every 500 ms. \
+                       How far apart do the clocks get?",
+            look: "In each period, B gains 5 ms and C loses 5 ms. The two offsets cancel in the average, so A’s own \
+                   clock hardly changes.",
             ..Plan::new(&CARD)
                 .set("drift-bound", 10_000)
                 .clock(B, 0, 10_000)
@@ -52,43 +54,47 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "slave-crash",
-            title: "A clock that does not answer",
-            headline: "C crashes before it can answer: how long does A wait, and for what?",
-            look: "For its patience, 100 ms, and then it goes on with those that have answered. A's estimates do not grow \
-                   old meanwhile, because they are differences.",
+            title: "A member crashes",
+            headline: "The coordinator A polls B and C, but C crashes before it can reply. How long does A wait for C?",
+            look: "After its timeout, A averages the clocks that it has. B’s offset is still valid after the wait, \
+                   because it is a difference between two running clocks.",
             ..crash(poll(by_hand().clock(B, 40 * MS, 0)), 5, C).shows(4..8, ADJUSTED)
         },
         BuiltinScenario {
             id: "master-crash",
-            title: "The master crashes",
-            headline: "A crashes when the answers are on their way: who brings the clocks together now?",
-            look: "Nobody: the answers arrive at a crashed process, and the clocks stay as they were. The original elects \
-                   another master.",
+            title: "The coordinator crashes",
+            headline: "The coordinator A polls B and C, but crashes while their replies are in flight. Who \
+                       synchronizes the clocks now?",
+            look: "The replies are lost, and the clocks stay apart. The original system elects a new coordinator, but \
+                   this model leaves that out.",
             ..crash(poll(by_hand().clock(B, 40 * MS, 0)), 15, MASTER)
                 .shows(3..7, ExpectedOutcome::Blocks("every clock is adjusted"))
         },
         BuiltinScenario {
             id: "send-absolute",
-            title: "Sending the time itself",
-            headline: "A tells B and C what time it is: how old is that news when it arrives?",
-            look: "10 ms: B and C are behind A by the time that the message took, and they were read to ± 9 ms. A \
-                   difference, as the rule has it, does not grow old.",
+            title: "Sending a time instead of an offset",
+            headline: "In this scenario, ADJUST carries the average time instead of an offset. Each message takes 10 \
+                       ms. Do the clocks agree afterward?",
+            look: "An absolute time goes stale while it is in flight, so the message delay becomes an error. An \
+                   offset is just as valid whenever it arrives.",
             ..poll(apart().variant("send-absolute")).shows(5..8, ExpectedOutcome::Violates("precision"))
         },
         BuiltinScenario {
             id: "no-rtt",
-            title: "Ignoring how long an answer took",
-            headline: "A reads the other clocks from answers that took 10 ms: will all three agree after the round?",
-            look: "10 ms further than it is, and so is C: after the round both are 10 ms ahead of A. With the rule on, A \
-                   adds half of the round trip.",
+            title: "Ignoring the reply's delay",
+            headline: "In this scenario, A doesn’t add half of the round-trip time to each reading. Each reply takes \
+                       10 ms. Do the clocks agree afterward?",
+            look: "Each reading is 10 ms old when it arrives, so A underestimates both clocks by 10 ms and moves them \
+                   too far forward.",
             ..poll(apart().variant("no-rtt")).shows(5..8, ExpectedOutcome::Violates("precision"))
         },
         BuiltinScenario {
             id: "mean-of-all",
-            title: "The plain mean of four clocks",
-            headline: "D is an hour ahead of the other three: where will the mean of all four be?",
-            look: "A quarter of an hour ahead of three clocks that agreed. They agree again after the round, but one wild \
-                   clock has moved them all. With the rule on, D does not count.",
+            title: "Averaging in an outlier",
+            headline: "In this scenario, every clock counts toward the average. D’s clock is an hour ahead of the \
+                       other three. Where does the average end up?",
+            look: "The clocks agree after the round, but they are all 15 minutes away from the three that agreed \
+                   before. The fault-tolerant average would have left D out.",
             ..poll(wild(by_hand()).variant("mean-of-all"))
                 .shows(6..11, ExpectedOutcome::Violates("outliers do not count"))
         },

@@ -1,70 +1,104 @@
-//! Steps of the Berkeley algorithm in words, for somebody who watches a run.
+//! Narration of the steps of the Berkeley algorithm.
 
 use super::*;
-use crate::algorithms::time::words::{magnitude_text, offset_text};
-use crate::algorithms::words::{names, names_or, timer_duration};
+use crate::algorithms::time::words::{clock_text, magnitude_text, offset_text};
+use crate::algorithms::words::{names, timer_duration};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
-    let (me, after, waited) = (step.me, step.after, timer_duration(step));
-    let from = step.sender().unwrap_or(me);
-    let others = names_or(ProcessId::all(step.process_count).filter(|other| *other != me), "all others");
-    let missing = names(ProcessId::all(step.process_count).filter(|other| !after.estimates.contains_key(other)));
-    Some(match &step.cause {
-        _ if step.ignore_reason().is_some() => match step.ignore_reason()? {
-            reason::ANSWER_FROM_OLD_ROUND => {
-                format!("{from}’s reply belongs to an earlier round: {me} does not use it.")
-            }
-            reason::OLD_ROUND => {
-                format!("{from} says this about an earlier round: {me} leaves its clock as it is.")
-            }
-            _ => format!("Only the master asks for all clocks: {me} does nothing."),
-        },
-        StepCause::Request(_) => format!("{me} wants all clocks to agree, and asks {others} what their clocks say."),
-        StepCause::Timer { timer: Timer::RoundDue, .. } => {
-            format!("{waited} are over: {me} asks {others} what their clocks say.")
+pub const POLL: &str = "Poll";
+pub const AVERAGE: &str = "Average";
+pub const ADJUST: &str = "Adjust";
+
+pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let narration = match step.cause {
+        StepCause::Start => {
+            return Some(Narration::new(
+                format!("{MASTER} is the coordinator, and the other processes are members."),
+                "No clock is known to be correct, so the goal is only to make the clocks agree with each other.",
+            ));
         }
-        StepCause::Timer { timer: Timer::AnswersLate, .. } => {
-            format!("{waited} are over without a reply from {missing}: {me} works out a mean without {missing}.")
+        StepCause::Recovery => {
+            return Some(Narration::new(
+                format!("{me} recovers, and its clock has kept running."),
+                "The algorithm stores nothing on disk, so any round that was in progress is forgotten.",
+            ));
         }
-        StepCause::Message { message: Message::Poll { .. }, .. } => {
-            let clock = step.sent().find_map(|(_, message)| match message {
-                Message::Time { clock, .. } => Some(*clock),
-                _ => None,
-            });
-            format!("{me}’s clock says {}: {me} tells {from}.", clock?)
+        StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
+            let name = if after.is_master { "TIME" } else { "ADJUST" };
+            Narration::routine(format!("{me} ignores {from}’s {name} because that round has finished."))
         }
-        StepCause::Message { message: Message::Time { .. }, .. } if step.ran_line(label::ADJUST) => {
-            let (mean, agreeing) = (after.last_adjustment?.by, names(&after.agreeing));
-            match after.agreeing.len() {
-                1 => format!("All have replied, but no two clocks agree: {me} corrects all clocks to {agreeing}’s."),
-                agreeing_count if agreeing_count < usize::from(step.process_count) => {
-                    format!("All have replied, and {agreeing} agree best: {me} corrects all clocks to their mean.")
-                }
-                _ if mean == 0 => {
-                    format!("All have replied, and {me}’s own time is the mean: {me} corrects the others.")
-                }
-                _ => format!(
-                    "All have replied. Their mean is {}: {me} corrects all clocks to the mean.",
-                    offset_text(mean, me)
-                ),
-            }
+        _ if step.ignore_reason().is_some() => {
+            Narration::routine(format!("{me} can’t start a round because it isn’t the coordinator."))
         }
-        StepCause::Message { message: Message::Time { .. }, .. } => {
-            let ahead = offset_text(after.estimates.get(&from)?.ahead, me);
-            format!("By its reply, {from} is {ahead}. {me} still waits for {missing}.")
+        _ if step.ran_line(label::ADJUST) => average(step)?,
+        StepCause::Request(_) | StepCause::Timer { .. } => Narration::new(
+            format!("{me} starts round {} and sends POLL to {}.", after.round, names(step.sent().map(|(to, _)| to))),
+            "The coordinator polls every member for its time. It records when it sent POLL, so that it can measure \
+             each round trip.",
+        ),
+        StepCause::Message { from, message: Message::Poll { .. } } => {
+            let Message::Time { clock, .. } = step.sent().next()?.1 else { return None };
+            Narration::new(
+                format!("{me} reads its clock, {}, and sends it to {from} in TIME.", clock_text(*clock)),
+                "Members only report their time. They don’t change their clocks until the coordinator sends an \
+                 adjustment.",
+            )
         }
-        StepCause::Message { message: Message::Set { clock, .. }, .. } => {
-            format!("{from} says what time it was when {from} sent this: {me} sets its clock to {clock}.")
-        }
-        StepCause::Message { message: Message::Adjust { by, .. }, .. } => {
-            let size = magnitude_text(*by);
-            match *by {
-                0 => format!("{from} says that {me} is at the mean: {me} leaves its clock as it is."),
-                1.. => format!("{from} says that {me} is {size} behind the mean: {me} sets its clock forward."),
-                _ => format!("{from} says that {me} is {size} ahead of the mean: {me} sets its clock back."),
-            }
-        }
-        StepCause::Start | StepCause::Recovery => return None,
-    })
+        StepCause::Message { from, message: Message::Time { .. } } => Narration::new(
+            format!(
+                "{me} receives TIME and estimates that {from} is {}.",
+                offset_text(after.estimates.get(&from)?.ahead, me)
+            ),
+            format!(
+                "This difference is {from}’s offset. {me} is still waiting for {} before it computes the average.",
+                missing(step)
+            ),
+        ),
+        StepCause::Message { from, message: Message::Set { clock, .. } } => Narration::new(
+            format!("{me} receives ADJUST and sets its clock to {}.", clock_text(*clock)),
+            format!("That was the average when {from} sent the message, so {me} is now behind by the message’s delay."),
+        )
+        .key("Members adjust"),
+        StepCause::Message { message: Message::Adjust { by, .. }, .. } => Narration::new(
+            format!("{me} receives ADJUST and {}.", change_text(*by)),
+            "ADJUST carries a difference instead of a time, so it doesn’t matter how long the message was in flight.",
+        )
+        .key("Members adjust"),
+    };
+    Some(narration.scope(format!("Round {}", after.round)))
+}
+
+/// The end of a round, after the last reply or the timeout.
+fn average(step: &StepView<'_, Berkeley>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let mean = after.last_adjustment?.by;
+    let sends = if step.sent().next().is_some() { ", and sends ADJUST" } else { ", and has no member to adjust" };
+    let headline = match step.sender() {
+        Some(from) => format!("{me} receives TIME from {from}, averages the offsets{sends}."),
+        None => format!("{me} times out, averages the offsets that it has{sends}."),
+    };
+    let outliers: Vec<_> = after.estimates.keys().filter(|process| !after.agreeing.contains(process)).collect();
+    let basis = if step.sender().is_none() {
+        format!("No reply came from {} within {}.", missing(step), timer_duration(step))
+    } else if outliers.is_empty() {
+        "Every clock counts, including the coordinator’s.".to_owned()
+    } else {
+        format!("{me} leaves out {} because outliers would distort the result.", names(outliers))
+    };
+    let reason =
+        format!("{basis} The average offset is {}, so {me} {}.", signed_duration_text(mean), change_text(mean));
+    Some(Narration::new(headline, reason).phase(AVERAGE).key("Average computed").caption("averages"))
+}
+
+/// The members whose replies the coordinator doesn't have.
+fn missing(step: &StepView<'_, Berkeley>) -> String {
+    names(ProcessId::all(step.process_count).filter(|other| !step.after.estimates.contains_key(other)))
+}
+
+fn change_text(micros: i64) -> String {
+    match micros {
+        0 => "leaves its clock unchanged".to_owned(),
+        1.. => format!("sets its clock forward by {}", magnitude_text(micros)),
+        _ => format!("sets its clock back by {}", magnitude_text(micros)),
+    }
 }

@@ -1,12 +1,59 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::words::clock_text;
 
 impl Appearance for Cristian {
     const TAKEAWAY: &'static str =
-        "Whoever asks for the time may be wrong by half of what the question and the reply took.";
+        "Reading a server’s clock can leave a client wrong by up to half the round-trip time.";
     const NEXT: &'static str = "berkeley";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("Clock"),
+            StateColumn::new("T0").note("request sent"),
+            StateColumn::new("T1").note("reply received"),
+            StateColumn::new("RTT").note("T1 − T0"),
+            StateColumn::new("gap").shown_as("correction").optional(),
+            StateColumn::new("err").shown_as("error bound").short("error"),
+        ])
+        .messages(&[
+            MessageLabel::new("TIME-REQ", "id {rid}").phase(words::REQUEST),
+            MessageLabel::new("TIME-RESP", "T {T} · id {rid}").phase(words::REPLY).reply(),
+        ])
+        .phases(&[&[words::REQUEST, words::REPLY, words::ADJUST]])
+        .meanings(&[
+            ("rid", "the request ID"),
+            ("T", "the server’s clock when it replied"),
+            ("T0", "when the pending request was sent"),
+            ("T1", "when the last reply arrived"),
+            ("RTT", "the round-trip time"),
+            ("target", "the estimate of the server’s clock"),
+            ("gap", "the estimate minus its own clock"),
+            ("err", "the error bound of the estimate"),
+            ("slewing", "whether it is slowing its clock"),
+        ])
+        .scenarios(&[ScenarioView::of(&["drift", "wrong-server", "step-back", "bad-wifi"])
+            .columns(&["Clock", "RTT", "gap", "err"])]);
+
+    /// The cells describe one exchange, so a new request clears the results of the last one.
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let reading = self.reading.filter(|_| self.t0.is_none());
+        let t0 = self.t0.or(reading.map(|reading| Time(reading.t1.0 - reading.rtt)));
+        StateRow::new(if self.is_server { "time server" } else { "client" })
+            .note(if self.slewing { "clock slowed" } else { "" })
+            .cell("Clock", StateCell::value(clock_text(env.clock)))
+            .cell("T0", t0.map(StateCell::value))
+            .cell("T1", reading.map(|reading| StateCell::value(reading.t1)))
+            .cell("RTT", reading.map(|reading| StateCell::value(Time(reading.rtt))))
+            .cell("gap", reading.map(|reading| StateCell::value(signed_duration_text(reading.gap()))))
+            .cell("err", reading.map(|reading| StateCell::value(format!("± {}", Time(reading.err)))))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         match (self.is_server, self.slewing, self.t0, self.reading) {
@@ -16,14 +63,6 @@ impl Appearance for Cristian {
             (.., Some(_)) => Role { name: "has read the time", style: RoleStyle::Informed },
             (.., None) => Role { name: "client", style: RoleStyle::Plain },
         }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::result("", env.clock))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

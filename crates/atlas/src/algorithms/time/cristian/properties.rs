@@ -11,11 +11,11 @@ pub fn all() -> &'static [Property<Cristian>] {
         &[
             Property::always(
                 "reading within its error",
-                "When an answer is accepted, the reading is at most RTT/2 − d_min (and 2ρ·RTT for drift) from what the \
-             server's clock shows.",
+                "When an answer is accepted, the reading is at most RTT/2 − d_min (and 2ρ·RTT for drift) from what \
+                 the server's clock shows.",
                 within_error,
             )
-            .with_label("never more wrong than believed"),
+            .with_label("error stays within its bound"),
             Property::always("time never goes back", "No client sets its clock back.", clock_never_set_back)
                 .with_label("no clock is set back"),
             Property::eventually(
@@ -23,7 +23,7 @@ pub fn all() -> &'static [Property<Cristian>] {
                 "Every client accepts an answer some day.",
                 every_client_reads,
             )
-            .with_label("everybody gets the time"),
+            .with_label("every client gets the time"),
         ]
     }
 }
@@ -40,27 +40,30 @@ fn within_error(view: &Global<'_>) -> Option<Violation> {
     if error <= reading.err + ROUNDING_MICROS {
         return None;
     }
-    let sentence =
-        format!("{id} reads {} ± {} µs, and the server's clock shows {server_clock}", reading.target, reading.err);
+    let sentence = format!(
+        "{id} estimates {} ± {}, but the server’s clock reads {server_clock}",
+        reading.target,
+        Time(reading.err)
+    );
     Some(Violation { process: Some(id), variable: "target", sentence })
 }
 
 fn clock_never_set_back(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let reading = process.reading.filter(|reading| reading.stepped < 0)?;
-    let sentence = format!("{id} set its clock back by {} µs", reading.stepped.unsigned_abs());
+    let sentence = format!("{id} set its clock back by {}", Time(reading.stepped.unsigned_abs()));
     Some(Violation { process: Some(id), variable: "gap", sentence })
 }
 
 fn every_client_reads(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(SERVER) {
-        return LivenessProgress::Blocked(format!("the server, {SERVER}, is crashed"));
+        return LivenessProgress::Blocked(format!("the time server, {SERVER}, is down"));
     }
     match view.live().find(|(_, process)| !process.is_server && process.reading.is_none()) {
         None => LivenessProgress::Reached,
         Some((id, _)) if view.options().period == 0 && view.is_over() => {
-            LivenessProgress::Blocked(format!("{id} has accepted no answer yet, and asks only when its user says so"))
+            LivenessProgress::Blocked(format!("{id} hasn’t accepted a reply yet, and periodic requests are turned off"))
         }
-        Some((id, _)) => LivenessProgress::NotYet(format!("{id} has accepted no answer yet")),
+        Some((id, _)) => LivenessProgress::NotYet(format!("{id} hasn’t accepted a reply yet")),
     }
 }

@@ -13,62 +13,68 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "symmetric",
-            title: "Reading a server's clock",
-            headline: "The answer says what the time was when it left: what does B set its clock to?",
-            look: "RTT is 10 ms, and the answer took exactly half of it, so the server's time plus 5 ms is right to the \
-                   microsecond. B does not know that: it says ± 4 ms, because each way might have taken as little as \
-                   1 ms.",
+            title: "Symmetric delays",
+            headline: "B requests the time from the server A. The request and the reply each take 5 ms. How accurate \
+                       is B’s clock afterward?",
+            look: "The RTT is 10 ms, so B adds 5 ms to the server’s time, which happens to be exact. B can’t know \
+                   that. Its error bound is ± 4 ms, because either message could have taken as little as 1 ms.",
             ..ask(by_hand(5).clock(B, -40 * MS, 0), 0, B).shows(2..4, READS)
         },
         BuiltinScenario {
             id: "asymmetric",
-            title: "A question faster than its answer",
-            headline: "RTT is 10 ms as before, but nearly all of it was the way back: how wrong is B now?",
-            look: "B adds 5 ms where 9 would have been right, and is 4 ms behind: exactly RTT/2 − d_min, so no better bound \
-                   can be given. Nothing that B can measure tells this run from the symmetric one.",
+            title: "Asymmetric delays",
+            headline: "B requests the time from the server A. The request takes 1 ms, but the reply takes 9 ms. How \
+                       far off is B’s clock afterward?",
+            look: "The error is RTT/2 minus the minimum delay, which is exactly the error bound, so the bound is \
+                   tight. B measures the same RTT as with symmetric delays and can’t tell the two runs apart.",
             ..delay_answer(ask(by_hand(1).clock(B, -40 * MS, 0), 0, B), 1_500, 8).shows(2..5, READS)
         },
         BuiltinScenario {
             id: "by-hand",
             title: "Try it: Cristian's algorithm",
-            headline: "B is 30 ms behind and C 20 ms ahead: delay a message, and see whether B notices.",
-            look: "Select a client; “ask for the time” is among its verbs. Delay the question or the answer while it is on \
-                   its way: the error that the client states grows with RTT, and the reading stays within it. Whoever is \
-                   ahead slows its clock, and goes back nowhere.",
+            headline: "B’s clock is 30 ms behind the server A, and B requests the time. How accurate is B’s clock \
+                       afterward?",
+            look: "Click a client to request the time, then delay the request or the reply. The error bound grows \
+                   with the RTT, and the real error always stays within it. C’s clock is 20 ms ahead, so C slows it \
+                   down instead of setting it back.",
             ..ask(by_hand(10).processes(3).clock(B, -30 * MS, 0).clock(C, 20 * MS, 0), 0, B)
                 .shows(1..2, ExpectedOutcome::Holds { reached: &[] })
         },
         BuiltinScenario {
             id: "drift",
-            title: "A clock that drifts",
-            headline: "B's clock loses a hundredth of its time, C's gains as much: how often must they ask to stay within \
-                       2 ms?",
-            look: "Every 200 ms the clocks have gone wrong by 2 ms and are put right again, B with a step forward and C by \
-                   running slower: the error is a saw. Half the period, half the teeth, twice the messages.",
+            title: "Clock drift",
+            headline: "B’s clock runs 1% slow, and C’s runs 1% fast. Both request the time every 200 ms. How far off \
+                       do their clocks get?",
+            look: "Clock drift adds 2 ms of error in each period. B corrects it by jumping forward, and C by slowing \
+                   its clock. Halving the period would halve the error but double the number of messages.",
             ..drifting().shows(8..60, READS)
         },
         BuiltinScenario {
             id: "wrong-server",
-            title: "The server is wrong",
-            headline: "The server's clock is a second behind: what do its clients make of it?",
-            look: "They read it faithfully, each within its error, and are a second wrong themselves: their clocks run slow \
-                   until they have lost it. To agree with a server is not to know the time; that is why NTP asks several.",
+            title: "The time server is wrong",
+            headline: "The clocks of B and C are correct, but the time server A is one second behind. What happens to \
+                       the clients’ clocks?",
+            look: "Each client stays within its error bound, but that bound is relative to the server. They keep \
+                   slowing down until they are a full second behind too. NTP avoids this by comparing several \
+                   servers.",
             ..by_hand(10).set("period", 100).processes(3).clock(SERVER, -1_000 * MS, 0).shows(6..30, READS)
         },
         BuiltinScenario {
             id: "late-answer",
-            title: "Two questions, one answer",
-            headline: "The answer to B's first question arrives 6 ms after its second: what may B make of it?",
-            look: "Nothing: it would have to be counted from the first question, and that is too long ago. The number in the \
-                   answer tells B so. The answer to the second question comes 4 ms later and is good.",
+            title: "A reply that arrives after a retry",
+            headline: "B times out and sends a second request. Then the reply to its first request arrives. What does \
+                       B do with the late reply?",
+            look: "B measures the RTT from its latest request, so that RTT says nothing about the older reply. The \
+                   request ID tells the two apart, and the matching reply arrives 4 ms later.",
             ..late_answer(by_hand(5)).shows(4..8, READS)
         },
         BuiltinScenario {
             id: "bad-wifi",
             title: "Reading the time over bad Wi-Fi",
-            headline: "A tenth of the messages is lost and the delays vary: do the clients ever get the time?",
-            look: "Some day a round trip is quick enough, and that one reading is as good as its RTT is short: a client can \
-                   tell a good reading from a bad one. Answers that come after the next question are dropped.",
+            headline: "The network loses 10% of the messages, and delays vary. B, C, and D request the time from A. \
+                       Does every client get the time?",
+            look: "One fast round trip is enough, and the RTT tells the client how accurate that reading is. Replies \
+                   that arrive after a retry are ignored.",
             ..Plan::new(&CARD)
                 .processes(4)
                 .network(wifi())
@@ -78,27 +84,30 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "use-server-time",
-            title: "Setting the clock to the answer",
-            headline: "B sets its clock to the time that the answer says: will it be right?",
-            look: "By the 5 ms that the answer was on its way, and its stated error is 4 ms. With the rule on, B adds half \
-                   of RTT.",
+            title: "Ignoring the reply's delay",
+            headline: "In this scenario, B uses the server’s time without adding RTT/2. The reply takes 5 ms. How \
+                       accurate is B’s clock afterward?",
+            look: "The error is 5 ms, which is outside B’s error bound of ± 4 ms. Adding half of the RTT would have \
+                   made up for the delay.",
             ..ask(by_hand(5).variant("use-server-time").clock(B, -40 * MS, 0), 0, B).shows(2..4, READING_FAILS)
         },
         BuiltinScenario {
             id: "step-back",
-            title: "Correcting a clock that is ahead",
-            headline: "B learns that its clock is 40 ms ahead, and sets it right at once: is that safe?",
-            look: "What B does next gets an earlier time than what it did before, and a file that was written later looks \
-                   older. With the rule on, B's clock runs slower for a while.",
+            title: "Setting a clock back",
+            headline: "In this scenario, a clock that is ahead is set back immediately. B’s clock is 40 ms ahead. \
+                       What happens to the order of B’s events?",
+            look: "After the jump, a file that was written later can look older. Normally B would slow its clock down \
+                   until the server’s time caught up.",
             ..ask(by_hand(5).variant("step-back").clock(B, 40 * MS, 0), 0, B)
                 .shows(2..4, ExpectedOutcome::Violates("time never goes back"))
         },
         BuiltinScenario {
             id: "accept-old-reply",
-            title: "The answer to the first question",
-            headline: "The answer to B's first question arrives 6 ms after its second: how long was it on its way?",
-            look: "36 ms, but B counts 6, from its second question, and believes a time that is 28 ms old. Its stated error \
-                   is 2 ms. With the rule on, the numbers of question and answer must be the same.",
+            title: "Accepting a stale reply",
+            headline: "In this scenario, B doesn’t check request IDs. The reply to its first request arrives just \
+                       after it retries. How far off is B’s clock afterward?",
+            look: "The real round trip took 36 ms, but B measures 6 ms from its second request. It ends up 28 ms \
+                   behind with an error bound of only ± 2 ms. Checking the request ID prevents this.",
             ..late_answer(by_hand(5).variant("accept-old-reply")).shows(4..8, READING_FAILS)
         },
     ]

@@ -1,64 +1,100 @@
-//! Steps of Cristian’s clock synchronisation in words, for somebody who watches a run.
+//! Narration of the steps of Cristian's algorithm.
 
 use super::*;
 use crate::algorithms::time::words::magnitude_text;
 use crate::algorithms::words::timer_duration;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Cristian>) -> Option<String> {
-    let (me, after, time) = (step.me, step.after, timer_duration(step));
-    Some(match &step.cause {
+pub const REQUEST: &str = "Request";
+pub const REPLY: &str = "Reply";
+pub const ADJUST: &str = "Estimate and adjust";
+
+pub fn narrate(step: &StepView<'_, Cristian>) -> Option<Narration> {
+    let (me, waited) = (step.me, timer_duration(step));
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            format!("{SERVER} is the time server, and every other process is a client."),
+            "Each process has its own clock. The clients synchronize with the server, but they can’t know how long \
+             any one message takes.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers, and its clock has kept running."),
+            "The algorithm stores nothing on disk, so any exchange that was in progress is forgotten.",
+        ),
         StepCause::Request(_) if step.ignore_reason().is_some() => {
-            format!("{me} is the server, and asks nobody for the time.")
+            Narration::routine(format!("{me} doesn’t request the time because it is the time server."))
         }
-        StepCause::Request(_) => format!("{me} wants the right time, and asks {SERVER} for it."),
-        StepCause::Timer { timer: Timer::AnswerLate, .. } => {
-            format!("No reply has come within {time}: {me} asks {SERVER} again.")
-        }
-        StepCause::Timer { timer: Timer::PollDue, .. } => {
-            format!("{time} are over: {me} asks {SERVER} for the time.")
-        }
-        StepCause::Timer { timer: Timer::SlewDone, .. } => {
-            format!("{me}’s clock has lost what it was ahead: now it runs at its own speed again.")
-        }
+        StepCause::Request(_) => Narration::new(
+            format!("{me} sends TIME-REQ to the time server {SERVER}."),
+            format!(
+                "{me} records the send time, T0 = {}, so that it can measure the round-trip time (RTT).",
+                step.after.t0?
+            ),
+        ),
+        StepCause::Timer { timer: Timer::PollDue, .. } => Narration::new(
+            format!("{me} sends its periodic TIME-REQ to {SERVER}."),
+            format!(
+                "Clocks drift, so each client synchronizes regularly. {me} records the send time, T0, to measure \
+                 the round-trip time (RTT)."
+            ),
+        ),
+        StepCause::Timer { timer: Timer::AnswerLate, .. } => Narration::new(
+            format!("{me} times out after {waited} and sends a new TIME-REQ."),
+            "The request or its reply is lost or slow, and a slow reply would have a large error bound. The retry has \
+             a new request ID.",
+        )
+        .key(format!("{me} retries"))
+        .caption("timeout"),
+        StepCause::Timer { timer: Timer::SlewDone, .. } => Narration::new(
+            format!("{me} returns its clock to normal speed."),
+            "The clock has run slowly for long enough to lose the time by which it was ahead.",
+        )
+        .phase(ADJUST),
         StepCause::Message { from, message: Message::TimeReq { .. } } => {
-            let clock = step.sent().find_map(|(_, message)| match message {
-                Message::TimeResp { time, .. } => Some(*time),
-                Message::TimeReq { .. } => None,
-            });
-            format!("{me}’s clock says {}: {me} sends this time to {from}.", clock?)
+            let Message::TimeResp { time, .. } = step.sent().next()?.1 else { return None };
+            Narration::new(
+                format!("{me} reads its clock, {time}, and sends it to {from} in TIME-RESP."),
+                "The server’s clock keeps running while the reply is in flight, so this time will be out of date when \
+                 it arrives.",
+            )
+            .phase(REPLY)
         }
-        StepCause::Message { message: Message::TimeResp { .. }, .. } if step.ran_line(label::DISCARD) => {
-            format!("{me} is not waiting for this reply any more: {me} does not use it.")
-        }
-        StepCause::Message { from, message: Message::TimeResp { rid, time } } => {
-            let reading = after.reading?;
-            let (gap, rtt) = (reading.gap(), Time(reading.rtt));
-            let (ahead, is_old) = (magnitude_text(gap), *rid != step.before?.rid);
-            match step.ran_line(label::SLEW) {
-                true if is_old => {
-                    format!("This reply of {from} is old, but {me} counts it as new, and lets its clock run slower.")
-                }
-                true => format!(
-                    "By {from}’s time, {me} is {ahead} ahead: {me} lets its clock run slower until it is right."
-                ),
-                false if is_old => {
-                    format!("This reply of {from} is old, but {me} counts it as new, and sets its clock.")
-                }
-                false if reading.target == *time && reading.rtt > 1 => {
-                    format!("{from} sent {time}: {me} sets its clock to that, and forgets how long the reply took.")
-                }
-                false if gap < 0 => {
-                    format!("By {from}’s time, {me} is {ahead} ahead: {me} sets its clock back at once.")
-                }
-                false if gap == 0 => {
-                    format!("Question and reply took {rtt}: {time} and half of that is what {me}’s clock says already.")
-                }
-                false => {
-                    format!("Question and reply took {rtt}: {me} adds half of that to {time}, and sets its clock.")
-                }
-            }
-        }
-        StepCause::Start | StepCause::Recovery => return None,
+        StepCause::Message { .. } if step.ran_line(label::DISCARD) => Narration::new(
+            format!("{me} ignores this TIME-RESP because it isn’t waiting for it."),
+            format!("The reply doesn’t match a pending request, so {me} can’t tell how long its round trip took."),
+        )
+        .caption("ignored"),
+        StepCause::Message { message: &Message::TimeResp { rid, time }, .. } => adjust(step, rid, time)?.phase(ADJUST),
     })
+}
+
+fn adjust(step: &StepView<'_, Cristian>, rid: u32, time: Time) -> Option<Narration> {
+    let (me, reading) = (step.me, step.after.reading?);
+    let (gap, rtt, target) = (magnitude_text(reading.gap()), Time(reading.rtt), reading.target);
+    let is_slowed = step.ran_line(label::SLEW);
+    let (action, key) = match reading.gap() {
+        _ if is_slowed => (format!("slows its clock, which is {gap} ahead"), "slows clock"),
+        0 => ("finds that its clock needs no correction".to_owned(), "in sync"),
+        1.. => (format!("sets its clock forward to {target}"), "sets clock"),
+        _ => (format!("sets its clock back by {gap}"), "sets clock"),
+    };
+    let estimate =
+        format!("{me} estimates the server’s time as T + RTT/2 = {time} + {} = {target}.", Time(reading.rtt / 2));
+    let reason = if rid != step.before?.rid {
+        format!(
+            "This reply belongs to an earlier request, but {me} doesn’t check the ID. It measures an RTT of {rtt} \
+             from its latest request, which is too short."
+        )
+    } else if target == time && reading.rtt > 1 {
+        format!(
+            "{me} uses the server’s time without adding half of the {rtt} round trip, so it ignores the reply’s \
+             delay."
+        )
+    } else if is_slowed {
+        format!("{estimate} It slows down instead of jumping back, so that its time never decreases.")
+    } else if reading.gap() < 0 {
+        format!("{estimate} Jumping back makes later events look earlier.")
+    } else {
+        format!("{estimate} The two delays may differ, so the error bound is ± {}.", Time(reading.err))
+    };
+    Some(Narration::new(format!("{me} receives TIME-RESP and {action}."), reason).key(format!("{me} {key}")))
 }

@@ -1,12 +1,44 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::signed_duration_text;
+use crate::algorithms::time::words::{EVENT_PHASES, SEND};
 
 impl Appearance for HybridClock {
-    const TAKEAWAY: &'static str =
-        "Timestamps can stay close to real time and still never put an effect before its cause.";
+    const TAKEAWAY: &'static str = "Hybrid timestamps respect causality and still stay close to physical time.";
     const NEXT: &'static str = "spanner-commit-wait";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Hybrid);
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("pt").shown_as("physical clock").short("pt").note("pt, at last event"),
+            StateColumn::new("l").note("highest time seen"),
+            StateColumn::new("c").note("counter"),
+            StateColumn::new("Lead").shown_as("l − pt"),
+        ])
+        .messages(&[MessageLabel::new("MESSAGE", "l {l} · c {c}").phase(SEND)])
+        .phases(EVENT_PHASES)
+        .parameters(&[("max-offset", "ε")])
+        .meanings(&[
+            ("pt", "the physical clock at the last event"),
+            ("l", "the highest physical time seen"),
+            ("c", "orders events with the same l"),
+            ("sent", "how many messages it has sent"),
+            ("number", "the sender’s message count"),
+        ]);
+
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let lead = self.pt.map(|pt| signed_duration_text(self.stamp.l.0.cast_signed() - pt.0.cast_signed()));
+        StateRow::new("process").cell("pt", self.pt.map(StateCell::value)).cell("Lead", lead.map(StateCell::value))
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(format!("Correct clocks differ by at most {}.", Time(settings.micros("max-offset"))))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     /// The role says whether l runs ahead of the physical clock.
     fn role(&self) -> Role {
@@ -16,16 +48,8 @@ impl Appearance for HybridClock {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
     fn badge(&self) -> Option<Badge> {
         Some(Badge { letter: 'c', number: self.stamp.c })
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::cells([HeldCell::new("time", self.stamp.l), HeldCell::new("count", self.stamp.c)]))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

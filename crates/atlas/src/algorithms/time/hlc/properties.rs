@@ -8,24 +8,30 @@ pub fn all() -> &'static [Property<HybridClock>] {
         &[
             Property::always(
                 "causality",
-                "If e happened before f, then (l, c) of e is smaller than (l, c) of f, whatever the physical clocks show.",
+                "If e happened before f, then (l, c) of e is smaller than (l, c) of f, whatever the physical clocks \
+                 show.",
                 causality,
-            ).with_label("causes have smaller timestamps"),
+            )
+            .with_label("causes have lower timestamps"),
             Property::always(
                 "not behind the clock",
                 "At every event, l is at least what the process's physical clock shows.",
                 not_behind,
-            ).with_label("never behind one’s own clock"),
+            )
+            .with_label("l is never behind the clock"),
             Property::always(
                 "close to the clock",
-                "At every event, l is at most ε ahead of the process's physical clock, if no two clocks differ by more than ε.",
+                "At every event, l is at most ε ahead of the process's physical clock, if no two clocks differ by \
+                 more than ε.",
                 close_to_clock,
-            ).with_label("never far ahead of one’s clock"),
+            )
+            .with_label("l stays close to the clock"),
             Property::always(
                 "bounded counter",
                 "c is at most the number of events with the same l that happened before: only they can have raised it.",
                 bounded_counter,
-            ).with_label("each new time begins a new count"),
+            )
+            .with_label("the counter stays bounded"),
         ]
     }
 }
@@ -40,8 +46,8 @@ fn causality(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
     let before = view.ghost().causal_predecessors().find(|before| before.stamp >= latest.stamp)?;
     let sentence = format!(
-        "event {} of {} has {}, and event {} of {}, which happened before it, has {}",
-        latest.number, latest.process, latest.stamp, before.number, before.process, before.stamp
+        "{}’s event {} happened before {}’s event {}, but {} isn’t less than {}",
+        before.process, before.number, latest.process, latest.number, before.stamp, latest.stamp
     );
     violation(latest.process, "l", sentence)
 }
@@ -49,13 +55,13 @@ fn causality(view: &Global<'_>) -> Option<Violation> {
 fn not_behind(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l < *pt)?;
-    violation(id, "l", format!("l of {id} is {}, and its clock shows {pt}", stamp.l))
+    violation(id, "l", format!("{id}’s l is {}, which is behind its physical clock at {pt}", stamp.l))
 }
 
 fn close_to_clock(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l > pt.after(view.options().max_offset))?;
-    violation(id, "l", format!("l of {id} is {}, and its clock shows only {pt}", stamp.l))
+    violation(id, "l", format!("{id}’s l is {}, which is too far ahead of its physical clock at {pt}", stamp.l))
 }
 
 fn bounded_counter(view: &Global<'_>) -> Option<Violation> {
@@ -67,5 +73,9 @@ fn bounded_counter(view: &Global<'_>) -> Option<Violation> {
         return None;
     }
     let (process, count) = (latest.process, latest.stamp.c);
-    violation(process, "c", format!("{process} has counted to {count}, but fewer events with this time led to that"))
+    violation(
+        process,
+        "c",
+        format!("{process}’s counter is {count}, which exceeds the number of earlier events with the same l"),
+    )
 }

@@ -2,4 +2,4 @@
 
 pub use crate::algorithms::time::reason::NO_LINK;
 
-pub const TOO_FAR_AHEAD: &str = "its time is further ahead than clocks can differ";
+pub const TOO_FAR_AHEAD: &str = "its timestamp is further ahead than the maximum clock skew";

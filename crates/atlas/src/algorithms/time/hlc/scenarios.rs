@@ -13,56 +13,58 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "loop",
-            title: "A hybrid clock that hears of a later time",
-            headline: "A's clock is 10 ms ahead of the others', and its message goes round among B, C and D: how far will l \
-                       run away from their clocks?",
-            look: "It does not: l stays at 10 ms, and c counts the events. Lamport's rule would add one to the time at \
-                   each hop instead. When the clock of D shows 11 ms, physical time has caught up: l follows it again, \
-                   and c is 0.",
+            title: "One fast clock",
+            headline: "A’s physical clock is 10 ms ahead. It sends a message to B, and then messages circulate among \
+                       B, C, and D. How far ahead do the timestamps get?",
+            look: "l stays at 10 ms because only the logical counter c grows at each hop. Lamport’s rule would add 1 \
+                   to the time itself. When D’s physical clock reaches 11 ms, l follows it again and c resets to 0.",
             ..round(Plan::new(&CARD)).shows(5..14, CLOSE)
         },
         BuiltinScenario {
             id: "by-hand",
             title: "Try it: hybrid clocks",
-            headline: "A's clock is 15 ms ahead, C's drifts: can you bring l further away from a clock than the clocks are \
-                       from one another?",
-            look: "Select a process; “send to …” and “local event” are among its verbs. A lane is marked while l is ahead \
-                   of its clock, and c shows how many events share one l. Step a clock by more than 20 ms to see the \
-                   guard at work.",
+            headline: "A’s physical clock is 15 ms ahead of B’s, and A sends B a message. Which timestamp does B give \
+                       the receive event?",
+            look: "Click a process to send a message or add a local event. The table shows how far l is ahead of each \
+                   physical clock, which is never more than the clock skew. Move a clock forward by more than 20 ms \
+                   to see its messages rejected.",
             ..send(skewed().clock(C, -MS, 20_000), 0, A, B).shows(1..3, CLOSE)
         },
         BuiltinScenario {
             id: "crash",
-            title: "A hybrid clock after a crash",
-            headline: "B crashes, and its clock is 8 ms behind when it recovers: will its next stamp be smaller than its \
-                       last?",
-            look: "l and c are on disk, so B goes on from them: l stays where it was, and c counts until the clock has \
-                   caught up. Causality needs nothing of the physical clocks.",
+            title: "A physical clock that jumps back",
+            headline: "B crashes, and its physical clock is set back by 8 ms before it recovers. Is B’s next \
+                       timestamp lower than its last?",
+            look: "B keeps l and c on disk. After it recovers, l stays at 12 ms and c counts events until the \
+                   physical clock catches up. Timestamps increase monotonically even when the physical clock \
+                   doesn’t.",
             ..set_back().shows(5..11, CLOSE)
         },
         BuiltinScenario {
             id: "wild-clock",
-            title: "A clock half a second ahead",
-            headline: "C's clock is half a second ahead, and nobody can be more than 20 ms ahead: what does B do with C's \
-                       message?",
-            look: "B drops it: no correct clock can show that time yet. So l stays close to physical time at A and B, and \
-                   C alone is wrong. Turn on “accept-any” to see what one message would do.",
+            title: "Rejecting a timestamp from the future",
+            headline: "C’s physical clock is 500 ms ahead, but the clock skew is supposed to be at most 20 ms. What \
+                       does B do with C’s message?",
+            look: "No correct clock can be that far ahead of B’s, so B drops the message. The timestamps at A and B \
+                   stay close to physical time.",
             ..wild(Plan::new(&CARD)).shows(1..6, CLOSE)
         },
         BuiltinScenario {
             id: "pt-only",
-            title: "Ordering events by clock time",
-            headline: "A sends at 15 ms by its own clock; B's shows 10 ms when the message is there: which was first?",
-            look: "By their stamps the receipt came before the sending. Clocks that differ by more than a message takes \
-                   cannot order events by themselves. With the rule on, B has l = 15 ms and c = 1.",
+            title: "Ordering events by physical time",
+            headline: "In this scenario, timestamps are just physical time. A sends at 15 ms by its clock, and B \
+                       receives at 10 ms by its own. Which event has the lower timestamp?",
+            look: "Physical clocks can’t order events when the clock skew is larger than the message delay. With a \
+                   hybrid clock, B’s receive event would get (15 ms, 1).",
             ..send(skewed().variant("pt-only"), 0, A, B).shows(1..3, ExpectedOutcome::Violates("causality"))
         },
         BuiltinScenario {
             id: "no-reset",
-            title: "The counter beside the time",
-            headline: "A has an event every 5 ms, each at another time: what is there to count?",
-            look: "Nothing: physical time tells the events apart by itself, and c should be 0. Here it grows with the \
-                   length of the run, and no fixed number of bits is enough for it.",
+            title: "A counter that never resets",
+            headline: "In this scenario, the logical counter isn’t reset when l advances. A has an event about every \
+                       5 ms. What happens to the counter?",
+            look: "Each event has a new physical time, so c should be 0. Without the reset, c grows with the length \
+                   of the run and will overflow any fixed number of bits.",
             ..send(
                 (0..4).fold(Plan::new(&CARD).variant("no-reset"), |plan, i| local_event(plan, 5 * i + 1, A)),
                 22,
@@ -73,10 +75,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "accept-any",
-            title: "Believing a wrong clock",
-            headline: "C's clock is half a second ahead, and its message reaches B: which time will B and A show then?",
-            look: "B takes C's time over and hands it on to A. l is now half a second ahead of every correct clock, and \
-                   stays there until they have caught up. With the rule on, B drops the message.",
+            title: "Trusting a faulty clock",
+            headline: "In this scenario, a process accepts any timestamp. C’s physical clock is 500 ms ahead, and C \
+                       sends B a message. What happens to the timestamps at A and B?",
+            look: "B adopts C’s time and passes it on to A. Their timestamps stay far from physical time until their \
+                   clocks catch up. With the skew check, B would drop the message.",
             ..wild(Plan::new(&CARD).variant("accept-any")).shows(1..6, ExpectedOutcome::Violates("close to the clock"))
         },
     ]

@@ -1,79 +1,97 @@
-//! Steps of the hybrid logical clock in words, for somebody who watches a run.
+//! Narration of the steps of the hybrid logical clock.
 
 use super::*;
+use crate::algorithms::time::words::{LOCAL_EVENT, RECEIVE, no_link};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let (stamp, Stamp { l, c }) = (after.stamp, after.stamp);
-    if let StepCause::Recovery = step.cause {
-        return Some(format!("{me} is back, and goes on from {stamp}: that was on its disk."));
-    }
-    let Stamp { l: old_l, c: old_c } = step.before?.stamp;
+pub fn narrate(step: &StepView<'_, HybridClock>) -> Option<Narration> {
+    let (me, stamp) = (step.me, step.after.stamp);
     Some(match step.cause {
-        StepCause::Message { from, message } if step.ran_line(label::REJECT) => {
-            let theirs = message.stamp.l;
-            format!("{from}’s message says {theirs}, further ahead than right clocks can differ: {me} drops it.")
+        StepCause::Start => Narration::new(
+            "Every process starts with l = 0 and c = 0.",
+            "In the timestamp (l, c), l is the highest physical time that the process has seen. The logical counter c \
+             orders events that have the same l.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and reads the timestamp {stamp} from disk."),
+            format!(
+                "{me} saves l and c at every event, so they survive a crash, whatever happens to its physical \
+                 clock."
+            ),
+        ),
+        StepCause::Message { from, message } if step.ran_line(label::REJECT) => Narration::new(
+            format!("{me} rejects {from}’s MESSAGE because l = {} is too far ahead.", message.stamp.l),
+            format!(
+                "The timestamp is ahead of {me}’s physical clock by more than the maximum clock skew ε, so one of \
+                 the two clocks must be faulty."
+            ),
+        )
+        .phase(RECEIVE)
+        .key("Message rejected")
+        .caption("rejected"),
+        _ if step.ignore_reason().is_some() => no_link(me),
+        StepCause::Message { from, message } => receive(step, from, message.stamp)?.phase(RECEIVE),
+        StepCause::Request(Request::Local) => {
+            Narration::new(format!("{me} has a local event with timestamp {stamp}."), advance_reason(step)?)
+                .phase(LOCAL_EVENT)
         }
-        _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
-        StepCause::Message { from, message } => {
-            let (theirs, pt) = (message.stamp.l, after.pt?);
-            let opening = format!("{from}’s message says {theirs}");
-            match theirs {
-                _ if l < theirs.max(old_l) => {
-                    format!("{opening}, but {me} looks only at its own clock, and writes {pt}.")
-                }
-                _ if l == theirs && l > old_l => {
-                    format!("{opening}, the latest time that {me} knows: {me} takes it, with the count {c}.")
-                }
-                _ if l == theirs => {
-                    format!("{opening}, and so does {me}: {me} keeps that, and raises the count to {c}.")
-                }
-                _ if l == old_l => {
-                    format!("{opening}, but {me} has seen {l} already: {me} keeps this, with the count {c}.")
-                }
-                _ => format!(
-                    "{me}’s own clock says {pt}, later than {from}’s {theirs}: {me} takes {l}, with the count {c}."
-                ),
-            }
+        StepCause::Request(Request::Send(to)) => {
+            Narration::new(format!("{me} sends a MESSAGE to {to} with timestamp {stamp}."), advance_reason(step)?)
         }
-        StepCause::Request(request) => {
-            let pt = after.pt?;
-            let send_clause = match request {
-                Request::Send(to) => Some(format!("sends {stamp} to {to}")),
-                Request::Local => None,
-            };
-            let keeps = |fallback: String| send_clause.clone().unwrap_or(fallback);
-            match l {
-                // Its own clock alone counts here.
-                _ if l < old_l || (l == old_l && c <= old_c) => match request {
-                    Request::Send(to) => {
-                        format!("{me}’s own clock says {pt}: {me} sends that alone to {to} as the timestamp.")
-                    }
-                    Request::Local => format!("{me}’s own clock says {pt}: {me} takes that alone as the timestamp."),
-                },
-                _ if l > old_l && c > old_c => {
-                    let raises = keeps(format!("has {stamp} now"));
-                    format!("{me}’s clock says {pt}, a new time, but {me} still raises the count, and {raises}.")
-                }
-                _ if l > old_l => match send_clause {
-                    Some(send_clause) => {
-                        format!("{me}’s own clock says {pt}, the latest time that {me} knows: {me} {send_clause}.")
-                    }
-                    None => {
-                        format!("{me}’s own clock says {pt}, the latest time that {me} knows: this event is {stamp}.")
-                    }
-                },
-                _ if l == pt => {
-                    let keeps = keeps(format!("has {stamp} now"));
-                    format!("{me}’s clock still says {pt}: {me} raises the count, and {keeps}.")
-                }
-                _ => {
-                    let keeps = keeps(format!("keeps this, with the count {c}"));
-                    format!("{me}’s clock says {pt}, but {me} has seen {l} already: {me} {keeps}.")
-                }
-            }
-        }
-        _ => return None,
+        StepCause::Timer { .. } => return None,
+    })
+}
+
+/// Explains the timestamp of a local event or a send event.
+fn advance_reason(step: &StepView<'_, HybridClock>) -> Option<String> {
+    let (me, old, new, pt) = (step.me, step.before?.stamp, step.after.stamp, step.after.pt?);
+    Some(if new <= old {
+        format!("{me} uses only its physical clock, {pt}, so this timestamp is no higher than its last one.")
+    } else if new.l > old.l && new.c > 0 {
+        format!("{me}’s physical clock has moved l forward to {pt}, but {me} increments c instead of resetting it.")
+    } else if new.l > old.l {
+        format!(
+            "{me}’s physical clock reads {pt}, which is later than its previous l. So l takes that value, and the \
+             counter c is 0."
+        )
+    } else {
+        format!(
+            "{me}’s physical clock reads {pt}, which isn’t later than l. So l stays at {}, and {me} increments \
+             the logical counter c.",
+            new.l
+        )
+    })
+}
+
+fn receive(step: &StepView<'_, HybridClock>, from: ProcessId, theirs: Stamp) -> Option<Narration> {
+    let (me, old, new, pt) = (step.me, step.before?.stamp, step.after.stamp, step.after.pt?);
+    let headline = format!("{me} receives {from}’s MESSAGE and sets its timestamp to {new}.");
+    let told = |reason: String| Narration::new(headline, reason);
+    Some(if new <= theirs.max(old) {
+        told(format!("{me} uses only its physical clock, so it ignores the message’s timestamp, {theirs}."))
+    } else if new.l == theirs.l && new.l > old.l {
+        told(format!(
+            "{me}’s physical clock reads {pt}, so the message has the highest time. {me} adopts that l and \
+             adds 1 to the message’s counter."
+        ))
+        .key(format!("{me} adopts l"))
+    } else if new.l == theirs.l {
+        told(format!(
+            "{me} and the message have the same l, and the physical clock ({pt}) hasn’t passed it. So c \
+             becomes the higher of the two counters plus 1."
+        ))
+    } else if new.l == old.l {
+        told(format!("{me}’s l is already higher than the message’s {}, so {me} keeps it and increments c.", theirs.l))
+    } else if new.c > 0 {
+        told(format!(
+            "{me}’s physical clock has moved l forward to {pt}, but {me} increments c instead of resetting \
+             it."
+        ))
+    } else {
+        told(format!(
+            "{me}’s physical clock, {pt}, is later than both its previous l and the message’s {}. So l \
+             follows physical time, and c is 0.",
+            theirs.l
+        ))
+        .key("l follows clock")
     })
 }

@@ -1,12 +1,34 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::words::{EVENT_PHASES, SEND};
 
 impl Appearance for LamportClock {
     const TAKEAWAY: &'static str =
-        "A cause has a smaller number than its effect, but a smaller number need not be a cause.";
+        "Causes always have lower timestamps, but a lower timestamp doesn’t imply causality.";
     const NEXT: &'static str = "vector-clock";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Lamport);
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[StateColumn::new("L").shown_as("clock").note("last timestamp")])
+        .messages(&[MessageLabel::new("MESSAGE", "ts {ts}").phase(SEND)])
+        .phases(EVENT_PHASES)
+        .meanings(&[
+            ("L", "the logical clock"),
+            ("ts", "the timestamp of the send event"),
+            ("sent", "how many messages it has sent"),
+            ("overruled", "what the clock would be without the last message"),
+            ("number", "the sender’s message count"),
+        ]);
+
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+        let source = self.overruled.map_or("", |_| if options.no_plus_one { "= ts" } else { "= ts + 1" });
+        StateRow::new("process").cell("L", StateCell::noted(self.clock, source))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         match self.overruled {
@@ -15,16 +37,8 @@ impl Appearance for LamportClock {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
     fn badge(&self) -> Option<Badge> {
         Some(Badge { letter: 'L', number: u32::try_from(self.clock).unwrap_or(u32::MAX) })
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::result("", self.clock))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -11,19 +11,19 @@ pub fn all() -> &'static [Property<LamportClock>] {
                 "If e happened before f, then C(e) < C(f). The converse is not promised.",
                 clock_condition,
             )
-            .with_label("causes have smaller timestamps"),
+            .with_label("causes have lower timestamps"),
             Property::always(
                 "the clock only advances",
                 "Of two events of one process, the later has the greater stamp.",
                 only_advances,
             )
-            .with_label("a clock only goes forward"),
+            .with_label("each clock only moves forward"),
             Property::always(
                 "unique stamps",
                 "No two events have the same (C, process), so these pairs put all events in one order.",
                 unique_stamps,
             )
-            .with_label("no timestamp comes twice"),
+            .with_label("timestamps are unique"),
         ]
     }
 }
@@ -38,8 +38,8 @@ fn clock_condition(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
     let before = view.ghost().causal_predecessors().find(|before| before.stamp >= latest.stamp)?;
     let sentence = format!(
-        "event {} of {} has stamp {}, and event {} of {}, which happened before it, has {}",
-        latest.number, latest.process, latest.stamp, before.number, before.process, before.stamp
+        "{}’s event {} happened before {}’s event {}, but their timestamps are {} and {}",
+        before.process, before.number, latest.process, latest.number, before.stamp, latest.stamp
     );
     violation(view, sentence)
 }
@@ -47,7 +47,10 @@ fn clock_condition(view: &Global<'_>) -> Option<Violation> {
 fn only_advances(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
     let before = view.ghost().earlier_own_events().next_back().filter(|before| before.stamp >= latest.stamp)?;
-    violation(view, format!("the clock of {} went from {} to {}", latest.process, before.stamp, latest.stamp))
+    violation(
+        view,
+        format!("{}’s clock went from {} to {} instead of advancing", latest.process, before.stamp, latest.stamp),
+    )
 }
 
 fn unique_stamps(view: &Global<'_>) -> Option<Violation> {
@@ -56,6 +59,9 @@ fn unique_stamps(view: &Global<'_>) -> Option<Violation> {
     let stamp = stamp_value(*latest.stamp, latest.process);
     violation(
         view,
-        format!("the events {} and {} of {} both have {stamp}", duplicate.number, latest.number, latest.process),
+        format!(
+            "events {} and {} of {} both have the timestamp {stamp}",
+            duplicate.number, latest.number, latest.process
+        ),
     )
 }

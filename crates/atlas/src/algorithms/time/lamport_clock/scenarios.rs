@@ -12,70 +12,77 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "six-eight-ten",
             title: "Three logical clocks at different speeds",
-            headline: "C sent its message at 60, and B's own count says 56: which time will B write on the receipt?",
-            look: "Three clocks run at different rates, and every 10 ms each has an event. The messages from A to B \
-                   and from B to C come late enough to change nothing. The one from C arrives before it was sent, so to \
-                   say: B goes to 61, and its answer, sent at 69, moves A from 54 to 70.",
+            headline: "The three clocks advance by 6, 8, and 10 per event. C’s message has timestamp 60, but B’s \
+                       clock would only reach 56. Which timestamp does B give the receive event?",
+            look: "The first two messages arrive at clocks that are already ahead of them, so nothing is corrected. \
+                   C’s message would seem to arrive before it was sent, so B jumps to 61. B’s next message has \
+                   timestamp 69 and moves A from 54 to 70.",
             ..six_eight_ten().shows(18..31, ORDERED)
         },
         BuiltinScenario {
             id: "by-hand",
             title: "Try it: Lamport clocks",
-            headline: "Choose a process and tell it to send: can you make a stamp go down along an arrow?",
-            look: "Select a process; “send to …” and “local event” are among its verbs, and the messages can be held, \
-                   delayed and delivered in any order. Every lane carries its clock. Whatever you try, the number at \
-                   the head of an arrow is greater than the one at its tail.",
+            headline: "A has a local event and then sends a message to B. Which timestamp does B give the receive \
+                       event?",
+            look: "Click a process to send a message or add a local event. You can hold, delay, and reorder the \
+                   messages. Whatever you do, the timestamp at the head of an arrow is higher than the one at its \
+                   tail.",
             ..send(local_event(Plan::new(&CARD), 0, A), 0, A, B).shows(2..4, ORDERED)
         },
         BuiltinScenario {
             id: "six-events",
             title: "Comparing two Lamport timestamps",
-            headline: "C's first event has stamp 1, and A's second has 2: did the one influence the other?",
-            look: "No chain of messages leads from C's first event to anything at A or B, nor back: they are concurrent, \
-                   and still their stamps are ordered. From e → f follows C(e) < C(f), but not the other way round. The \
-                   vector clock, on the same six events, tells the two cases apart.",
+            headline: "C’s first event has timestamp 1, and A’s second event has timestamp 2. Did C’s event happen \
+                       before A’s?",
+            look: "The clock condition says that if e happened before f, then e has the lower timestamp. The converse \
+                   is false: these two events are concurrent, but their timestamps are ordered. Vector clocks can \
+                   tell the two cases apart.",
             ..six_events(Plan::new(&CARD)).shows(3..7, ORDERED)
         },
         BuiltinScenario {
             id: "phone-call",
-            title: "A phone call between two events",
-            headline: "A does its sixth thing, and tells C by telephone to do its first: whose stamp is smaller?",
-            look: "A's event 6 was the reason for C's event 1, but the telephone is outside the system, and no stamp \
-                   went with the call: C writes 1. A logical clock orders what passes through it, nothing else. That is \
-                   what physical clocks are for.",
+            title: "Causality outside the system",
+            headline: "After A’s sixth event, its user phones C’s user, which causes C’s first event. Which event has \
+                       the lower timestamp?",
+            look: "A’s event caused C’s event, but the phone call is outside the system, so C’s clock knows nothing \
+                   about it. Logical clocks only order events that messages connect. Ordering these two would take \
+                   synchronized physical clocks.",
             ..send(local_event((0..6).fold(Plan::new(&CARD), |plan, i| local_event(plan, 10 * i, A)), 70, C), 80, C, B)
                 .shows(7..10, ORDERED)
         },
         BuiltinScenario {
             id: "crash",
             title: "A logical clock after a crash",
-            headline: "B crashes after stamp 4 and comes back: where does its clock go on?",
-            look: "The clock is on disk before anybody learns of a stamp, so B goes on from 4. While it is down a \
-                   message to it is lost, and orders nothing. Turn on “volatile-clock” to see the stamps given again.",
+            headline: "B uses the timestamps 1 to 4, then crashes and recovers. Where does B’s clock resume?",
+            look: "B writes its clock to disk before it uses a timestamp, so it never uses one twice. A’s message is \
+                   lost while B is down, so it has no effect on B’s clock.",
             ..with_crash(Plan::new(&CARD)).shows(5..12, ORDERED)
         },
         BuiltinScenario {
             id: "no-max",
-            title: "A receipt that ignores the timestamp",
-            headline: "A's third event is a sending, and B has done nothing yet: which stamp will the receipt have?",
-            look: "The message carries 3, and B writes 1 on its receipt, as if it had come before it was sent. With the \
-                   rule on, B writes 4.",
+            title: "Ignoring the message's timestamp",
+            headline: "In this scenario, a receiver ignores the timestamp in a message. A sends at time 3, and B has \
+                       had no events. Which timestamp does B give the receive event?",
+            look: "Judging by the timestamps, the message arrived before it was sent. With the receive rule, B would \
+                   jump to 4.",
             ..ahead(Plan::new(&CARD).variant("no-max")).shows(3..5, ExpectedOutcome::Violates("clock condition"))
         },
         BuiltinScenario {
             id: "no-plus-one",
-            title: "A receipt that copies the timestamp",
-            headline: "B takes over the 3 of the message: which of the two events was first?",
-            look: "Sending and receipt both have stamp 3, so nothing says that one led to the other. With the rule on, \
-                   the receipt has 4.",
+            title: "Copying the message's timestamp",
+            headline: "In this scenario, a receiver copies a message’s timestamp without adding 1. A sends at time 3. \
+                       Do the timestamps show which event came first?",
+            look: "The send happened before the receive, so it needs a strictly lower timestamp. With the full rule, \
+                   the receive event gets 4.",
             ..ahead(Plan::new(&CARD).variant("no-plus-one")).shows(3..5, ExpectedOutcome::Violates("clock condition"))
         },
         BuiltinScenario {
             id: "volatile-clock",
             title: "A logical clock kept in memory",
-            headline: "B crashes and begins at 0 again: what becomes of the stamps that it has given?",
-            look: "B's first event after its recovery has stamp 1, as its first event of all. Two events with the same \
-                   stamp and the same process cannot be put in order any more. With the rule on, B goes on from 4.",
+            headline: "In this scenario, clocks aren’t saved on disk. B uses the timestamps 1 to 4, then crashes and \
+                       recovers. Which timestamps does B use next?",
+            look: "Two different events at B now have timestamp 1. Breaking ties by process ID can’t separate them, \
+                   so there is no total order. With its clock on disk, B would continue with 5.",
             ..with_crash(Plan::new(&CARD).variant("volatile-clock"))
                 .shows(8..12, ExpectedOutcome::Violates("unique stamps"))
         },

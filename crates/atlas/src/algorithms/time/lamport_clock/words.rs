@@ -1,41 +1,67 @@
-//! Steps of Lamport’s clock in words, for somebody who watches a run.
+//! Narration of the steps of Lamport's clock.
 
 use super::*;
+use crate::algorithms::time::words::{LOCAL_EVENT, RECEIVE, no_link};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, LamportClock>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let clock = after.clock;
+pub fn narrate(step: &StepView<'_, LamportClock>) -> Option<Narration> {
+    let (me, clock) = (step.me, step.after.clock);
     Some(match step.cause {
-        _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
-        StepCause::Recovery if clock > 0 => {
-            format!("{me} is back, and its clock goes on from {clock}: that was on its disk.")
-        }
-        StepCause::Recovery if after.sent > 0 => {
-            format!("{me} is back, and its clock begins at 0 again: the old time is forgotten.")
-        }
-        StepCause::Recovery => format!("{me} is back, and its clock begins at 0."),
-        StepCause::Request(Request::Local) => {
-            format!("Something happens at {me}: its clock goes from {} to {clock}.", step.before?.clock)
-        }
-        StepCause::Request(Request::Send(to)) => {
-            format!("{me} sends to {to}: {me}’s clock goes to {clock}, and the message takes this timestamp along.")
-        }
-        StepCause::Message { from, message: Message { stamp, .. } } => match after.overruled {
-            Some(own_clock) => {
-                format!(
-                    "{me} would have written {own_clock}, but {from}’s message says {stamp}: {me}’s clock goes to {clock}."
-                )
-            }
-            None if clock <= *stamp => {
-                format!("{from}’s message says {stamp}, but {me} looks only at its own count, and writes {clock}.")
-            }
-            None => {
-                format!(
-                    "{from}’s message says {stamp}, and {me} has counted further: {me}’s clock goes to {clock} as usual."
-                )
-            }
-        },
-        StepCause::Start | StepCause::Timer { .. } => return None,
+        _ if step.ignore_reason().is_some() => no_link(me),
+        StepCause::Start => Narration::new(
+            "Every process starts with its logical clock at 0.",
+            "The clock is a counter that advances at every event. It has nothing to do with real time.",
+        ),
+        StepCause::Recovery if clock > 0 => Narration::new(
+            format!("{me} recovers and reads its clock, {clock}, from disk."),
+            format!("{me} saves its clock at every event, so it will never use a timestamp twice."),
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers with its clock at 0."),
+            format!("{me} has no saved clock to resume from, so it will reuse any timestamps from before the crash."),
+        ),
+        StepCause::Request(Request::Local) => Narration::new(
+            format!("{me} has a local event and advances its clock from {} to {clock}.", step.before?.clock),
+            "Every event advances the process’s logical clock, and the new value is the event’s timestamp.",
+        )
+        .phase(LOCAL_EVENT),
+        StepCause::Request(Request::Send(to)) => Narration::new(
+            format!("{me} sends a MESSAGE to {to} with timestamp {clock}."),
+            format!("Sending is an event, so {me} first advances its clock. The message then carries the new value."),
+        ),
+        StepCause::Message { from, message } => receive(step, from, message.stamp).phase(RECEIVE),
+        StepCause::Timer { .. } => return None,
     })
+}
+
+fn receive(step: &StepView<'_, LamportClock>, from: ProcessId, stamp: u64) -> Narration {
+    let (me, clock) = (step.me, step.after.clock);
+    let receives = format!("{me} receives {from}’s MESSAGE");
+    match step.after.overruled {
+        Some(_) if clock == stamp => Narration::new(
+            format!("{receives} and copies its timestamp, {stamp}."),
+            format!("{me} doesn’t add 1, so the receive event has the same timestamp as the send event."),
+        ),
+        Some(own) => Narration::new(
+            format!("{receives} and jumps to {stamp} + 1 = {clock}."),
+            format!(
+                "By itself, {me}’s clock would only reach {own}. The clock condition requires the receive event \
+                 to have a higher timestamp than the send event, which has {stamp}."
+            ),
+        )
+        .key(format!("{me} jumps to {clock}")),
+        None if clock <= stamp => Narration::new(
+            format!("{receives} but ignores its timestamp, {stamp}."),
+            format!(
+                "{me} only advances its own clock to {clock}, so the receive event doesn’t seem to come after the \
+                 send event."
+            ),
+        ),
+        None => Narration::new(
+            format!("{receives} and advances its clock to {clock} as usual."),
+            format!(
+                "That is already higher than the message’s timestamp, {stamp}, so the clock condition holds \
+                 without a jump."
+            ),
+        ),
+    }
 }

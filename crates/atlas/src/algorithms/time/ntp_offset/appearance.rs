@@ -1,12 +1,65 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::words::clock_text;
 
 impl Appearance for NtpOffset {
     const TAKEAWAY: &'static str =
-        "The quickest replies say most about a clock, and several servers outvote a wrong one.";
+        "The fastest exchange gives the best offset, and a majority of servers outvotes a bad one.";
     const NEXT: &'static str = "hlc";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("Sample").shown_as("Latest sample").short("Sample").note("θ and δ, kept by A"),
+            StateColumn::new("Filtered").note("θ in use").optional(),
+            StateColumn::new("θ").shown_as("offset").note("selected"),
+            StateColumn::new("Clock"),
+        ])
+        .messages(&[
+            MessageLabel::new("NTP", "T1 {T1}").phase(words::EXCHANGE),
+            MessageLabel::new("NTP-R", "T2 {T2} · T3 {T3} · T1 {T1}").phase(words::EXCHANGE).reply(),
+        ])
+        .phases(&[&[words::EXCHANGE, words::FILTER, words::SELECT]])
+        .meanings(&[
+            ("T1", "when the client sent the request"),
+            ("T2", "when the server received it"),
+            ("T3", "when the server replied"),
+            ("θ", "how far the servers are ahead of the client"),
+            ("±", "the error bound of the offset"),
+            ("samples (θ, δ)", "each server’s last eight offsets and delays"),
+            ("waiting", "the clients that it still has to reply to"),
+        ])
+        .scenarios(&[ScenarioView::of(&["congestion", "average-all-samples", "bad-wifi", "by-hand"])
+            .columns(&["Sample", "Filtered", "θ", "Clock"])]);
+
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
+        let clock = StateCell::value(clock_text(env.clock));
+        if !self.is_client {
+            return StateRow::new("server").cell("θ", None).cell("Clock", clock);
+        }
+        let latest = self.servers.iter().filter_map(|(&id, server)| {
+            let (sample, interval) = (server.samples.last()?, server.offset_interval(env.clock, options)?);
+            let is_falseticker = !options.no_selection && self.offset.is_some_and(|offset| !overlap(offset, interval));
+            let note = if is_falseticker { "falseticker".to_owned() } else { format!("δ {}", Time(sample.delay)) };
+            Some((id, StateCell::Value(CellItem::new(short_offset(sample.offset)).note(note).struck(is_falseticker))))
+        });
+        let filtered = self.servers.iter().filter_map(|(&id, server)| {
+            Some((id, StateCell::value(short_offset(server.offset_interval(env.clock, options)?.middle()))))
+        });
+        let offset = self.offset.map_or(StateCell::value("none"), |offset| {
+            StateCell::noted(short_offset(offset.middle()), format!("± {}", Time(offset.radius())))
+        });
+        StateRow::new("client")
+            .about("Sample", latest)
+            .about("Filtered", filtered)
+            .cell("θ", offset)
+            .cell("Clock", clock)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         match (self.is_client, self.offset) {
@@ -14,16 +67,6 @@ impl Appearance for NtpOffset {
             (true, None) => Role { name: "client without the time", style: RoleStyle::Candidate },
             (true, Some(_)) => Role { name: "client with the time", style: RoleStyle::Informed },
         }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let newest = self.servers.iter().filter_map(|(id, server)| Some((id, server.samples.last()?)));
-        let cells = newest.map(|(id, sample)| HeldCell::new(id, signed_duration_text(sample.offset)));
-        Some(Holdings::cells(cells))
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {
@@ -65,5 +108,18 @@ impl Variables for NtpOffset {
             Variable::volatile("±", offset.map_or(Value::Nothing, |offset| Value::Time(Time(offset.radius())))),
             Variable::volatile("samples (θ, δ)", Value::List(samples.collect())),
         ]
+    }
+}
+
+/// Whether two intervals have an offset in common.
+pub(super) fn overlap(one: Interval, other: Interval) -> bool {
+    one.low <= other.high && other.low <= one.high
+}
+
+/// An offset with its sign, to a tenth of a millisecond.
+pub(super) fn short_offset(micros: i64) -> String {
+    match micros / 100 {
+        0 => "0 ms".to_owned(),
+        tenths => format!("{}{}", if tenths > 0 { "+" } else { "−" }, Time(tenths.unsigned_abs() * 100)),
     }
 }

@@ -1,6 +1,6 @@
 //! What NTP's offset promises.
 
-use super::{CLIENT, NtpOffset, lead_micros};
+use super::{CLIENT, NtpOffset, lead_micros, signed_duration_text};
 use crate::sim::prelude::*;
 
 /// Allowance for rounding: the four times and θ are truncated to whole microseconds.
@@ -14,20 +14,24 @@ pub fn all() -> &'static [Property<NtpOffset>] {
         &[
             Property::always(
                 "offset within half the delay",
-                "When a sample is taken, the offset between the two clocks is at most δ/2 from θ, and their drift in between.",
+                "When a sample is taken, the offset between the two clocks is at most δ/2 from θ, and their drift in \
+                 between.",
                 within_half_the_delay,
-            ).with_label("never more wrong than believed"),
+            )
+            .with_label("error is at most half the delay"),
             Property::always(
                 "most servers are believed",
-                "While more than half of the servers tell the truth, the true time is within the interval that the client \
-             has chosen.",
+                "While more than half of the servers tell the truth, the true time is within the interval that the \
+                 client has chosen.",
                 majority_is_believed,
-            ).with_label("most servers are believed"),
+            )
+            .with_label("the majority of servers wins"),
             Property::eventually(
                 "the time is found",
                 "The client finds an interval that most servers agree on.",
                 time_is_found,
-            ).with_label("the time is found"),
+            )
+            .with_label("the client finds an offset"),
         ]
     }
 }
@@ -48,8 +52,11 @@ fn within_half_the_delay(view: &Global<'_>) -> Option<Violation> {
         let true_offset = lead_micros(view.clock(*server), view.clock(CLIENT));
         let max_drift = view.options().drift * sample.t4.since(sample.t1) / 1_000_000;
         if true_offset.abs_diff(sample.offset) > sample.delay.div_ceil(2) + max_drift + ROUNDING_MICROS {
-            let sentence =
-                format!("{server} is ahead by {true_offset} µs, and θ is {} with δ {}", sample.offset, sample.delay);
+            let sentence = format!(
+                "{server}’s true offset is {}, which is more than δ/2 away from θ = {}",
+                signed_duration_text(true_offset),
+                signed_duration_text(sample.offset)
+            );
             return Some(Violation { process: Some(CLIENT), variable: "samples (θ, δ)", sentence });
         }
     }
@@ -69,9 +76,10 @@ fn majority_is_believed(view: &Global<'_>) -> Option<Violation> {
         return None;
     }
     let sentence = format!(
-        "the client's clock is behind by {true_offset} µs, and it believes by {} ± {}",
-        offset.middle(),
-        offset.radius()
+        "the client estimates an offset of {} ± {}, but the true offset is {}",
+        signed_duration_text(offset.middle()),
+        Time(offset.radius()),
+        signed_duration_text(true_offset)
     );
     Some(Violation { process: Some(CLIENT), variable: "θ", sentence })
 }
@@ -79,16 +87,15 @@ fn majority_is_believed(view: &Global<'_>) -> Option<Violation> {
 fn time_is_found(view: &Global<'_>) -> LivenessProgress {
     let live_server_count = view.live().filter(|(id, _)| *id != CLIENT).count();
     match view.process(CLIENT) {
-        None => LivenessProgress::Blocked("the client is crashed".to_owned()),
+        None => LivenessProgress::Blocked("the client is down".to_owned()),
         Some(client) if client.offset.is_some() => LivenessProgress::Reached,
-        Some(_) if live_server_count == 0 => LivenessProgress::Blocked("every server is crashed".to_owned()),
+        Some(_) if live_server_count == 0 => LivenessProgress::Blocked("every server is down".to_owned()),
         Some(client) if client.servers.values().all(|server| !server.samples.is_empty()) => {
-            LivenessProgress::Blocked("no offset lies in the intervals of more than half of the servers".to_owned())
+            LivenessProgress::Blocked("no majority of the servers agrees on an offset".to_owned())
         }
         Some(_) if view.options().period == 0 && view.is_over() => LivenessProgress::Blocked(
-            "too few servers have answered, or they do not agree, and the client asks again only when its user says so"
-                .to_owned(),
+            "too few servers have replied or they disagree, and periodic polling is turned off".to_owned(),
         ),
-        Some(_) => LivenessProgress::NotYet("too few servers have answered, or they do not agree".to_owned()),
+        Some(_) => LivenessProgress::NotYet("too few servers have replied, or they disagree".to_owned()),
     }
 }

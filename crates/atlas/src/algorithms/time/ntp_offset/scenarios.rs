@@ -13,84 +13,92 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "four-times",
-            title: "Four time stamps, one offset",
-            headline: "A asked at 100, B got the question at 115 and answered at 116, A got the answer at 111: by how much \
-                       do the clocks differ?",
-            look: "θ = ((115 − 100) + (116 − 111)) / 2 = 10 and δ = (111 − 100) − (116 − 115) = 10, all in ms. That B took \
-                   1 ms to answer does no harm, because B says so. The question came 15 ms “late” and the answer 5 ms \
-                   “early”: half of the sum is B's lead, half of the difference the way.",
+            title: "Four timestamps, one offset",
+            headline: "A sends a request to B, and B replies. Each records its send and receive times by its own \
+                       clock. How far apart are the two clocks?",
+            look: "In milliseconds, the offset is θ = ((115 − 100) + (116 − 111)) / 2 = 10, and the round-trip delay \
+                   is δ = (111 − 100) − (116 − 115) = 10. The 1 ms that B takes to reply doesn’t matter, because B \
+                   reports both T2 and T3.",
             ..poll(quick(2).clock(B, 10 * MS, 0), 100).shows(3..5, FOUND)
         },
         BuiltinScenario {
             id: "by-hand",
             title: "Try it: NTP",
-            headline: "Three servers are right, and A is 40 ms ahead: delay an answer, and see whether A is misled.",
-            look: "Select A; “ask the servers” is among its verbs. Delay messages and step the servers' clocks. A bad \
-                   sample has a large δ, and the one with the smallest counts; one server that lies is outvoted.",
+            headline: "A’s clock is 40 ms ahead. It polls three servers whose clocks are correct. What does A \
+                       conclude?",
+            look: "Click A to poll again, then delay a message or move a server’s clock. Delayed samples have a large \
+                   δ, so the filter passes over them. If one server is wrong, the other two outvote it.",
             ..poll(quick(4).clock(CLIENT, 40 * MS, 0), 0).shows(3..4, ExpectedOutcome::Holds { reached: &[] })
         },
         BuiltinScenario {
             id: "asymmetric",
-            title: "Uneven delays in NTP",
-            headline: "The answer takes 8 ms longer than the question: by how much is A wrong?",
-            look: "By 4 ms, half of the difference. δ is 18 ms, so A knows only that it is wrong by at most 9; no clock at \
-                   either end can tell which way was the long one.",
+            title: "Asymmetric delays",
+            headline: "The clocks of A and B agree, but B’s reply takes 8 ms longer than A’s request. How far off is \
+                       A’s estimate?",
+            look: "The formula for θ assumes symmetric delays. With δ = 18 ms, A only knows that the error is at most \
+                   9 ms. The timestamps can’t reveal which direction was slower.",
             ..delay(poll(quick(2), 0), 8, B, 0, 8).shows(4..6, FOUND)
         },
         BuiltinScenario {
             id: "late-answer",
-            title: "A late answer in NTP",
-            headline: "A has asked anew when the answer to its first question arrives: what may A make of it?",
-            look: "Nothing: the T1 in it is that of the first question, and only the second is open. Each question is \
-                   answered once, or not at all. The second answer had to wait behind the first; its δ says so.",
+            title: "A reply to an earlier request",
+            headline: "A polls again before the reply to its first request arrives. What does A do with the late \
+                       reply?",
+            look: "Each reply echoes the T1 of its request, and A accepts only the latest one. The second reply was \
+                   stuck behind the first, which shows in its larger δ.",
             ..poll(delay(poll(quick(2), 0), 8, B, 0, 30), 20).shows(5..10, FOUND)
         },
         BuiltinScenario {
             id: "falseticker",
-            title: "One server of four is wrong",
-            headline: "E is 300 ms ahead of the other three servers: what does A believe?",
-            look: "The intervals of B, C and D meet, and E's is far away; three of four are more than half. A's θ is what \
-                   the three say, and E counts for nothing.",
+            title: "Outvoting a falseticker",
+            headline: "A polls four servers. E’s clock is 300 ms ahead of the other three. Which servers does A trust?",
+            look: "The error intervals of B, C, and D overlap, and three out of four is a majority. E’s interval is \
+                   far away, so it has no effect on A’s offset.",
             ..poll(quick(5).clock(E, 300 * MS, 0).clock(CLIENT, 25 * MS, 0), 0).shows(8..14, FOUND)
         },
         BuiltinScenario {
             id: "two-servers",
             title: "Two servers that disagree",
-            headline: "One of two servers is 300 ms ahead: which of them is right?",
-            look: "A cannot know. Their intervals do not meet, neither is more than half of two, and A has no time at all \
-                   where with one server it would have had one, right or wrong. So NTP wants at least three, and four to \
-                   bear one that is wrong and one that is silent.",
+            headline: "A polls two servers, and C’s clock is 300 ms ahead of B’s. Which server does A trust?",
+            look: "The two intervals don’t overlap, and A can’t tell which server is wrong. It takes three servers to \
+                   outvote one falseticker, and four if another server may also be unreachable.",
             ..poll(quick(3).clock(C, 300 * MS, 0), 0).shows(6..8, ExpectedOutcome::Blocks("the time is found"))
         },
         BuiltinScenario {
             id: "congestion",
-            title: "NTP during congestion",
-            headline: "From the second question on, all answers wait in a queue for 80 ms: what becomes of θ?",
-            look: "The new samples say that A is 40 ms ahead, with δ = 90 ms. The first had δ = 10 ms, and of the last \
-                   eight it is still the best: θ stays where it was, and only the allowance for drift grows with its age.",
+            title: "Filtering out congested samples",
+            headline: "A polls three servers four times. After the first poll, every reply waits in a queue for 80 \
+                       ms. Which samples does A use?",
+            look: "The new samples have θ = −40 ms and δ = 90 ms. The first ones had δ = 10 ms and are still the best \
+                   of the last eight, so the offset doesn’t move. Its error bound only grows a little to allow for \
+                   clock drift.",
             ..congested(quick(4)).shows(16..50, FOUND)
         },
         BuiltinScenario {
             id: "bad-wifi",
             title: "NTP over bad Wi-Fi",
-            headline: "A tenth of the messages is lost, some come twice: does A find the time?",
-            look: "Every exchange is a sample of its own, so a loss costs only that sample, and an answer that comes twice \
-                   or too late is dropped. The clock of A drifts, and θ follows it.",
+            headline: "The network loses 10% of the messages and duplicates others. A polls three servers every 100 \
+                       ms. Can A still find its offset?",
+            look: "Every exchange is independent, and A ignores duplicate and late replies. As A’s clock drifts, the \
+                   offset follows it.",
             ..Plan::new(&CARD).set("period", 100).network(wifi()).clock(CLIENT, 20 * MS, 100).shows(20..80, FOUND)
         },
         BuiltinScenario {
             id: "average-all-samples",
-            title: "The mean of all samples",
-            headline: "From the second question on, all answers wait in a queue for 80 ms: what is the mean of the samples?",
-            look: "It moves by up to 40 ms with every sample from the queue, and with it what all three servers seem to \
-                   say. With the rule on, the one good sample outweighs them.",
+            title: "Averaging all samples",
+            headline: "In this scenario, A averages each server’s samples. After the first poll, every reply is \
+                       delayed by 80 ms. Is A’s offset still correct?",
+            look: "Each delayed sample is off by 40 ms in the same direction, so averaging doesn’t cancel the errors. \
+                   The clock filter would use only the sample with the lowest delay.",
             ..congested(quick(4).variant("average-all-samples")).shows(16..50, TRUTH_IS_LOST)
         },
         BuiltinScenario {
             id: "no-selection",
-            title: "The mean of four servers",
-            headline: "E is 300 ms ahead of the other three servers: what is the mean of the four?",
-            look: "75 ms beside the truth, three honest servers notwithstanding. With the rule on, E is outvoted.",
+            title: "Averaging in a falseticker",
+            headline: "In this scenario, A averages all four servers. E’s clock is 300 ms ahead of the other three. \
+                       Is A’s offset still correct?",
+            look: "Three of the four servers are correct, but E still contributes a quarter of its 300 ms error. \
+                   Majority selection would have rejected it.",
             ..poll(quick(5).variant("no-selection").clock(E, 300 * MS, 0).clock(CLIENT, 25 * MS, 0), 0)
                 .shows(8..14, TRUTH_IS_LOST)
         },

@@ -1,74 +1,119 @@
-//! Steps of NTP’s offset in words, for somebody who watches a run.
+//! Narration of the steps of NTP's offset estimation.
 
+use super::appearance::{overlap, short_offset};
 use super::*;
-use crate::algorithms::time::words::offset_text;
-use crate::algorithms::words::names_or;
+use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
+pub const EXCHANGE: &str = "Exchange";
+pub const FILTER: &str = "Filter";
+pub const SELECT: &str = "Select";
+
+pub fn narrate(step: &StepView<'_, NtpOffset>) -> Option<Narration> {
     let me = step.me;
-    let reply_times = step.sent().find_map(|(_, message)| match message {
-        Message::NtpReply { t2, t3, .. } => Some((*t2, *t3)),
-        Message::Ntp { .. } => None,
-    });
-    Some(match &step.cause {
-        StepCause::Request(_) if step.ignore_reason().is_some() => {
-            format!("{me} is a server, and asks nobody for the time.")
-        }
-        StepCause::Message { from, message: Message::Ntp { .. } } => {
-            let arrival = step.after.waiting.last().map(|(_, _, arrival)| *arrival);
-            match reply_times {
-                Some((t2, _)) => {
-                    format!("{from}’s question comes at {t2} by {me}’s clock: {me} replies at once, and says so.")
-                }
-                None => {
-                    format!("{from}’s question comes at {} by {me}’s clock: {me} notes this for the reply.", arrival?)
-                }
-            }
-        }
-        StepCause::Timer { timer: Timer::AnswerReady, .. } => {
-            let (t2, t3) = reply_times?;
-            format!("{me} is ready, and replies with both times: question at {t2}, reply at {t3}.")
-        }
-        StepCause::Message { .. } if step.ran_line(label::DISCARD) => {
-            format!("{me} is not waiting for this reply any more: {me} does not use it.")
-        }
-        StepCause::Message { from, .. } => tell_sample(step, *from)?,
-        _ if step.ran_line(label::POLL) => {
-            let servers = names_or(step.sent().map(|(to, _)| to), "all others");
-            let sent_at = step.sent().find_map(|(_, message)| match message {
-                Message::Ntp { t1 } => Some(*t1),
-                Message::NtpReply { .. } => None,
-            });
-            format!("{me} asks {servers} for the time, and notes its own: {}.", sent_at?)
-        }
-        _ => return None,
+    Some(match (&step.cause, step.sent().next()) {
+        (StepCause::Start, _) => Narration::new(
+            format!("{CLIENT} is the client, and every other process is a time server."),
+            "The client wants to know its offset from the true time. Message delays vary, and some of the servers may \
+             be wrong.",
+        ),
+        (StepCause::Recovery, _) => Narration::new(
+            format!("{me} recovers, and its clock has kept running."),
+            "The algorithm stores nothing on disk, so any samples or pending requests are lost.",
+        ),
+        (_, Some((_, Message::Ntp { t1 }))) => Narration::new(
+            format!("{me} sends an NTP request to {} at T1 = {t1}.", names(step.sent().map(|(to, _)| to))),
+            "Each exchange collects four timestamps. The client’s clock gives T1 and T4, and the server’s clock gives \
+             T2 and T3.",
+        )
+        .caption("T1"),
+        (_, Some((to, Message::NtpReply { t2, t3, .. }))) => Narration::new(
+            format!("{me} sends NTP-R to {to} at T3 = {t3}."),
+            format!(
+                "The reply carries T1, T2 = {t2}, and T3, so {to} can subtract the time that {me} spent on the \
+                 request."
+            ),
+        )
+        .caption("T3"),
+        (StepCause::Message { from, message: Message::Ntp { .. } }, None) => Narration::new(
+            format!("{me} receives {from}’s NTP request at T2 = {}.", step.after.waiting.last()?.2),
+            format!(
+                "T2 − T1 is the request’s delay plus the offset between the two clocks. {me} records T2 for its \
+                 reply."
+            ),
+        )
+        .caption("T2"),
+        (StepCause::Message { from, .. }, None) if step.ran_line(label::DISCARD) => Narration::new(
+            format!("{me} ignores {from}’s NTP-R because it doesn’t match a pending request."),
+            "The client accepts one reply per server for its latest T1. This protects it from late and duplicate \
+             replies.",
+        )
+        .caption("ignored"),
+        (StepCause::Message { from, .. }, None) => sample(step, *from)?,
+        (StepCause::Request(_), None) => Narration::routine(format!("{me} doesn’t poll because it is a server.")),
+        (StepCause::Timer { .. }, None) => return None,
     })
 }
 
-/// What a reply says of the time.
-fn tell_sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<String> {
+/// The interval of a server's lowest-delay sample, without the allowance for drift.
+fn best_interval(server: &Server) -> Option<Interval> {
+    let best = server.samples.iter().rev().min_by_key(|sample| sample.delay)?;
+    Some(Interval::around(best.offset, best.delay.div_ceil(2)))
+}
+
+/// A reply yields a sample, and the client selects its offset again.
+fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let samples = &after.servers.get(&from)?.samples;
-    let Sample { offset, delay, .. } = *samples.last()?;
-    let min_delay = samples.iter().map(|sample| sample.delay).min()?;
-    let (estimate_text, half_delay) = (format!("{from} seems {}", offset_text(offset, me)), Time(delay.div_ceil(2)));
-    let is_only_responder = after.servers.iter().all(|(server, known)| *server == from || known.samples.is_empty());
-    Some(match after.offset {
-        None => format!("{estimate_text}, and no majority of the servers agrees: {me} cannot tell the time."),
-        Some(_) if min_delay < delay => {
-            format!(
-                "This reply took {}, an earlier one of {from} only {}: that one says more.",
-                Time(delay),
-                Time(min_delay)
-            )
-        }
-        Some(_) if is_only_responder => {
-            format!("{estimate_text}, ± {half_delay}: {me} believes {from}, as no other has replied.")
-        }
-        Some(agreed) if agreed.contains(offset) => {
-            format!("{estimate_text}, ± {half_delay}: that fits what {me} takes for the time.")
-        }
-        Some(_) => format!("{estimate_text}, but that does not fit what {me} takes for the time."),
+    let server = after.servers.get(&from)?;
+    let Sample { offset, delay, t4, .. } = *server.samples.last()?;
+    let headline =
+        format!("{me} receives {from}’s NTP-R and computes θ = {} and δ = {}.", short_offset(offset), Time(delay));
+    let told = |reason: String| Narration::new(headline, reason).phase(SELECT).caption("T4");
+    let Some(selected) = after.offset else {
+        return Some(
+            told(format!(
+                "No offset lies within the error intervals of a majority of the servers that have replied, \
+                 so {me} can’t tell which of them to trust."
+            ))
+            .key("No majority"),
+        );
+    };
+    let result = short_offset(selected.middle());
+    let best: Vec<Interval> = after.servers.values().filter_map(best_interval).collect();
+    let lowest_delay = server.samples.iter().map(|sample| sample.delay).min()?;
+    // Drift only widens the intervals, so the selection can miss the majority only if a rule is disabled.
+    Some(if majority_interval(&best).is_some_and(|majority| !selected.contains(majority.middle())) {
+        told(format!(
+            "{me} takes an average instead of trusting the best samples of a majority, so bad samples pull \
+             its offset to {result}."
+        ))
+        .key("Average is off")
+    } else if lowest_delay < delay {
+        told(format!(
+            "This sample can be off by δ/2 = {}, so it is less reliable than {from}’s earlier sample with δ = {}. \
+             {me}’s selected offset is {result}.",
+            Time(delay / 2),
+            Time(lowest_delay)
+        ))
+        .phase(FILTER)
+        .key("Slow sample")
+    } else if best.len() == 1 {
+        told(format!(
+            "The reply arrives at T4 = {t4}. The offset is θ = ((T2 − T1) + (T3 − T4)) / 2, and the \
+             round-trip delay is δ = (T4 − T1) − (T3 − T2). θ is accurate to within δ/2."
+        ))
+        .key("Offset measured")
+    } else if overlap(selected, best_interval(server)?) {
+        told(format!(
+            "The interval θ ± δ/2 overlaps the one that {me} selects from the {} servers that have replied. \
+             The selected offset is {result}.",
+            best.len()
+        ))
+        .key("Servers agree")
+    } else {
+        told(format!(
+            "The interval θ ± δ/2 doesn’t overlap the one that {me} selects, so {from} looks like a \
+             falseticker. The selected offset is {result}."
+        ))
+        .key(format!("{from} disagrees"))
     })
 }

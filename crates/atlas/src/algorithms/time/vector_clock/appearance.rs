@@ -1,11 +1,33 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::words::{EVENT_PHASES, SEND};
 
 impl Appearance for VectorClocks {
-    const TAKEAWAY: &'static str = "Two vectors show whether one event could have led to the other, or neither could.";
+    const TAKEAWAY: &'static str =
+        "Comparing two vector timestamps tells you whether the events are ordered or concurrent.";
     const NEXT: &'static str = "causal-broadcast";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Vector);
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[StateColumn::new("V").shown_as("vector clock").short("V").slots()])
+        .messages(&[MessageLabel::new("MESSAGE", "{vt}").phase(SEND)])
+        .phases(EVENT_PHASES)
+        .meanings(&[
+            ("V", "how many events of each process it knows about"),
+            ("vt", "the vector timestamp of the send event"),
+            ("sent", "how many messages it has sent"),
+            ("news of", "the entries that the last message raised"),
+            ("number", "the sender’s message count"),
+        ]);
+
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        StateRow::new("process").cell("V", StateCell::slots(self.vector.0.0.iter()))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         if self.raised_entries.is_empty() {
@@ -13,10 +35,6 @@ impl Appearance for VectorClocks {
         } else {
             Role { name: "has news", style: RoleStyle::Informed }
         }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
     }
 
     /// One column for each entry. Those that the last message raised are tinted.

@@ -12,19 +12,19 @@ pub fn all() -> &'static [Property<VectorClocks>] {
                 "e happened before f if and only if V(e) < V(f).",
                 exactly_happened_before,
             )
-            .with_label("numbers show what led to what"),
+            .with_label("vector order matches causality"),
             Property::always(
                 "own entry counts own events",
                 "In a stamp of process i, entry i is the number of events that i has had.",
                 own_entry_counts,
             )
-            .with_label("each counts all its own events"),
+            .with_label("own entry counts own events"),
             Property::always(
                 "nobody knows more of me than I do",
                 "Entry i of no process's vector is greater than entry i of process i's own.",
                 nobody_knows_more,
             )
-            .with_label("each knows its own events best"),
+            .with_label("no entry exceeds its owner’s"),
         ]
     }
 }
@@ -44,16 +44,16 @@ fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
     if let Some(before) = history.causal_predecessors().find(|before| !is_smaller(before)) {
         let StampedEvent { process, number, stamp } = before;
         let sentence = format!(
-            "event {number} of {process} happened before event {} of {}, but {stamp} is not smaller than {}",
-            latest.number, latest.process, latest.stamp
+            "{process}’s event {number} happened before {}’s event {}, but {stamp} isn’t less than {}",
+            latest.process, latest.number, latest.stamp
         );
         return violation(latest.process, sentence);
     }
     let find_greater = || history.last_of_others().find(|other| latest.stamp.happened_before(other.stamp));
     let StampedEvent { process, number, stamp } = history.first_concurrent().find(is_smaller).or_else(find_greater)?;
     let sentence = format!(
-        "event {number} of {process} and event {} of {} are concurrent, but {stamp} and {} are ordered",
-        latest.number, latest.process, latest.stamp
+        "{process}’s event {number} and {}’s event {} are concurrent, but {stamp} and {} are ordered",
+        latest.process, latest.number, latest.stamp
     );
     violation(latest.process, sentence)
 }
@@ -64,7 +64,7 @@ fn own_entry_counts(view: &Global<'_>) -> Option<Violation> {
     if own_entry == number {
         return None;
     }
-    violation(process, format!("event {number} of {process} has {own_entry} in its own entry"))
+    violation(process, format!("this is {process}’s event {number}, but its own entry is {own_entry}"))
 }
 
 fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {
@@ -73,7 +73,8 @@ fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {
         let knows_more = |other: &VectorClocks| other.vector.0.0[index] > owner_state.vector.0.0[index];
         if let Some((other_id, other)) = view.live().find(|(_, other)| knows_more(other)) {
             let (theirs, mine) = (other.vector.0.0[index], owner_state.vector.0.0[index]);
-            let sentence = format!("{other_id} counts {theirs} events of {owner}, and {owner} itself counts {mine}");
+            let sentence =
+                format!("{other_id}’s entry for {owner} is {theirs}, but {owner}’s own entry is only {mine}");
             return violation(other_id, sentence);
         }
     }

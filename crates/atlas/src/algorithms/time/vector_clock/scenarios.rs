@@ -11,64 +11,68 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "six-events",
-            title: "Comparing two vectors",
-            headline: "C's first event has (0, 0, 1), A's second has (2, 0, 0): which of them is the smaller?",
-            look: "Neither, so the two are concurrent, and Lamport's clock, which gives them 1 and 2 on the same run, \
-                   cannot say that. C's second event is the receipt of B's message and knows of everything: (2, 2, 2) is \
-                   greater than all others.",
+            title: "Comparing two vector timestamps",
+            headline: "C’s first event has the vector timestamp (0, 0, 1), and A’s second event has (2, 0, 0). Did \
+                       one event happen before the other?",
+            look: "Each vector is larger in one entry, so the events are concurrent. Lamport clocks give the same \
+                   events the timestamps 1 and 2, which hides that. C’s second event has (2, 2, 2), so every other \
+                   event happened before it.",
             ..six_events(Plan::new(&CARD)).shows(4..7, EXACT)
         },
         BuiltinScenario {
             id: "by-hand",
             title: "Try it: vector clocks",
-            headline: "Choose a process and tell it to send: can you bring it about that somebody knows more of A's \
-                       events than A does?",
-            look: "Select a process; “send to …” and “local event” are among its verbs, and the messages can be held, \
-                   delayed and delivered in any order. Beside each process stands what it knows of each. An entry moves \
-                   only along an arrow, and only up.",
+            headline: "A has a local event and then sends a message to B. What does B learn about A?",
+            look: "Click a process to send a message or add a local event. You can hold, delay, and reorder the \
+                   messages. Entries never decrease, and a process only learns about other processes’ events by \
+                   receiving a message.",
             ..send(local_event(Plan::new(&CARD), 0, A), 0, A, B).shows(2..4, EXACT)
         },
         BuiltinScenario {
             id: "by-hearsay",
-            title: "What D knows of A",
-            headline: "A never writes to D: how can D know how many events A has had?",
-            look: "Knowledge is handed on: A tells B, B tells C, C tells D, and D's entry for A is 1 after three messages. \
-                   D's answer goes straight to A, and A learns of B and C, who never wrote to it either.",
+            title: "Causality is transitive",
+            headline: "A sends a message to B, then B sends one to C, and then C sends one to D. Can D learn about \
+                       A’s event?",
+            look: "Each message carries its sender’s whole vector, so D’s entry for A is 1 after three messages. When \
+                   D then sends to A, A learns about the events of B and C in the same way.",
             ..by_hearsay().shows(4..9, EXACT)
         },
         BuiltinScenario {
             id: "old-news",
             title: "A vector that arrives late",
-            headline: "A's first message is held on its way and arrives after its second: what does B learn from it?",
-            look: "B has (2, 1, 0) from the second message, and the first, with (1, 0, 0), raises no entry: only B's own \
-                   count moves. The maximum of each pair makes late messages harmless.",
+            headline: "A sends two messages to B. The first is delayed and arrives after the second. What does B \
+                       learn from the late message?",
+            look: "B has (2, 1, 0) after the second message. The first carries (1, 0, 0), so the element-wise maximum \
+                   changes nothing, and B only increments its own entry.",
             ..old_news().shows(5..7, EXACT)
         },
         BuiltinScenario {
             id: "merge-only",
-            title: "A receipt that only merges",
-            headline: "B has the vector of the message that it received: which of the two events was first?",
-            look: "Sending and receipt both have (1, 0, 0), so nothing says that one led to the other. With the rule on, \
-                   the receipt has (1, 1, 0).",
+            title: "Merging without incrementing",
+            headline: "In this scenario, a receiver takes the element-wise maximum but doesn’t increment its own \
+                       entry. Do the vectors show which event came first?",
+            look: "Both events have (1, 0, 0), even though the send happened before the receive. With the increment, \
+                   the receive event has (1, 1, 0).",
             ..send(Plan::new(&CARD).variant("merge-only"), 0, A, B)
                 .shows(1..3, ExpectedOutcome::Violates("smaller vector means happened before"))
         },
         BuiltinScenario {
             id: "overwrite",
-            title: "A receipt that overwrites the vector",
-            headline: "B has told C of two events, and then hears from A, who knows nothing of B: how many events does B \
-                       count?",
-            look: "B has taken over A's vector with everything in it, also the 0 in its own place, and counts from there: \
-                   C knows of two events of B, B itself of one. With the rule on, B goes on to 3.",
+            title: "Overwriting instead of merging",
+            headline: "In this scenario, a receiver replaces its vector with the message’s. B has had two events when \
+                       A’s message arrives. What happens to B’s own entry?",
+            look: "B copies A’s vector, including the 0 in B’s own entry, and increments that to 1. But C already \
+                   knows about two of B’s events. With the element-wise maximum, B’s entry would be 3.",
             ..send(send(local_event(Plan::new(&CARD).variant("overwrite"), 0, B), 2, B, C), 14, A, B)
                 .shows(4..6, ExpectedOutcome::Violates("nobody knows more of me than I do"))
         },
         BuiltinScenario {
             id: "wrong-index",
-            title: "Whose entry counts a receipt?",
-            headline: "A's first event sends a message to B: which vector will B have after receiving it?",
-            look: "B has counted its own receipt in A's place, and knows more of A than A does. With the rule on, B has \
-                   (1, 1, 0).",
+            title: "Incrementing the wrong entry",
+            headline: "In this scenario, a receiver increments the sender’s entry instead of its own. A sends its \
+                       first message to B. How many events does B think A has had?",
+            look: "B counts its receive event in A’s entry and gets (2, 0, 0), which describes an event that never \
+                   happened. The correct vector is (1, 1, 0).",
             ..send(Plan::new(&CARD).variant("wrong-index"), 0, A, B)
                 .shows(1..3, ExpectedOutcome::Violates("nobody knows more of me than I do"))
         },

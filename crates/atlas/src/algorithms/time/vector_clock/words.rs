@@ -1,44 +1,72 @@
-//! Steps of vector clocks in words, for somebody who watches a run.
+//! Narration of the steps of vector clocks.
 
 use super::*;
+use crate::algorithms::time::words::{LOCAL_EVENT, RECEIVE, no_link};
 use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, VectorClocks>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let own_entry = after.vector.0.of(me);
+pub fn narrate(step: &StepView<'_, VectorClocks>) -> Option<Narration> {
+    let (me, vector) = (step.me, &step.after.vector);
+    let own_entry = vector.0.of(me);
     Some(match step.cause {
-        _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
-        StepCause::Recovery => format!("{me} is back, and has forgotten all its numbers: {me} begins at 0 again."),
-        StepCause::Request(Request::Local) => {
-            format!("Something happens at {me}: {me} raises its own number to {own_entry}.")
-        }
-        StepCause::Request(Request::Send(to)) => {
-            format!("{me} sends to {to}: {me} raises its own number to {own_entry}, and sends all its numbers along.")
-        }
+        _ if step.ignore_reason().is_some() => no_link(me),
+        StepCause::Start => Narration::new(
+            "Every process starts with a vector of zeros.",
+            "The vector has one entry for each process. It counts how many of that process’s events are known here.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers with a vector of zeros."),
+            format!(
+                "The vector was only in memory, so {me} will reuse timestamps. Vector clocks assume that \
+                 processes don’t crash."
+            ),
+        ),
+        StepCause::Request(Request::Local) => Narration::new(
+            format!("{me} has a local event and increments its own entry to {own_entry}."),
+            format!(
+                "Every event increments the process’s own entry. The result, {vector}, is the event’s vector \
+                 timestamp."
+            ),
+        )
+        .phase(LOCAL_EVENT),
+        StepCause::Request(Request::Send(to)) => Narration::new(
+            format!("{me} sends a MESSAGE to {to} with the vector {vector}."),
+            format!(
+                "Sending is an event, so {me} first increments its own entry to {own_entry}. The message then \
+                 carries the whole vector."
+            ),
+        ),
         StepCause::Message { from, message } => {
-            let mut merged = step.before?.vector.0.clone();
-            merged.merge(&message.vector.0);
-            let has_lowered_entry = ProcessId::all(step.process_count).any(|q| after.vector.0.of(q) < merged.of(q));
-            match after.raised_entries.len() {
-                _ if after.vector.0 == merged => {
-                    format!("{me} takes the higher numbers from {from}’s message, but does not count this event.")
-                }
-                _ if has_lowered_entry => {
-                    format!("{me} takes all numbers of {from}, the lower ones too, and then adds 1 to its own.")
-                }
-                _ if own_entry == merged.of(me) => {
-                    format!("{me} takes the higher numbers, but then adds 1 to {from}’s number, not to its own.")
-                }
-                0 => format!("{from}’s message tells {me} nothing new: {me} only adds 1 to its own number."),
-                news => {
-                    let news = if news > 3 { format!("{news} processes") } else { names(&after.raised_entries) };
-                    format!(
-                        "{from}’s message has news of {news}: {me} takes the higher numbers, and adds 1 to its own."
-                    )
-                }
-            }
+            receive(step, from, &message.vector)?.phase(RECEIVE).key(format!("{me} receives"))
         }
-        _ => return None,
+        StepCause::Timer { .. } => return None,
     })
+}
+
+/// Compares the new vector with the element-wise maximum, which reveals whether a rule is disabled.
+fn receive(step: &StepView<'_, VectorClocks>, from: ProcessId, theirs: &Vector) -> Option<Narration> {
+    let (me, vector, old) = (step.me, &step.after.vector, &step.before?.vector);
+    let mut merged = old.0.clone();
+    merged.merge(&theirs.0);
+    let reason = if ProcessId::all(step.process_count).any(|q| vector.0.of(q) < merged.of(q)) {
+        format!(
+            "{me} overwrites {old} with {theirs} instead of taking the element-wise maximum, so it forgets events \
+             that it knew about."
+        )
+    } else if vector.0 == merged {
+        format!("{me}’s own entry doesn’t increase, so its vector doesn’t count this receive event.")
+    } else if vector.0.of(me) == merged.of(me) {
+        format!("{me} takes the element-wise maximum, but then increments {from}’s entry instead of its own.")
+    } else if step.after.raised_entries.is_empty() {
+        format!(
+            "No entry of {theirs} is larger than {me}’s, so the element-wise maximum changes nothing. {me} only \
+             increments its own entry."
+        )
+    } else {
+        format!(
+            "{me} takes the element-wise maximum of {old} and {theirs}, which tells it about new events at {}. Then \
+             it increments its own entry.",
+            names(&step.after.raised_entries)
+        )
+    };
+    Some(Narration::new(format!("{me} receives {from}’s MESSAGE and sets its vector to {vector}."), reason))
 }
