@@ -3,8 +3,49 @@
 use super::*;
 
 impl Appearance for ChandyLamport {
-    const TAKEAWAY: &'static str = "A snapshot shows a state that could have been, even if the run was never in it.";
+    const TAKEAWAY: &'static str =
+        "The snapshot is a consistent global state, even if the run never passed through it.";
     const NEXT: &'static str = "dijkstra-scholten";
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("balance"),
+            StateColumn::new("recorded").shown_as("recorded state").short("recorded"),
+            StateColumn::new("channel").shown_as("channel state").short("channels").note("incoming"),
+            StateColumn::new("open").shown_as("still recording").short("open").note("channels from"),
+        ])
+        .messages(&[
+            MessageLabel::new("PAYMENT", "{amount}"),
+            MessageLabel::new("MARKER", "snapshot {snapshot}").phase(words::RECORD_STATE),
+        ])
+        .phases(&[&[words::RECORD_STATE, words::RECORD_CHANNELS, words::COMPLETE]])
+        .meanings(&[
+            ("amount", "the money that is paid"),
+            ("number", "the sender’s payment count"),
+            ("snapshot", "the number of the snapshot"),
+            ("recorded", "its balance in the snapshot"),
+            ("channel", "the payments recorded on each incoming channel"),
+            ("open", "the channels whose marker hasn’t arrived"),
+            ("paid", "how many payments it has made"),
+            ("planned", "how many more payments it will make"),
+        ]);
+
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+        let part = self.latest_snapshot().map(|(_, part)| part);
+        let channels = |part: &Snapshot| {
+            let sums = part.channels.iter().map(|(from, amounts)| format!("{} from {from}", words::total(amounts)));
+            if part.channels.is_empty() { StateCell::value("empty") } else { StateCell::list(sums) }
+        };
+        StateRow::new("process")
+            .note(part.map_or("", |part| if part.open.is_empty() { "finished" } else { "recording" }))
+            .cell("recorded", part.map(|part| StateCell::value(part.recorded)))
+            .cell("channel", part.filter(|_| !options.no_channel_recording).map(channels))
+            .cell("open", part.map(|part| StateCell::list(&part.open)))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self.latest_snapshot() {
@@ -15,22 +56,10 @@ impl Appearance for ChandyLamport {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
     /// Number of the latest snapshot. The lane changes its tint where the process records; together these points are
     /// the cut.
     fn badge(&self) -> Option<Badge> {
         self.latest_snapshot().map(|(number, _)| Badge { letter: 'S', number })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let part = self
-            .latest_snapshot()
-            .map(|(_, part)| HeldCell { settled: part.open.is_empty(), ..HeldCell::new("snapshot", part.recorded) });
-        let cells = [HeldCell::new("now", self.balance)].into_iter().chain(part);
-        Some(Holdings::cells(cells).with_count(HeldCount::from_summary(&self.summary(env.process_count))))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

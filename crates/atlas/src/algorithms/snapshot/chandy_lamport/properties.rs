@@ -71,23 +71,27 @@ pub fn all() -> &'static [Property<ChandyLamport>] {
                 "consistent cut",
                 "No payment is received before the snapshot and made after it.",
                 consistent_cut,
-            ).with_label("nothing comes before it was sent"),
+            )
+            .with_label("the cut is consistent"),
             Property::always(
                 "channel states",
-                "A channel's recorded state is exactly what was paid before the payer's recording and received after the \
-             receiver's.",
+                "A channel's recorded state is exactly what was paid before the payer's recording and received after \
+                 the receiver's.",
                 channel_states,
-            ).with_label("money on its way is counted once"),
+            )
+            .with_label("channel states are correct"),
             Property::always(
                 "money is conserved",
                 "In every complete snapshot there is as much money as in the whole system.",
                 money_is_conserved,
-            ).with_label("the sum in the snapshot is right"),
+            )
+            .with_label("the snapshot’s total is correct"),
             Property::eventually(
                 "every snapshot completes",
                 "Once somebody has started a snapshot, everybody has its part some day, if nobody crashes.",
                 every_snapshot_completes,
-            ).with_label("every snapshot is finished")
+            )
+            .with_label("every snapshot completes")
             .within(completion_bound),
         ]
     }
@@ -98,7 +102,8 @@ type Global<'a> = GlobalState<'a, ChandyLamport>;
 fn consistent_cut(view: &Global<'_>) -> Option<Violation> {
     let (snapshot, from, to) = view.ghost().orphan_payment?;
     let sentence = format!(
-        "{to} received a payment before it recorded for snapshot {snapshot}, and {from} made that payment after it had"
+        "{to} received a payment before the cut of snapshot {snapshot}, but {from} sent it after \
+         the cut"
     );
     Some(Violation { process: Some(to), variable: "recorded", sentence })
 }
@@ -108,7 +113,7 @@ fn channel_states(view: &Global<'_>) -> Option<Violation> {
     let actual = view.ghost().in_transit.get(&(snapshot, to, from)).map_or(&[][..], Vec::as_slice);
     let actual = Value::List(actual.iter().map(|&amount| amount.into()).collect());
     let sentence =
-        format!("in snapshot {snapshot} the channel from {from} to {to} held {actual}, but something else is recorded");
+        format!("the channel from {from} to {to} held {actual}, but snapshot {snapshot} records something else");
     Some(Violation { process: Some(to), variable: "channel", sentence })
 }
 
@@ -119,7 +124,7 @@ fn money_is_conserved(view: &Global<'_>) -> Option<Violation> {
     (part_count == view.count() && money != total_money).then(|| Violation {
         process: None,
         variable: "recorded",
-        sentence: format!("there is {money} in snapshot {snapshot}, and {total_money} in the whole system"),
+        sentence: format!("snapshot {snapshot} adds up to {money}, but the system holds {total_money}"),
     })
 }
 
@@ -130,15 +135,15 @@ fn every_snapshot_completes(view: &Global<'_>) -> LivenessProgress {
     let incomplete_reason = |process: &ChandyLamport| {
         (1..=latest).find_map(|number| match part(process, number) {
             Some(Snapshot { open, .. }) if open.is_empty() => None,
-            Some(Snapshot { open, .. }) => Some(format!("waits for the markers of {}", Value::processes(&open))),
-            None => Some(format!("has not heard of snapshot {number}")),
+            Some(Snapshot { open, .. }) => Some(format!("is waiting for markers from {}", Value::processes(&open))),
+            None => Some(format!("hasn’t received a marker for snapshot {number}")),
         })
     };
     let Some((id, reason)) = view.live().find_map(|(id, process)| Some((id, incomplete_reason(process)?))) else {
         return LivenessProgress::Reached;
     };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(crashed) => LivenessProgress::Blocked(format!("{id} {reason}, and {crashed} is crashed")),
+        Some(crashed) => LivenessProgress::Blocked(format!("{id} {reason}, and {crashed} is down")),
         None => LivenessProgress::NotYet(format!("{id} {reason}")),
     }
 }

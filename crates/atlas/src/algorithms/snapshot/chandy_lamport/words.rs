@@ -1,83 +1,169 @@
-//! Steps of Chandy and Lamport’s snapshot in words, for somebody who watches a run.
+//! Narration of the steps of the Chandy–Lamport snapshot.
 
 use super::*;
-use crate::algorithms::words::names_or;
+use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let balance = after.balance;
-    let outgoing = names_or(&after.outgoing, "all others");
-    let payment = step.sent().find_map(|(to, message)| match message {
-        Message::Payment { amount, .. } => Some((to, *amount)),
-        Message::Marker(_) => None,
-    });
-    Some(match &step.cause {
-        StepCause::Request(Request::Snapshot) if step.ran_line(label::RECORD) => match payment {
-            Some((next, _)) => {
-                let noted = after.latest_snapshot()?.1.recorded;
-                format!("{me} notes its balance, {noted}, but pays {next} 1 before it tells anybody.")
-            }
-            None => format!("{me} begins a snapshot: {me} notes its balance, {balance}, and tells {outgoing}."),
-        },
-        StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
-            format!("{from} has told {me} this before: nothing changes.")
-        }
-        StepCause::Message { from, message: Message::Marker(snapshot) } => {
-            let part = after.snapshots.get(snapshot)?;
-            let noted = format!("{from} has noted its balance, so {me} notes its own");
-            match payment {
-                Some((next, _)) => format!("{noted}, but pays {next} 1 before it tells anybody."),
-                None if step.ran_line(label::RECORD) && step.ran_line(label::COMPLETE) => {
-                    format!("{noted}, {balance}, and tells {outgoing}. {me}’s part is complete.")
-                }
-                None if step.ran_line(label::RECORD) => format!("{noted}, {balance}, and tells {outgoing}."),
-                None => tell_later_marker(step, *from, *snapshot, part)?,
-            }
-        }
-        StepCause::Message { from, message: Message::Payment { amount, .. } } => {
-            let part = after.latest_snapshot().map(|(_, part)| part).filter(|part| !part.open.is_empty());
-            match part {
-                _ if step.ran_line(label::IN_TRANSIT) => {
-                    format!("{me} has not heard yet that {from} noted its balance: {amount} count as on the way.")
-                }
-                Some(part) if part.open.contains(from) => {
-                    format!("{from}’s {amount} were on the way, but {me} does not note them: the snapshot lacks them.")
-                }
-                Some(_) => format!(
-                    "{me} has heard already that {from} noted its balance: {from}’s {amount} are not in the snapshot."
-                ),
-                None => format!("{me} receives {amount} from {from}, and now has {balance}."),
-            }
-        }
-        _ if step.ran_line(label::PAY) => {
-            let (to, amount) = payment?;
-            format!("{me} pays {to} {amount}, and has {balance} left.")
-        }
-        StepCause::Timer { .. } => format!("{me} wants to pay, but has no money."),
-        _ => return None,
-    })
+pub const RECORD_STATE: &str = "Record state";
+pub const RECORD_CHANNELS: &str = "Record channels";
+pub const COMPLETE: &str = "Complete";
+
+type Step<'a> = StepView<'a, ChandyLamport>;
+
+pub fn total<'a>(amounts: impl IntoIterator<Item = &'a u32>) -> u64 {
+    amounts.into_iter().map(|&amount| u64::from(amount)).sum()
 }
 
-/// Sentence for a marker that arrives after the process has recorded its state.
-fn tell_later_marker(
-    step: &StepView<'_, ChandyLamport>,
-    from: ProcessId,
-    snapshot: u32,
-    part: &Snapshot,
-) -> Option<String> {
-    let (me, recorded) = (step.me, part.recorded);
-    let noted = format!("{from} has noted its balance too");
-    let sum: u64 = part.channels.values().flatten().map(|amount| u64::from(*amount)).sum();
-    Some(match sum {
-        _ if !part.open.is_empty() => {
-            let missing = names_or(&part.open, "all others");
-            format!("{noted}: {me} still waits to hear the same from {missing}.")
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    let mut snapshot = step.after.latest_snapshot().map(|(number, _)| number);
+    let narration = match step.cause {
+        StepCause::Start => Narration::new(
+            "The processes hold money and pay each other over channels.",
+            "The total never changes, so a correct snapshot must add up to it. But no process can see all the \
+             balances and channels at once.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers with its initial balance."),
+            "It has lost its part of any snapshot. The algorithm assumes that no process crashes.",
+        ),
+        StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
+            Narration::routine(format!("{me} ignores a duplicate MARKER from {from}."))
         }
-        _ if step.before?.snapshots.get(&snapshot)?.recorded != recorded => {
-            format!("{noted}, and only now {me} notes the one that counts: {recorded}.")
+        _ if step.ignore_reason().is_some() => {
+            Narration::routine(format!("{me} does nothing because {}.", step.ignore_reason()?))
         }
-        0 => format!("{noted}. {me}’s part is complete: {recorded}, and nothing on the way."),
-        _ => format!("{noted}. {me}’s part is complete: {recorded}, and {sum} on the way."),
-    })
+        StepCause::Request(Request::Snapshot) => record(step, snapshot?)?,
+        StepCause::Message { from, message: &Message::Marker(number) } => {
+            snapshot = Some(number);
+            if step.ran_line(label::RECORD) { record(step, number)? } else { later_marker(step, from, number)? }
+        }
+        StepCause::Message { from, message: &Message::Payment { amount, .. } } => receive_payment(step, from, amount),
+        StepCause::Request(_) | StepCause::Timer { .. } => {
+            let (to, Message::Payment { amount, .. }) = step.sent().next()? else { return None };
+            let reason = match snapshot {
+                Some(_) => {
+                    format!(
+                        "{me} has already recorded its state, so this payment is after the cut. The snapshot \
+                         doesn’t stop the application."
+                    )
+                }
+                None => format!(
+                    "The money leaves {me}’s balance now. Until {to} receives it, it exists only in the channel."
+                ),
+            };
+            Narration::new(format!("{me} sends a PAYMENT of {amount} to {to}."), reason)
+        }
+    };
+    Some(narration.scope(snapshot.map_or(String::new(), |number| format!("Snapshot {number}"))))
+}
+
+/// The process records its state, either as an initiator or on its first marker.
+fn record(step: &Step<'_>, snapshot: u32) -> Option<Narration> {
+    let (me, part) = (step.me, step.after.snapshots.get(&snapshot)?);
+    let (recorded, outgoing) = (part.recorded, names(&step.after.outgoing));
+    let narration = match step.sender() {
+        _ if step.ran_line(label::PAY) => Narration::new(
+            format!("{me} records its balance, {recorded}, but sends a PAYMENT before its MARKER."),
+            "The payment is still part of the recorded balance, but it travels ahead of the marker, so the receiver \
+             will count it too.",
+        ),
+        None => Narration::new(
+            format!("{me} records its balance, {recorded}, and sends a MARKER to {outgoing}."),
+            format!(
+                "{me} is an initiator of the snapshot. On each channel, the marker separates the messages sent \
+                 before the cut from those sent after it."
+            ),
+        ),
+        Some(from) => {
+            let rest = if part.open.is_empty() {
+                format!("That is its only incoming channel, so {me} is finished.")
+            } else {
+                format!("It still needs a marker from {}.", names(&part.open))
+            };
+            Narration::new(
+                format!("{me} receives its first MARKER and records its balance, {recorded}."),
+                format!(
+                    "{me} sends its own MARKER to {outgoing}, and the state of the channel from {from} is empty. \
+                     {rest}"
+                ),
+            )
+        }
+    };
+    Some(narration.phase(RECORD_STATE).key(format!("{me} records")).caption(format!("records {recorded}")))
+}
+
+/// A marker arrives after the process has recorded its state.
+fn later_marker(step: &Step<'_>, from: ProcessId, snapshot: u32) -> Option<Narration> {
+    let (me, part) = (step.me, step.after.snapshots.get(&snapshot)?);
+    let (recorded, earlier) = (part.recorded, step.before?.snapshots.get(&snapshot)?.recorded);
+    if !part.open.is_empty() {
+        return Some(
+            Narration::new(
+                format!("{me} receives {from}’s MARKER and stops recording that channel."),
+                format!(
+                    "{me} has already recorded its state, so this marker only closes the channel from {from}. It \
+                     still needs a marker from {}.",
+                    names(&part.open)
+                ),
+            )
+            .phase(RECORD_CHANNELS),
+        );
+    }
+    let narration = if recorded == earlier {
+        Narration::new(
+            format!("{me} receives {from}’s MARKER and completes its part of the snapshot."),
+            format!(
+                "Every incoming channel has now delivered a marker. {me} has recorded a balance of {recorded} and a \
+                 total of {} in its channels.",
+                total(part.channels.values().flatten())
+            ),
+        )
+    } else {
+        Narration::new(
+            format!("{me} receives its last MARKER and records {recorded} instead of {earlier}."),
+            format!(
+                "{me} uses its balance at the last marker instead of the first. That no longer matches the \
+                 markers that it has already sent."
+            ),
+        )
+    };
+    Some(narration.phase(COMPLETE).key(format!("{me} finishes")).caption("finished"))
+}
+
+fn receive_payment(step: &Step<'_>, from: ProcessId, amount: u32) -> Narration {
+    let me = step.me;
+    let receives = format!("{me} receives {from}’s PAYMENT of {amount}");
+    match step.after.latest_snapshot() {
+        _ if step.ran_line(label::IN_TRANSIT) => Narration::new(
+            format!("{receives} and records it in the channel state."),
+            format!(
+                "It arrived after {me} recorded its state but before {from}’s marker, so the snapshot counts it \
+                 as in flight."
+            ),
+        )
+        .phase(RECORD_CHANNELS)
+        .key(format!("{amount} in flight"))
+        .caption("recorded"),
+        Some((_, part)) if part.open.contains(&from) => Narration::new(
+            format!("{receives} but doesn’t record it."),
+            format!(
+                "It arrived after {me} recorded its state but before {from}’s marker. Channel recording is \
+                 disabled, so the snapshot misses it."
+            ),
+        )
+        .phase(RECORD_CHANNELS)
+        .key(format!("{amount} missed"))
+        .caption("missed"),
+        Some(_) => Narration::new(
+            format!("{receives} and adds it to its balance."),
+            format!(
+                "{from}’s marker has already closed this channel, so {me} doesn’t record the payment in the \
+                 snapshot."
+            ),
+        ),
+        None => Narration::new(
+            format!("{receives} and adds it to its balance."),
+            format!("{me} hasn’t recorded its state yet, so this receive event is before the cut of any snapshot."),
+        ),
+    }
 }
