@@ -3,10 +3,49 @@
 use super::*;
 
 impl Appearance for RemoteCall {
-    const TAKEAWAY: &'static str =
-        "A lost answer looks like a lost call: a number on each call makes it safe to ask again.";
+    const TAKEAWAY: &'static str = "Retrying a call is safe only if the server can recognize duplicates.";
     const NEXT: &'static str = "two-generals";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("total").note("charged"),
+            StateColumn::new("answered").shown_as("saved reply").short("saved"),
+            StateColumn::new("number").shown_as("call number").short("call"),
+            StateColumn::new("waiting").shown_as("waiting for").short("waiting"),
+            StateColumn::new("Retry").timer(&["answer"]),
+        ])
+        .messages(&[
+            MessageLabel::new("CALL", "#{number} · charge {amount}").phase(words::CALL),
+            MessageLabel::new("RESULT", "#{number} · total {total}").phase(words::REPLY).reply(),
+        ])
+        .phases(&[&[words::CALL, words::EXECUTE, words::REPLY]])
+        .meanings(&[
+            ("number", "the client’s call number"),
+            ("amount", "how much to charge"),
+            ("total", "the sum of all charges"),
+            ("answered", "each client’s last call and its result"),
+            ("waiting", "the calls that have no result yet"),
+        ]);
+
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        if !self.is_server {
+            return StateRow::new("client").cell("total", None).cell("answered", None);
+        }
+        let reply = |(client, last): (&ProcessId, &Answered)| {
+            CellItem::new(last.result).note(format!("{client}’s #{}", last.number))
+        };
+        let saved = if self.stable.answered.is_empty() {
+            StateCell::value("none")
+        } else {
+            StateCell::versions(self.stable.answered.iter().map(reply))
+        };
+        StateRow::new("server").cell("answered", saved).cell("number", None).cell("waiting", None)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match () {
@@ -15,18 +54,6 @@ impl Appearance for RemoteCall {
             () => ("idle", RoleStyle::Plain),
         };
         Role { name, style }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(match (self.is_server, self.waiting.is_empty()) {
-            (true, _) => Holdings::result("charged", self.stable.total),
-            (false, false) => Holdings::state("waits"),
-            (false, true) => Holdings::default(),
-        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -38,19 +38,19 @@ pub fn all() -> &'static [Property<RemoteCall>] {
     const {
         &[
             Property::always("executed at most once", "The server executes no call twice.", executed_at_most_once)
-                .with_label("no call is done twice"),
+                .with_label("no call is executed twice"),
             Property::always(
                 "the answer is to this call",
                 "Whoever has an answer has had this very call executed.",
                 the_answer_is_to_this_call,
             )
-            .with_label("each call gets its own answer"),
+            .with_label("each result matches its call"),
             Property::eventually(
                 "every call is answered",
                 "A client that stays up has an answer some day, if the server comes back.",
                 every_call_is_answered,
             )
-            .with_label("every call is answered")
+            .with_label("every call gets a result")
             .within(|view, delay| 2 * view.options().patience + 2 * delay),
         ]
     }
@@ -60,13 +60,14 @@ type Global<'a> = GlobalState<'a, RemoteCall>;
 
 fn executed_at_most_once(view: &Global<'_>) -> Option<Violation> {
     let (client, number) = view.ghost().executed_twice?;
-    let sentence = format!("call {number} of {client} was executed twice");
+    let sentence = format!("the server executed {client}’s call {number} twice");
     Some(Violation { process: Some(SERVER), variable: "total", sentence })
 }
 
 fn the_answer_is_to_this_call(view: &Global<'_>) -> Option<Violation> {
     let (client, number) = view.ghost().false_answer?;
-    let sentence = format!("{client} has the answer of an earlier call {number}, and this one was not executed");
+    let sentence =
+        format!("{client} received the result of an earlier call {number}, and its new call was never executed");
     Some(Violation { process: Some(client), variable: "waiting", sentence })
 }
 
@@ -77,5 +78,5 @@ fn every_call_is_answered(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(SERVER) {
         return LivenessProgress::Blocked(format!("{SERVER}, the server, is down"));
     }
-    LivenessProgress::NotYet(format!("{client} waits for an answer"))
+    LivenessProgress::NotYet(format!("{client} is waiting for a result"))
 }

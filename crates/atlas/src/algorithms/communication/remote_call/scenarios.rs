@@ -12,54 +12,65 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "answer-lost",
-            title: "A call without an answer",
-            headline: "B has asked A to charge it 20, and hears nothing: what has happened, and what may B do?",
-            look: "The answer was lost, and the account was charged. B cannot know that, and sends the call again under the same \
-                   number. A remembers the number, and sends the same answer once more.",
+            title: "The reply is lost",
+            headline: "B calls the server A to charge its account 20. The RESULT is lost, so B retries. How many \
+                       times is B charged?",
+            look: "B can’t tell whether the call was executed, so it retransmits it with the same number. Charging \
+                   isn’t idempotent, so A relies on duplicate detection to avoid executing it again.",
             ..charge(0).at(ms(11)).drop(answer(0)).shows(3..8, ANSWERED)
         },
         BuiltinScenario {
             id: "call-lost",
-            title: "A call that never arrives",
-            headline: "B's call is lost on its way: can B tell that from a lost answer?",
-            look: "No. After 50 ms it sends the call again, and only now does A hear of it.",
+            title: "The request is lost",
+            headline: "B calls the server A to charge its account 20. The CALL is lost, so B retries. How many times \
+                       is B charged?",
+            look: "To B, a lost request looks exactly like a lost reply. It retries after a 50 ms timeout, and A \
+                   executes the call for the first time.",
             ..charge(0).at(ms(1)).drop(call(0)).shows(2..7, ANSWERED)
         },
         BuiltinScenario {
             id: "late-call",
-            title: "An old copy of a call",
-            headline: "B's first CALL was only slow, and arrives after B has its answer: is B charged once more?",
-            look: "No: the number is that of B's last call, so A sends the answer that it remembers, and B ignores it.",
+            title: "A delayed duplicate",
+            headline: "B’s first CALL is slow, so B retries. Both copies reach the server A. How many times is B \
+                       charged?",
+            look: "The late copy has the number of B’s last executed call, so A resends the saved reply. B ignores \
+                   that reply because it already has the result.",
             ..charge(0).at(ms(1)).delay(call(0), ms(90)).shows(5..8, ANSWERED)
         },
         BuiltinScenario {
             id: "server-crash",
-            title: "A crash between doing and answering",
-            headline: "A charges the account and crashes before it answers: what does it know when it comes back?",
-            look: "The new total and the result were written to the disk together. A finds both, and answers B's second CALL \
-                   without charging again.",
+            title: "The server crashes before replying",
+            headline: "The server A charges B 20 and crashes before it replies. After A recovers, B retries. How many \
+                       times is B charged?",
+            look: "A writes the new total and the reply to disk in one atomic step. After recovering, it recognizes \
+                   the retry and replies without charging again.",
             ..crash_before_answer(charge(0)).shows(4..9, ANSWERED)
         },
         BuiltinScenario {
             id: "no-memory",
-            title: "A server that remembers no call",
-            headline: "The answer is lost, B asks again, and A remembers nothing: how much is B charged?",
-            look: "Twice 20. Without the number and the result of the last call, a repeated call looks like a new one.",
+            title: "At-least-once: no duplicate detection",
+            headline: "In this scenario, the server A executes every call that it receives. Its first RESULT is lost, \
+                       so B retries. How many times is B charged?",
+            look: "Retries alone give at-least-once semantics. That is fine for an idempotent operation, but a charge \
+                   isn’t idempotent.",
             ..charge(0).variant("no-memory").at(ms(11)).drop(answer(0)).shows(3..8, TWICE)
         },
         BuiltinScenario {
             id: "volatile-memory",
-            title: "A memory that a crash takes",
-            headline: "A remembers results in memory only, and crashes before it answers: what happens to B's second CALL?",
-            look: "It is executed again. The total was on the disk, and the number of the call was not: what must be true \
-                   together must be stored together.",
+            title: "Saved replies lost in a crash",
+            headline: "In this scenario, A keeps the total on disk but its saved replies only in memory. It charges B \
+                       20 and then crashes. What happens when B retries?",
+            look: "At-most-once execution only survives a crash if the effect of a call and the record of that call \
+                   are written to disk together.",
             ..crash_before_answer(charge(0).variant("volatile-memory")).shows(4..9, TWICE)
         },
         BuiltinScenario {
             id: "forgotten-number",
-            title: "A client that counts from 1 again",
-            headline: "B was charged 20, crashed, and calls again for 50: what does A make of a second call 1?",
-            look: "A takes it for the old one and answers 20, and the 50 are never charged.",
+            title: "A client that reuses a call number",
+            headline: "In this scenario, B doesn’t save its call number. It is charged 20, crashes, and then makes a \
+                       new call to charge 50. What is B’s total?",
+            look: "B numbers its new call 1 again, so A resends the saved reply of 20. Call numbers have to stay \
+                   unique across crashes.",
             ..charge(0)
                 .variant("forgotten-number")
                 .at(ms(30))
@@ -73,8 +84,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "several-calls",
             title: "Two calls at once",
-            headline: "B makes a second call before the first is answered, and the second arrives first: what becomes of the first?",
-            look: "A remembers only B's last call. The first is older than that, so A ignores it, however often B sends it.",
+            headline: "In this scenario, B makes a second call without waiting for the first result. Call 2 overtakes \
+                       call 1. Does A execute both calls?",
+            look: "A remembers only one call per client, which is enough only if clients make one call at a time. It \
+                   ignores call 1 no matter how often B retries.",
             ..charge(0)
                 .variant("several-calls")
                 .at(ms(1))

@@ -1,65 +1,129 @@
-//! Steps of remote procedure calls in words, for somebody who watches a run.
+//! Narration of the steps of a remote procedure call.
 
 use super::*;
 use crate::algorithms::words::{join_with_and, timer_duration};
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, RemoteCall>) -> Option<String> {
+pub const CALL: &str = "Call";
+pub const EXECUTE: &str = "Execute";
+pub const REPLY: &str = "Reply";
+
+pub fn narrate(step: &StepView<'_, RemoteCall>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let Stable { number: last_number, total, answered } = &after.stable;
+    let scope = |client: ProcessId, number: u32| format!("{client}’s call {number}");
     Some(match (&step.cause, step.ignore_reason()) {
-        (StepCause::Recovery, _) if !after.is_server => match last_number {
-            0 => format!("{me} is back, and counts its calls from 1."),
-            _ => format!("{me} is back, and waits for no result any more: its last call was call {last_number}."),
-        },
-        (StepCause::Recovery, _) if answered.is_empty() && *total > 0 => {
-            format!("{me} is back, and still knows the total, {total}, but not for which calls.")
-        }
-        (StepCause::Recovery, _) => {
-            format!("{me} is back, and still knows what it has charged, and for which calls.")
+        (StepCause::Start, _) => Narration::new(
+            format!("{SERVER} is the server, and its clients call it to charge an account."),
+            "Charging isn’t idempotent, so each call must be executed only once, even if messages are lost or \
+             duplicated.",
+        ),
+        (StepCause::Recovery, _) => recovery(me, after),
+        (StepCause::Request(_), Some(reason)) => {
+            Narration::routine(format!("{me} can’t make a call because {reason}."))
         }
         (StepCause::Request(Request::Charge(amount)), None) => {
-            format!("{me} asks the server, {SERVER}, to charge {amount}: this is {me}’s call {last_number}.")
-        }
-        (StepCause::Timer { .. }, None) => {
-            let numbers: Vec<String> = after.waiting.keys().map(u32::to_string).collect();
-            match &numbers[..] {
-                [number] => format!(
-                    "No result has come within {}: {me} sends call {number} again, with the same number.",
-                    timer_duration(step)
+            let number = after.stable.number;
+            Narration::new(
+                format!("{me} sends CALL #{number} to the server {SERVER} to charge {amount}."),
+                format!(
+                    "The call number lets the server recognize duplicates. {me} starts a timer, and will retry if \
+                     no RESULT arrives in time."
                 ),
-                _ => {
-                    format!(
-                        "No result has come within {}: {me} sends calls {} again.",
-                        timer_duration(step),
-                        join_with_and(&numbers)
-                    )
-                }
-            }
+            )
+            .scope(scope(me, number))
         }
-        (StepCause::Message { from, message: Message::Call { number, amount } }, None) => {
-            let last_executed = step.before?.stable.answered.get(from).map(|answered| answered.number);
-            match last_executed == Some(*number) {
-                _ if step.ran_line(label::REMEMBERED) => {
-                    format!(
-                        "{me} has done call {number} already: {me} charges nothing, and sends the same result again."
-                    )
-                }
-                true => format!("Call {number} comes again, and {me} charges {amount} again. The total is {total}."),
-                false => format!(
-                    "{me} does not know call {number} of {from} yet: {me} charges {amount}. The total is {total}."
+        (StepCause::Timer { .. }, _) => {
+            let numbers: Vec<String> = after.waiting.keys().map(|number| format!("#{number}")).collect();
+            Narration::new(
+                format!(
+                    "{me} times out after {} and retransmits CALL {}.",
+                    timer_duration(step),
+                    join_with_and(&numbers)
                 ),
-            }
+                format!(
+                    "{me} can’t tell whether the request was lost, the reply was lost, or the server is slow. The \
+                     retry keeps the same call number."
+                ),
+            )
+            .scope(scope(me, *after.waiting.keys().next()?))
+            .key(format!("{me} retries"))
+            .caption("timeout")
         }
-        (StepCause::Message { message: Message::Result { number, total }, .. }, None) => {
-            format!("{me} has the result of call {number}: {total} charged in all.")
+        (&StepCause::Message { from, message: &Message::Call { number, amount } }, _) => {
+            serve(step, from, number, amount)?.phase(EXECUTE).scope(scope(from, number))
         }
+        (&StepCause::Message { message: &Message::Result { number, total }, .. }, None) => Narration::new(
+            format!("{me} receives RESULT #{number} with a total of {total}."),
+            format!(
+                "The number matches a pending call, so {me} returns the result to the caller and stops retrying \
+                 that call."
+            ),
+        )
+        .scope(scope(me, number))
+        .key(format!("Call {number} returns"))
+        .caption("returns"),
         (StepCause::Message { message: Message::Result { number, .. }, .. }, Some(_)) => {
-            format!("{me} is not waiting for the result of call {number} any more: nothing changes.")
+            Narration::routine(format!("{me} ignores RESULT #{number} because it is no longer waiting for it."))
         }
-        (StepCause::Message { from, message: Message::Call { number, .. } }, Some(_)) => {
-            format!("{me} has done a later call of {from} already, and does not do call {number} any more.")
-        }
-        _ => return None,
     })
+}
+
+fn serve(step: &StepView<'_, RemoteCall>, from: ProcessId, number: u32, amount: u32) -> Option<Narration> {
+    let (me, total) = (step.me, step.after.stable.total);
+    let last = step.before?.stable.answered.get(&from).map_or(0, |answered| answered.number);
+    Some(if step.ran_line(label::REMEMBERED) {
+        Narration::new(
+            format!("{me} treats CALL #{number} as a duplicate and resends its saved RESULT."),
+            format!(
+                "{me} has already executed a call {number} from {from}, so it charges nothing. Duplicate \
+                 detection is what gives at-most-once semantics."
+            ),
+        )
+        .key("Duplicate detected")
+        .caption("duplicate")
+    } else if number < last {
+        Narration::new(
+            format!("{me} ignores CALL #{number} because it has already executed call {last}."),
+            format!(
+                "The server assumes that a client makes one call at a time, so any lower number from {from} looks \
+                 like a stale duplicate."
+            ),
+        )
+        .key(format!("Call {number} ignored"))
+        .caption("ignored")
+    } else if number == last {
+        Narration::new(
+            format!("{me} executes CALL #{number} again and charges another {amount}."),
+            format!("{me} doesn’t check for duplicates, so the total is now {total}."),
+        )
+        .key("Charged twice")
+        .caption("charges again")
+    } else {
+        Narration::new(
+            format!("{me} executes {from}’s CALL #{number} and charges {amount}."),
+            format!(
+                "{me} has no record of this call, so it runs the procedure. It writes the new total, {total}, to \
+                 disk before it replies."
+            ),
+        )
+        .key(format!("Call {number} executed"))
+        .caption(format!("charges {amount}"))
+    })
+}
+
+fn recovery(me: ProcessId, after: &RemoteCall) -> Narration {
+    let Stable { number, total, answered } = &after.stable;
+    if !after.is_server {
+        let reason = if *number == 0 {
+            "Its disk holds no call number, so it would reuse any numbers from before the crash."
+        } else {
+            "It saved its last call number on disk, so it won’t reuse a number. Any pending call is forgotten."
+        };
+        return Narration::new(format!("{me} recovers and will number its next call {}.", number + 1), reason);
+    }
+    let reason = if answered.is_empty() && *total > 0 {
+        "Its saved replies were only in memory, so it can no longer recognize a retry of an earlier call."
+    } else {
+        "The saved replies are on disk too, so it can still recognize a retry of an earlier call."
+    };
+    Narration::new(format!("{me} recovers and reads the total, {total}, from disk."), reason)
 }
