@@ -3,15 +3,52 @@
 use super::*;
 
 impl Appearance for Heartbeat {
-    const TAKEAWAY: &'static str = "Silence alone cannot tell a process that has crashed from one that is slow.";
+    const TAKEAWAY: &'static str = "No timeout can tell a crashed process from a slow one.";
     const NEXT: &'static str = "phi-accrual";
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("suspected"),
+            StateColumn::new("alive").shown_as("heard from").short("heard").note("this round"),
+            StateColumn::new("T").shown_as("timeout"),
+            StateColumn::new("Next check").short("Check").timer(&["heartbeat"]),
+            StateColumn::new("Next timeout").short("Expires").timer(&["suspicion"]).optional(),
+        ])
+        .messages(&[
+            MessageLabel::new("PING", "seq {seq}").phase(words::PROBE),
+            MessageLabel::new("ACK", "seq {seq}").phase(words::WAIT).reply(),
+            MessageLabel::new("HEARTBEAT", "seq {seq}").phase(words::PROBE),
+        ])
+        .phases(&[&[words::PROBE, words::WAIT, words::SUSPECT, words::RESTORE]])
+        .meanings(&[
+            ("seq", "the number of the round"),
+            ("T", "how long each round lasts"),
+            ("alive", "the processes that replied in this round"),
+            ("timeout", "how long each other process may be silent"),
+            ("last", "the latest sequence number from each process"),
+            ("suspected", "the processes that it believes have crashed"),
+            ("mistakes", "how many suspicions it has retracted"),
+        ])
+        .scenarios(&[ScenarioView::of(&["push", "slow-heartbeat"]).columns(&["suspected", "T", "Next timeout"])]);
+
+    /// With heartbeats, each peer has its own timeout. The cell shows the longest, and says whose it is if they differ.
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
+        let longest = self.longest_timeout();
+        let peers: Vec<String> =
+            self.timeout.iter().filter(|(_, timeout)| **timeout == longest).map(|(peer, _)| peer.to_string()).collect();
+        let is_shared = !options.push || peers.len() + 1 == usize::from(env.process_count);
+        let note = if is_shared { String::new() } else { format!("for {}", peers.join(", ")) };
+        StateRow::new("process")
+            .note(if options.adaptive { "detector ◇P" } else { "detector P" })
+            .cell("T", StateCell::noted(Time(longest), note))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         Role { name: "monitor", style: RoleStyle::Plain }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -12,7 +12,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
                 "P: nobody is suspected who has not crashed. ◇P: the same from some time on.",
                 strong_accuracy,
             )
-            .with_label("only the crashed are suspected")
+            .with_label("no live process is suspected")
             .under(Synchrony::Synchronous, FailureModel::CrashStop)
             .unless(accuracy_exemption),
             Property::eventually(
@@ -20,7 +20,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
                 "Whoever crashes is suspected by every correct process some day, and from then on for ever.",
                 strong_completeness,
             )
-            .with_label("all notice a crash")
+            .with_label("every crash is detected")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop)
             .within(detection_bound),
             Property::eventually(
@@ -28,7 +28,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
                 "From some time on no correct process is suspected by any other.",
                 eventual_strong_accuracy,
             )
-            .with_label("who is up is trusted in the end")
+            .with_label("false suspicions eventually end")
             .within(accuracy_bound),
         ]
     }
@@ -41,7 +41,7 @@ fn strong_accuracy(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched().filter(|_| !view.options().adaptive)?;
     let has_ever_crashed = |q: &ProcessId| view.process(*q).is_none_or(|other| other.has_recovered);
     let suspect = process.suspected.keys().find(|q| !has_ever_crashed(q))?;
-    let sentence = format!("{id} suspects {suspect}, which has not crashed");
+    let sentence = format!("{id} suspects {suspect}, but {suspect} hasn’t crashed");
     Some(Violation { process: Some(id), variable: "suspected", sentence })
 }
 
@@ -51,9 +51,9 @@ fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
         return None;
     }
     match (view.live().find_map(false_suspicion(view)), view.ghost().0) {
-        (Some(suspicion), _) => Some(format!("◇P promises it only from some time on, and {suspicion}")),
+        (Some(suspicion), _) => Some(format!("◇P only guarantees this eventually, and {suspicion}")),
         (None, Some(last_restored_at)) => {
-            Some(format!("◇P promises it only from some time on: here from {last_restored_at} on, so far"))
+            Some(format!("◇P only guarantees this eventually; so far it has held since {last_restored_at}"))
         }
         (None, None) => None,
     }
@@ -64,7 +64,7 @@ fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
     let missed_crash = |(id, process): (ProcessId, &Heartbeat)| {
         crashed()
             .find(|q| !process.suspected.contains_key(q))
-            .map(|q| format!("{id} does not suspect {q}, which is crashed"))
+            .map(|q| format!("{id} doesn’t suspect {q}, which has crashed"))
     };
     view.live().find_map(missed_crash).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }

@@ -11,48 +11,51 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "crash",
-            title: "Detecting a crash by ping",
-            headline: "B crashes just after it has answered: how long will the others believe that it is alive?",
-            look: "Everybody asks everybody each 50 ms. B answers the second round and crashes; that answer still counts, \
-                   so the silence shows only when the third round is over. No crash can stay unnoticed for longer than \
-                   two periods.",
+            title: "Detecting a crash with pings",
+            headline: "Every process pings the others every 50 ms. B acknowledges one round of pings and then \
+                       crashes. How long do the others take to notice?",
+            look: "B’s last ACKs arrive in the round in which it crashes, so its silence only shows at the end of the \
+                   next round. No crash goes unnoticed for more than two rounds, which gives strong completeness.",
             ..with_fault(Plan::new(&CARD), 61, Fault::Crash { process: B })
                 .shows(30..95, ExpectedOutcome::Holds { reached: &[COMPLETE, ACCURATE] })
         },
         BuiltinScenario {
             id: "push",
-            title: "Detecting a crash by heartbeat",
-            headline: "B crashes after one heartbeat of three has left: who notices first?",
-            look: "Nobody asks here: each process sends a heartbeat every 30 ms, half the messages of pull. A hears B once \
-                   more, C and D do not, so they suspect B one period earlier than A. The deadline of each is pushed back \
-                   by every heartbeat.",
+            title: "Detecting a crash with heartbeats",
+            headline: "Every process sends a heartbeat every 30 ms. B crashes after sending its heartbeat only to A. \
+                       Who notices the crash first?",
+            look: "Each heartbeat restarts the receiver’s timeout for its sender. Heartbeats need no replies, so a \
+                   round takes half as many messages as a round of pings.",
             ..with_fault(push(), 55, Fault::CrashAfterSends { process: B, sends: 1, kind: None })
                 .shows(28..75, ExpectedOutcome::Holds { reached: &[COMPLETE, ACCURATE] })
         },
         BuiltinScenario {
             id: "slow-answer",
             title: "Crashed or slow?",
-            headline: "B's answer to A takes far too long: is B dead or slow?",
-            look: "A cannot know, and suspects B. When the late answer comes, ◇P takes the suspicion back and makes A's \
-                   timeout longer, so that the same delay would not be a mistake again. P would have been wrong for ever.",
+            headline: "The processes ping each other every 50 ms. One of B’s ACKs to A is delayed by 70 ms. Does A \
+                       think that B has crashed?",
+            look: "A can’t tell a slow process from a crashed one. An eventually perfect detector (◇P) corrects the \
+                   false positive when it hears from B again. A’s longer timeout makes the next mistake less likely.",
             ..with_fault(eventually().network(unordered(10, 10)), 61, delay(B, A, 3, 70))
                 .shows(46..140, ExpectedOutcome::Holds { reached: &[ACCURATE, COMPLETE] })
         },
         BuiltinScenario {
             id: "slow-heartbeat",
             title: "One slow heartbeat",
-            headline: "A heartbeat of B is late at A: what does A do when it comes after all?",
-            look: "A's deadline for B passes, and A suspects B. The next heartbeat shows that this was a mistake: A \
-                   trusts B again, and from now on waits 10 ms longer for B, and for B alone.",
+            headline: "Every process sends a heartbeat every 30 ms. One of B’s heartbeats to A is delayed. Does A \
+                       think that B has crashed?",
+            look: "A’s timeout for B expires, but B’s next heartbeat proves the suspicion wrong. A adds 10 ms to its \
+                   timeout for B and leaves its other timeouts unchanged.",
             ..with_fault(push().set("class", 1).network(unordered(10, 10)), 31, delay(B, A, 1, 50))
                 .shows(24..110, ExpectedOutcome::Holds { reached: &[ACCURATE, COMPLETE] })
         },
         BuiltinScenario {
             id: "cut",
-            title: "A process is cut off",
-            headline: "D is cut off and nobody has crashed: what does each side believe?",
-            look: "D suspects all the others, and they suspect D. Slow, dead and out of reach look alike from outside. \
-                   After the link is healed everybody is trusted again, at the price of a longer timeout.",
+            title: "A network partition",
+            headline: "No process has crashed, but a partition cuts D off from the others for 200 ms. Who suspects \
+                       whom?",
+            look: "Crashed, slow, and unreachable processes all look the same from outside. Once the links heal, \
+                   every process retracts its suspicions and increases its timeout.",
             ..with_fault(
                 with_fault(eventually(), 60, Fault::Isolate { group: vec![ProcessId(3)] }),
                 260,
@@ -63,9 +66,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "short-timeout",
             title: "A timeout shorter than a round trip",
-            headline: "The timeout is shorter than a round trip: after how many mistakes will it fit?",
-            look: "Every process suspects all the others at first. Each mistake makes its timeout 5 ms longer, until it is \
-                   longer than any round trip; then the suspicions end. Nobody ever told it the bound.",
+            headline: "The timeout starts out shorter than most round trips. Each false suspicion adds 5 ms to it. Do \
+                       the false suspicions ever end?",
+            look: "The processes make many mistakes at first, and each one increases a timeout. The detector adapts \
+                   without ever knowing the real bound on delays, which is what makes it eventually perfect.",
             ..eventually()
                 .set("timeout", 18)
                 .set("step", 5)
@@ -75,10 +79,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "no-bound",
             title: "A perfect detector on slow links",
-            headline: "This detector never takes a suspicion back, and the links are slow now and then: is every \
-                       suspect dead?",
-            look: "Links between continents are mostly quick and now and then slow, and no timeout is always enough. P \
-                   has suspected a process that is up, and it will never take that back. Whoever built on P builds on sand.",
+            headline: "The perfect detector P never retracts a suspicion. No process crashes, but some messages are \
+                       very slow. Has every suspected process crashed?",
+            look: "P is only accurate if message delays have a known bound. These links have none, so any timeout is \
+                   eventually too short, and an algorithm that relies on P can then fail.",
             ..Plan::new(&CARD)
                 .set("timeout", 150)
                 .network(Network::preset("continents").expect("the preset is listed"))
@@ -86,10 +90,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "fixed-timeout",
-            title: "A timeout that stays the same",
-            headline: "The timeout is too short and stays too short: when will the suspicions end?",
-            look: "Each answer comes after its period is over. Suspected, trusted again, suspected again: that goes on \
-                   for ever. With the rule on, the timeout has grown past the round trip soon.",
+            title: "A timeout that never grows",
+            headline: "In this scenario, the timeout stays at 15 ms, but a round trip takes 20 ms. Do the false \
+                       suspicions ever end?",
+            look: "Every ACK misses its round, so the processes suspect each other, retract, and suspect each other \
+                   again. Increasing the timeout after each mistake would soon end this.",
             ..eventually()
                 .processes(3)
                 .set("timeout", 15)
@@ -98,20 +103,21 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "no-restore",
-            title: "After a wrong suspicion",
-            headline: "One answer was slow, and A hears B answering ever since: does A trust B again?",
-            look: "Every later answer of B is ignored, because A has made up its mind. One slow message was enough. With \
-                   the rule on, A trusts B again at the end of the next period.",
+            title: "Never retracting a suspicion",
+            headline: "In this scenario, suspicions are never retracted. One of B’s ACKs to A is slow, but all later \
+                       ones are on time. Does A trust B again?",
+            look: "One slow message causes a permanent false positive. An eventually perfect detector would trust B \
+                   again at the end of the next round.",
             ..with_fault(eventually().network(unordered(10, 10)).variant("no-restore"), 61, delay(B, A, 3, 70))
                 .shows(46..360, ExpectedOutcome::Violates(ACCURATE))
         },
         BuiltinScenario {
             id: "any-answer",
-            title: "An old answer of a crashed process",
-            headline: "B is dead, and a copy of an old answer of B turns up at A: how long does A go on trusting it?",
-            look: "The copy set out before the crash and arrives one period later. A takes it for a sign of life and \
-                   does not notice the crash within two periods, that is 80 ms, but 108 ms after it. With the rule on, the copy is ignored, \
-                   because it answers an earlier ping.",
+            title: "Counting a stale ACK",
+            headline: "In this scenario, ACKs from earlier rounds count too. B crashes, and a duplicate of its last \
+                       ACK reaches A late. When does A notice the crash?",
+            look: "The duplicate arrives one round after it was sent, so A needs 108 ms to detect the crash instead \
+                   of at most 80 ms. Checking the sequence number would filter it out.",
             ..any_answer().shows(30..48, ExpectedOutcome::Violates(COMPLETE))
         },
     ]

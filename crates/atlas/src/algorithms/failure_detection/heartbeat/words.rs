@@ -1,82 +1,165 @@
-//! Steps of the heartbeat failure detector in words, for somebody who watches a run.
+//! Narration of the steps of the heartbeat failure detector.
 
 use super::*;
 use crate::algorithms::words::{names, timer_duration};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
-    let (me, after, waited) = (step.me, step.after, timer_duration(step));
-    let before = step.before.unwrap_or(after);
-    let from = step.sender().unwrap_or(me);
-    if let Some(reason) = step.ignore_reason() {
-        return tell_ignored(me, step.sender()?, reason);
-    }
-    let new_suspects = names(after.suspected.keys().filter(|q| !before.suspected.contains_key(*q)));
-    let restored = names(before.suspected.keys().filter(|q| !after.suspected.contains_key(*q)));
-    let timeout = Time(after.timeout.get(&from).copied().unwrap_or(after.period));
-    Some(match &step.cause {
-        StepCause::Start if step.ran_line(label::PING) => format!("{me} asks all others whether they are up."),
-        StepCause::Start => format!("{me} tells all others that it is up."),
-        _ if step.ran_line(label::SUSPECT) && step.ran_line(label::RESTORE) => {
-            format!("After a reply, {me} trusts {restored} again. Without one, {me} now suspects {new_suspects}.")
+pub const PROBE: &str = "Probe";
+pub const WAIT: &str = "Wait";
+pub const SUSPECT: &str = "Suspect";
+pub const RESTORE: &str = "Retract";
+
+type Step<'a> = StepView<'a, Heartbeat>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    Some(match step.cause {
+        StepCause::Start if step.ran_line(label::PING) => Narration::new(
+            "Every process sends a PING to all the others.",
+            format!(
+                "Each round lasts {}. When it ends, a process suspects every peer that hasn’t replied with an ACK.",
+                Time(after.period)
+            ),
+        ),
+        StepCause::Start => Narration::new(
+            "Every process sends a HEARTBEAT to all the others.",
+            format!(
+                "Each process repeats this periodically, and suspects any peer that stays silent for {}.",
+                Time(after.longest_timeout())
+            ),
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and starts out trusting every process."),
+            "It has lost its suspicions and timeouts. The detector assumes that crashed processes never recover.",
+        ),
+        StepCause::Timer { timer: Timer::Period, .. } if step.ran_line(label::BEAT) => {
+            Narration::routine(format!("{me} sends its next HEARTBEAT to all the others."))
         }
-        _ if step.ran_line(label::SUSPECT) => {
-            format!("No reply within {waited}: {me} now suspects {new_suspects}, and asks all again.")
-        }
-        _ if step.ran_line(label::RESTORE) && after.period == before.period => {
-            format!("After a reply, {me} trusts {restored} again, but does not wait longer than before.")
-        }
-        _ if step.ran_line(label::RESTORE) => {
-            let period = Time(after.period);
-            format!("After a reply, {me} trusts {restored} again, and from now on waits {period} each time.")
-        }
-        _ if step.ran_line(label::MISTAKEN) => {
-            format!("{from} is up after all: {me} trusts {from} again, and now waits up to {timeout}.")
-        }
-        StepCause::Timer { .. } if step.ran_line(label::PING) => match after.suspected.is_empty() {
-            true => format!("{me} has a reply from all others: {me} suspects nobody, and asks all again."),
-            false => {
-                let suspected = names(after.suspected.keys());
-                format!("{waited} are over: {me} still suspects {suspected}, and asks all again.")
-            }
-        },
-        StepCause::Message { message: Message::Ping(_), .. } => {
-            format!("{from} asks whether {me} is up: {me} replies.")
-        }
-        StepCause::Message { message: Message::Ack(seq), .. } if step.ran_line(label::ALIVE) => {
-            match after.suspected.contains_key(&from) {
-                _ if *seq != after.seq => format!("This reply of {from} is old, but {me} counts it as a new one."),
-                true => format!("{from} replies, although {me} suspects {from}: {me} will soon trust {from} again."),
-                false => format!("{from} has replied to {me} in time: {me} does not suspect {from}."),
-            }
-        }
-        _ if step.ran_line(label::LATE) => {
-            format!("{from}’s reply comes late, but shows that {from} is up: {me} will soon trust {from} again.")
-        }
-        StepCause::Timer { .. } if step.ran_line(label::BEAT) => {
-            format!("{waited} are over: {me} tells all others that it is up.")
-        }
-        _ if step.ran_line(label::HEARD) => {
-            format!("{from} was up when it sent this: {me} now waits up to {timeout} for the next sign.")
-        }
-        StepCause::Timer { timer: Timer::Deadline(q), .. } => {
-            format!("Nothing has come from {q} for {waited}: {me} suspects that {q} is down.")
-        }
-        _ => return None,
+        StepCause::Timer { timer: Timer::Period, .. } => end_of_round(step)?,
+        StepCause::Timer { timer: Timer::Deadline(peer), .. } => Narration::new(
+            format!("{me} suspects {peer} after {} without a HEARTBEAT.", timer_duration(step)),
+            format!(
+                "{me}’s timeout for {peer} has expired. It can’t tell whether {peer} has crashed or its messages \
+                 are just slow."
+            ),
+        )
+        .phase(SUSPECT)
+        .key(format!("{me} suspects {peer}"))
+        .caption(format!("suspects {peer}")),
+        StepCause::Message { from, message } => receive(step, from, message)?,
+        StepCause::Request(_) => return None,
     })
 }
 
-fn tell_ignored(me: ProcessId, from: ProcessId, reason: &str) -> Option<String> {
-    Some(match reason {
-        reason::SUSPICION_IS_FINAL => {
-            format!("{from} gives a sign, but {me} never takes a suspicion back: nothing changes.")
+/// The process checks who has replied, and then pings again.
+fn end_of_round(step: &Step<'_>) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?, step.after);
+    let suspects = names(after.suspected.keys().filter(|peer| !before.suspected.contains_key(*peer)));
+    let restored = names(before.suspected.keys().filter(|peer| !after.suspected.contains_key(*peer)));
+    let period = Time(after.period);
+    let adapts = if after.period > before.period {
+        format!("To avoid repeating the mistake, {me} increases its timeout to {period}.")
+    } else {
+        format!("But {me} leaves its timeout at {period}, so it can repeat the mistake.")
+    };
+    Some(match (suspects.is_empty(), restored.is_empty()) {
+        (true, true) if after.suspected.is_empty() => {
+            Narration::routine(format!("{me} has an ACK from every process and sends the next PING."))
         }
-        reason::OLD_PING => {
-            format!("This reply belongs to an earlier question: it does not show that {from} is still up.")
+        (true, true) => Narration::routine(format!(
+            "{me} still suspects {} and sends the next PING.",
+            names(after.suspected.keys())
+        )),
+        (false, true) => Narration::new(
+            format!("{me} suspects {suspects} after a round without an ACK."),
+            format!(
+                "The timeout of {} has expired. {me} can’t tell a crash from a slow or lost message, so this is only \
+                 a suspicion.",
+                Time(before.period)
+            ),
+        )
+        .phase(SUSPECT)
+        .key("Suspicion")
+        .caption("suspects"),
+        (true, false) => Narration::new(
+            format!("{me} trusts {restored} again after receiving an ACK."),
+            format!("The suspicion was a false positive, so {me} retracts it. {adapts}"),
+        )
+        .phase(RESTORE)
+        .key("Retraction")
+        .caption("trusts again"),
+        (false, false) => Narration::new(
+            format!("{me} trusts {restored} again, but now suspects {suspects}."),
+            format!("This round brought an ACK from {restored}, but none from {suspects}. {adapts}"),
+        )
+        .phase(SUSPECT)
+        .key("Suspicion"),
+    })
+}
+
+/// Ordinary messages are explained in the first round, and are routine after that.
+fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let (name, seq) = match *message {
+        Message::Ping(seq) => ("PING", seq),
+        Message::Ack(seq) => ("ACK", seq),
+        Message::Heartbeat(seq) => ("HEARTBEAT", seq),
+    };
+    let ordinary = |headline: String, reason: String| {
+        if seq == 1 { Narration::new(headline, reason) } else { Narration::routine(headline) }
+    };
+    let timeout = Time(after.timeout.get(&from).copied().unwrap_or(after.period));
+    Some(match (step.ignore_reason(), message) {
+        (Some(reason::SUSPICION_IS_FINAL), _) => Narration::new(
+            format!("{me} ignores {from}’s {name} and keeps suspecting {from}."),
+            "This detector never retracts a suspicion, so a single false positive is permanent.",
+        )
+        .phase(SUSPECT)
+        .key(format!("{me} ignores {from}"))
+        .caption("ignored"),
+        (Some(_), _) => {
+            Narration::routine(format!("{me} ignores {from}’s {name} because it is from an earlier round."))
         }
-        reason::OLD_HEARTBEAT => {
-            format!("{me} has had a later sign of {from}: this one changes nothing.")
+        (None, Message::Ping(_)) => ordinary(
+            format!("{me} receives {from}’s PING and replies with an ACK."),
+            format!("The ACK repeats the sequence number, so {from} can tell which round it belongs to."),
+        ),
+        (None, Message::Ack(_)) if after.suspected.contains_key(&from) => Narration::new(
+            format!("{me} receives an ACK from {from}, which it currently suspects."),
+            format!(
+                "The ACK shows that {from} was still up, so {me} will retract the suspicion at the end of this \
+                 round."
+            ),
+        ),
+        (None, Message::Ack(_)) if seq != after.seq => Narration::new(
+            format!("{me} counts {from}’s ACK from round {seq} toward round {}.", after.seq),
+            format!(
+                "{me} doesn’t check the sequence number. An old ACK only proves that {from} was up when it sent \
+                 the message."
+            ),
+        )
+        .key("Stale ACK counted")
+        .caption("stale ACK"),
+        (None, Message::Ack(_)) => ordinary(
+            format!("{me} receives {from}’s ACK before the round ends."),
+            format!("{me} records that it has heard from {from}, so it won’t suspect {from} in this round."),
+        ),
+        (None, Message::Heartbeat(_)) if step.ran_line(label::MISTAKEN) => {
+            let verb = if step.before?.timeout.get(&from) == Some(&timeout.0) { "stays at" } else { "increases to" };
+            Narration::new(
+                format!("{me} receives {from}’s HEARTBEAT and trusts {from} again."),
+                format!(
+                    "The suspicion was a false positive, so {me} retracts it. Its timeout for {from} {verb} \
+                     {timeout}."
+                ),
+            )
+            .phase(RESTORE)
+            .key(format!("{me} trusts {from} again"))
+            .caption("trusts again")
         }
-        _ => return None,
+        (None, Message::Heartbeat(_)) => ordinary(
+            format!("{me} receives {from}’s HEARTBEAT and restarts its timeout for {from}."),
+            format!("{me} will suspect {from} unless another heartbeat arrives within {timeout}."),
+        )
+        .phase(WAIT),
     })
 }
