@@ -4,15 +4,66 @@ use super::*;
 
 impl Appearance for PhiAccrual {
     const TAKEAWAY: &'static str =
-        "Suspicion can grow by degrees: faster where signs came regularly, slower where not.";
+        "The suspicion level φ adapts to the link: it rises faster when heartbeats were regular.";
     const NEXT: &'static str = "swim";
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("φ").note("highest"),
+            StateColumn::new("Silence").note("of that process"),
+            StateColumn::new("mean interval").short("mean").note("in ms").slots(),
+            StateColumn::new("deviation").short("σ").note("in ms").slots(),
+        ])
+        .messages(&[MessageLabel::new("HEARTBEAT", "seq {seq}").phase(words::SAMPLE)])
+        .phases(&[&[words::SAMPLE, words::COMPUTE, words::SUSPECT]])
+        .parameters(&[("threshold", "threshold")])
+        .meanings(&[
+            ("seq", "the number of the heartbeat"),
+            ("mean interval", "the mean inter-arrival time of each process"),
+            ("deviation", "the standard deviation of those times"),
+            ("levels reached", "how many of φ = 1, 3, and the threshold were reached"),
+        ]);
+
+    /// Shows the process with the highest φ. The bar is full at the threshold.
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
+        let silence = |watched: &Watched| watched.last_arrival.map(|arrival| env.clock.since(arrival));
+        let levels = self.others.iter().map(|(peer, watched)| {
+            (watched.phi(silence(watched), options), silence(watched), std::cmp::Reverse(*peer))
+        });
+        let slots = |value: fn(&Window) -> Option<u64>| {
+            let millis = |peer| Some((value(&self.others.get(&peer)?.window)? + MILLISECOND / 2) / MILLISECOND);
+            StateCell::slots(
+                ProcessId::all(env.process_count)
+                    .map(|peer| millis(peer).map_or("–".to_owned(), |ms| ms.to_string())),
+            )
+        };
+        let row = StateRow::new("process")
+            .cell("mean interval", slots(Window::mean))
+            .cell("deviation", slots(|window| window.mean().map(|_| window.variance().isqrt())));
+        let Some((phi, silence, std::cmp::Reverse(peer))) = levels.max() else { return row };
+        let value = match phi {
+            0 => "< 1".to_owned(),
+            _ if phi >= options.threshold => format!("≥ {phi}"),
+            _ => phi.to_string(),
+        };
+        let is_suspected = self.suspected(options).any(|suspect| suspect == peer);
+        let gauge =
+            StateCell::Gauge(CellItem::new(value).note(format!("for {peer}")), (100 * phi / options.threshold) as u8);
+        row.note(if is_suspected { format!("suspects {peer}") } else { String::new() })
+            .cell("φ", gauge)
+            .cell("Silence", silence.map(|micros| StateCell::value(Time(micros))))
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        Some(format!("Processes are suspected when φ reaches {}.", settings.number("threshold")))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         Role { name: "monitor", style: RoleStyle::Plain }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
     }
 
     /// One cell for each process whose heartbeat is late, with a question mark for each level of φ reached.
@@ -42,5 +93,16 @@ impl Variables for PhiAccrual {
             ),
             Variable::volatile("levels reached", per_process(|watched| watched.level.to_value())),
         ]
+    }
+}
+
+impl Watched {
+    /// φ after this much silence, rounded down and capped at the threshold.
+    fn phi(&self, silence: Option<u64>, options: &Options) -> u32 {
+        let reported = self.level.checked_sub(1).map_or(0, |level| options.levels()[level as usize]);
+        let initial = Window::of(options.period);
+        let window = if self.window.mean().is_some() { &self.window } else { &initial };
+        let is_reached = |phi: &u32| !options.mean_only && silence >= Some(window.time_of(*phi, options.deviation));
+        (1..=options.threshold).take_while(is_reached).last().unwrap_or(0).max(reported)
     }
 }

@@ -11,14 +11,14 @@ pub fn all() -> &'static [Property<PhiAccrual>] {
                 "Whoever crashes is suspected by all who are up, soon after its heartbeats stop.",
                 completeness,
             )
-            .with_label("all notice a crash")
+            .with_label("every crash is detected")
             .within(|view, delay| 4 * (view.options().period + delay) + 9 * view.options().deviation.max(delay)),
             Property::eventually(
                 "eventual accuracy",
                 "Once the links are steady, nobody who is up is suspected.",
                 accuracy,
             )
-            .with_label("who is up is trusted in the end")
+            .with_label("false suspicions eventually end")
             .within(|view, delay| 10 * (view.options().period + delay)),
         ]
     }
@@ -37,7 +37,7 @@ fn completeness(view: &Global<'_>) -> LivenessProgress {
     let missed_crash = |(id, process): (ProcessId, &PhiAccrual)| {
         let mut crashed = ProcessId::all(view.count()).filter(|other| !view.is_up(*other));
         let missed = crashed.find(|other| !process.suspected(view.options()).any(|suspected| suspected == *other))?;
-        Some(format!("{id} does not suspect {missed}, which is crashed"))
+        Some(format!("{id} doesn’t suspect {missed}, which has crashed"))
     };
     view.live().find_map(missed_crash).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }

@@ -1,3 +1,3 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const ALREADY_SUSPECTED: &str = "it is suspected already";
+pub const ALREADY_SUSPECTED: &str = "that process is already suspected";

@@ -10,40 +10,45 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "crash",
             title: "Three levels of suspicion",
-            headline: "C's heartbeats stop: when will A be sure that C has crashed?",
-            look: "Never quite. φ says how unlikely the silence is: at 1 it is one in ten, at 3 one in a thousand. At 8 A takes C \
-                   for crashed. An application could stop sending C new work at 1, and replace it only at 8.",
+            headline: "C’s heartbeats have been arriving every 100 ms, and then C crashes. When do A and B suspect C?",
+            look: "At φ = 1, one heartbeat in 10 would be this late, and at φ = 3, one in 1,000. An application could \
+                   stop sending C new work at a low threshold, and replace C only at a high one.",
             ..Plan::new(&CARD).at(ms(520)).crash(C).shows(58..66, NOTICED)
         },
         BuiltinScenario {
             id: "unsteady-link",
-            title: "Heartbeats on an unsteady link",
-            headline: "Heartbeats come between 60 and 140 ms after one another: does A take B for crashed now and then?",
-            look: "No. The intervals vary, and so A waits longer before it worries. With a fixed timeout one would have to know \
-                   beforehand how unsteady the link is.",
+            title: "Heartbeats on a jittery link",
+            headline: "No process crashes, but the inter-arrival times of heartbeats vary from 60 to 140 ms. Do A and \
+                       B suspect each other?",
+            look: "The sliding window has a large standard deviation, so the detector waits longer before φ reaches \
+                   the threshold. With a fixed timeout, you would have to know the jitter in advance.",
             ..unsteady(Plan::new(&CARD).processes(2)).shows(13..60, NOTICED)
         },
         BuiltinScenario {
             id: "long-pause",
             title: "A pause that looks like a crash",
-            headline: "B stops for 400 ms and goes on: what do the others make of it?",
-            look: "They take it for crashed, and trust it again at its next heartbeat. The pause is not kept as an interval, so that it \
-                   does not make them too patient.",
+            headline: "B pauses for 400 ms and then resumes. How do the others react?",
+            look: "The pause causes a false positive, which B’s next heartbeat corrects. The gap isn’t recorded as an \
+                   inter-arrival time, so it won’t slow down the detection of a real crash.",
             ..pause(Plan::new(&CARD)).shows(46..90, NOTICED)
         },
         BuiltinScenario {
             id: "include-outage",
             title: "A crash after a long pause",
-            headline: "B had paused for 2 seconds, and some time later it crashes: how soon is that noticed?",
-            look: "Late. The 2 seconds are among the last intervals, so a long silence seems normal. With the rule on, they are left out.",
+            headline: "In this scenario, outages are recorded like any other interval. B pauses for 2 seconds, \
+                       resumes, and later crashes. How quickly does A detect the crash?",
+            look: "The 2-second gap inflates both the mean and the standard deviation of the sliding window, so φ \
+                   rises very slowly.",
             ..outage(Plan::new(&CARD).processes(2).variant("include-outage"))
                 .shows(84..104, ExpectedOutcome::Violates("strong completeness"))
         },
         BuiltinScenario {
             id: "mean-only",
-            title: "Only the mean counts",
-            headline: "Half of all heartbeats come later than the mean: what does that lead to?",
-            look: "A takes B for crashed at every second heartbeat. With the rule on, A knows how much the intervals vary.",
+            title: "Ignoring the variance",
+            headline: "In this scenario, a process is suspected as soon as its heartbeat is later than the mean. The \
+                       link is jittery, but no process crashes. Do A and B suspect each other?",
+            look: "The mean says nothing about how much the inter-arrival times vary. Using the standard deviation as \
+                   well would prevent these false positives.",
             ..unsteady(Plan::new(&CARD).processes(2).variant("mean-only"))
                 .shows(13..121, ExpectedOutcome::Violates("eventual accuracy"))
         },

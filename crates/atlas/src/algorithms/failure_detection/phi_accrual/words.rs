@@ -1,66 +1,123 @@
-//! Steps of the φ-accrual failure detector in words, for somebody who watches a run.
+//! Narration of the steps of the φ-accrual failure detector.
 
 use super::*;
-use crate::algorithms::words::timer_duration;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
+pub const SAMPLE: &str = "Sample intervals";
+pub const COMPUTE: &str = "Compute φ";
+pub const SUSPECT: &str = "Suspect";
+
+type Step<'a> = StepView<'a, PhiAccrual>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
     Some(match step.cause {
-        StepCause::Start => format!("{me} tells all others that it is up, and will do so again and again."),
-        StepCause::Timer { timer: Timer::Beat, is_early: false, .. } => {
-            format!("Every {} {me} tells all others that it is up.", timer_duration(step))
+        StepCause::Start => Narration::new(
+            "Every process starts sending a periodic HEARTBEAT to the others.",
+            "Each receiver learns the usual inter-arrival times. Its suspicion level φ rises as a silence becomes \
+             less and less likely.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and starts sending HEARTBEAT messages again."),
+            "Its sliding windows were only in memory, so it has to learn the inter-arrival times from scratch.",
+        ),
+        StepCause::Timer { timer: Timer::Beat, .. } => Narration::routine(format!("{me} sends its next HEARTBEAT.")),
+        StepCause::Timer { timer: Timer::Level(peer), .. } if step.ignore_reason().is_some() => {
+            Narration::routine(format!("{me} already suspects {peer}, so nothing changes."))
         }
-        StepCause::Timer { timer: Timer::Level(p), .. } if step.ignore_reason().is_some() => {
-            format!("{me} believes already that {p} is down: nothing changes.")
+        StepCause::Timer { timer: Timer::Level(peer), waited_micros, is_early } => {
+            level(step, peer, waited_micros, is_early)?
         }
-        StepCause::Timer { timer: Timer::Level(p), waited_micros: waited, is_early: false } => {
-            let watched = step.before?.others.get(&p)?;
-            let phi = step.indications().find_map(|indication| match indication {
-                Indication::Doubts { phi, .. } => Some(*phi),
-                _ => None,
-            });
-            // Where the mean alone counts, all levels are reached at once.
-            let is_due_at_mean = match watched.level {
-                0 => watched.window.mean().is_some_and(|mean| waited <= mean),
-                _ => waited == 0,
-            };
-            match phi {
-                None if is_due_at_mean => {
-                    format!(
-                        "{me} has waited longer than the mean, and here that is enough: {me} believes that {p} is down."
-                    )
-                }
-                None => format!("No heartbeat from {p} for far longer than usual: {me} believes that {p} is down."),
-                Some(_) if is_due_at_mean => {
-                    format!("{me} has waited longer than the mean for {p}: {me} doubts that {p} is up.")
-                }
-                Some(1) => {
-                    format!("No heartbeat from {p} yet, and only one in ten comes so late: {me} begins to doubt {p}.")
-                }
-                Some(_) => {
-                    format!("No heartbeat from {p} yet, and one in a thousand comes so late: {me} doubts {p} more.")
-                }
-            }
+        StepCause::Message { from, .. } => heartbeat(step, from)?,
+        StepCause::Request(_) => return None,
+    })
+}
+
+/// φ reaches the next level at which the application reacts.
+fn level(step: &Step<'_>, peer: ProcessId, waited: u64, is_early: bool) -> Option<Narration> {
+    let (me, watched) = (step.me, step.before?.others.get(&peer)?);
+    let (Indication::Doubts { phi, .. } | Indication::Suspects { phi, .. }) = *step.indications().next()? else {
+        return None;
+    };
+    // If only the mean counts, all levels are reached at once.
+    let uses_only_mean =
+        if watched.level == 0 { watched.window.mean().is_some_and(|mean| waited <= mean) } else { waited == 0 };
+    let reason = match phi {
+        _ if is_early => {
+            format!("The timer was fired early, so {me} acts as if {peer} had been silent for longer than it has.")
         }
-        StepCause::Message { from, .. } => {
-            let (before, after) = (step.before?.others.get(&from)?, after.others.get(&from)?);
-            match before.last_arrival {
-                _ if step.ran_line(label::OUTAGE) => {
-                    format!(
-                        "{from} is up after all: {me} trusts {from} again, and does not count this silence as usual."
-                    )
-                }
-                None => format!("{me} hears from {from} for the first time, and waits for the next heartbeat."),
-                Some(_) if step.indications().next().is_some() => {
-                    format!("{from} is up after all: {me} trusts {from} again, but now counts long silence as usual.")
-                }
-                Some(last_arrival) => {
-                    let gap = Time(after.last_arrival?.since(last_arrival));
-                    format!("{me} hears from {from} after {gap}, and learns how long {from} usually takes.")
-                }
-            }
+        _ if uses_only_mean => {
+            format!(
+                "{me} ignores how much the intervals vary, so it passes every level as soon as the silence \
+                 exceeds the mean."
+            )
         }
-        _ => return None,
+        1 => format!(
+            "Judging by the inter-arrival times in {me}’s sliding window, only one heartbeat in 10 would be \
+             this late. That is still below the threshold."
+        ),
+        3 => "Only one heartbeat in 1,000 would be this late. Each step of φ makes the silence ten times less \
+             likely."
+            .to_owned(),
+        _ => format!(
+            "If {peer} were behaving as usual, the chance of a heartbeat this late would be 1 in 10 to the \
+             power of {phi}. {me} still can’t be certain."
+        ),
+    };
+    Some(if step.ran_line(label::SUSPECT) {
+        Narration::new(format!("{me} suspects {peer} because φ has reached the threshold of {phi}."), reason)
+            .phase(SUSPECT)
+            .key(format!("{peer} suspected"))
+            .caption(format!("suspects {peer}"))
+    } else {
+        Narration::new(format!("{peer}’s HEARTBEAT is overdue, and {me}’s suspicion level reaches φ = {phi}."), reason)
+            .phase(COMPUTE)
+            .key(format!("φ = {phi}"))
+            .caption(format!("φ = {phi}"))
+    })
+}
+
+fn heartbeat(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?.others.get(&from)?, step.after.others.get(&from)?);
+    let Some(last_arrival) = before.last_arrival else {
+        return Some(Narration::new(
+            format!("{me} receives its first HEARTBEAT from {from}."),
+            format!("{me} records the arrival time. It needs a second heartbeat before it can measure an interval."),
+        ));
+    };
+    let gap = Time(after.last_arrival?.since(last_arrival));
+    if step.indications().next().is_some() {
+        let reason = if step.ran_line(label::OUTAGE) {
+            format!(
+                "The suspicion was a false positive. {me} treats the gap of {gap} as an outage and leaves it out \
+                 of the sliding window."
+            )
+        } else {
+            format!("{me} adds the gap of {gap} to its sliding window, so long silences will now look normal.")
+        };
+        return Some(
+            Narration::new(format!("{me} receives {from}’s HEARTBEAT and trusts {from} again."), reason)
+                .key(format!("{from} trusted again"))
+                .caption("trusts again"),
+        );
+    }
+    let headline = format!("{me} receives {from}’s HEARTBEAT {gap} after the previous one.");
+    Some(if before.level > 0 {
+        Narration::new(
+            headline,
+            format!(
+                "It arrived before φ reached the threshold, so φ drops back to 0. {me} adds the interval to its \
+                 sliding window."
+            ),
+        )
+    } else if before.window.mean().is_none() {
+        Narration::new(
+            headline,
+            format!(
+                "{me} adds this inter-arrival time to a sliding window. The window’s mean and standard deviation \
+                 determine how fast φ rises."
+            ),
+        )
+    } else {
+        Narration::routine(headline)
     })
 }
