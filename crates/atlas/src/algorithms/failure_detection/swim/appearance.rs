@@ -1,11 +1,65 @@
 //! How the pictures and the inspector show a member.
 
 use super::*;
+use crate::sim;
 
 impl Appearance for Swim {
-    const TAKEAWAY: &'static str = "Before a member is removed, others try to reach it too, and it may still object.";
+    const TAKEAWAY: &'static str =
+        "Indirect probes and a suspicion period keep SWIM from removing members that are just slow.";
     const NEXT: &'static str = "rumor-mongering";
     const CHARTED: &'static [&'static str] = &["suspected"];
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("target").note("this period"),
+            StateColumn::new("suspected"),
+            StateColumn::new("failed").note("removed"),
+            StateColumn::new("inc").shown_as("incarnation").short("inc"),
+            StateColumn::new("Removal").note("of a suspect").timer(&["suspicion"]),
+        ])
+        .messages(&[
+            MessageLabel::new("PING", "{updates} · for {asker}").phase(words::DIRECT),
+            MessageLabel::new("ACK", "{updates} · for {asker}").phase(words::DIRECT).reply(),
+            MessageLabel::new("PING-REQ", "target {target} · {updates}").phase(words::INDIRECT),
+        ])
+        .phases(&[&[words::DIRECT, words::INDIRECT, words::SUSPECT, words::RESOLVE]])
+        .meanings(&[
+            ("seq", "the prober’s protocol period"),
+            ("asker", "the member that requested this indirect probe"),
+            ("updates", "piggybacked statuses and incarnation numbers"),
+            ("target", "the member that is being probed"),
+            ("answered", "whether the target has acknowledged"),
+            ("inc", "its own incarnation number"),
+            ("inc of others", "the latest incarnation of each other member"),
+            ("to ping", "the members left to probe in this pass"),
+        ]);
+
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let note = match self.probe {
+            Some(Probe { answered: false, has_asked_helpers: true, .. }) => "indirect probe",
+            _ => "",
+        };
+        let target =
+            self.probe.map(|probe| StateCell::noted(probe.target, if probe.answered { "acked" } else { "no ACK" }));
+        StateRow::new(if self.is_removed { "former member" } else { "member" }).note(note).cell("target", target)
+    }
+
+    /// Leaves out the fields that a plain ping doesn't use.
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let shown = |(name, value)| match value {
+            Value::Nothing => None,
+            Value::List(updates) => {
+                let texts: Vec<String> = updates.iter().map(Value::to_string).collect();
+                (!texts.is_empty()).then(|| (name, Value::text(texts.join(", "))))
+            }
+            value => Some((name, value)),
+        };
+        sim::Message::fields(message).into_iter().filter_map(shown).collect()
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         match self.probe {
@@ -15,15 +69,6 @@ impl Appearance for Swim {
             }
             _ => Role { name: "member", style: RoleStyle::Plain },
         }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
-    /// Shows only members that are suspected, have failed, or have refuted a suspicion.
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(env.process_count)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

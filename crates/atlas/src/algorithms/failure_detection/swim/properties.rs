@@ -11,24 +11,24 @@ pub fn all() -> &'static [Property<Swim>] {
                 "While every answer comes within a period, nobody is removed who has not crashed.",
                 accuracy,
             )
-            .with_label("only the crashed are removed")
+            .with_label("only crashed members are removed")
             .unless(accuracy_exemption),
             Property::always(
                 "own incarnation",
                 "Nobody knows a greater incarnation number of a member than the member itself.",
                 own_incarnation,
             )
-            .with_label("only its owner raises a number")
+            .with_label("incarnations come from the owner")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::eventually(
                 "strong completeness",
                 "Whoever crashes is removed by every other member some day.",
                 strong_completeness,
             )
-            .with_label("all remove who has crashed")
+            .with_label("every crashed member is removed")
             .within(detection_bound),
             Property::eventually("suspicions end", "Whoever is up is trusted by all members some day.", suspicions_end)
-                .with_label("all trust who is up"),
+                .with_label("every live member is trusted"),
         ]
     }
 }
@@ -46,7 +46,7 @@ fn accuracy(view: &Global<'_>) -> Option<Violation> {
 fn false_removal(view: &Global<'_>, id: ProcessId, process: &Swim) -> Option<String> {
     let mut removed = process.members.iter().filter(|(_, belief)| belief.status == Status::Failed);
     let (member, _) = removed.find(|(member, _)| view.is_up(**member))?;
-    Some(format!("{id} has removed {member}, which has not crashed"))
+    Some(format!("{id} has removed {member}, but {member} hasn’t crashed"))
 }
 
 /// Why accuracy is not promised on slow or lossy links: suspicion only makes false removals rare (section 4.2).
@@ -55,8 +55,8 @@ fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
         return None;
     }
     let status = view.live().find_map(|(id, process)| false_removal(view, id, process));
-    let status = status.unwrap_or_else(|| "nobody who is up is removed just now".to_owned());
-    Some(format!("where answers may be lost or late, mistakes are rare and not excluded: {status}"))
+    let status = status.unwrap_or_else(|| "no live member is currently removed".to_owned());
+    Some(format!("when replies can be lost or late, false removals are rare but possible; {status}"))
 }
 
 fn own_incarnation(view: &Global<'_>) -> Option<Violation> {
@@ -64,7 +64,7 @@ fn own_incarnation(view: &Global<'_>) -> Option<Violation> {
     let is_ahead =
         |(member, known): &(&ProcessId, u32)| view.process(**member).is_some_and(|member| member.incarnation < *known);
     let (member, known) = process.members.iter().map(|(member, belief)| (member, belief.incarnation)).find(is_ahead)?;
-    let sentence = format!("{id} knows incarnation {known} of {member}, which {member} has not taken yet");
+    let sentence = format!("{id} has incarnation {known} for {member}, but {member} hasn’t reached that number");
     Some(Violation { process: Some(id), variable: "inc of others", sentence })
 }
 
@@ -77,7 +77,7 @@ fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
     for (id, process) in group_members(view) {
         let mut not_removed = process.members.iter().filter(|(_, belief)| belief.status != Status::Failed);
         if let Some((crashed, _)) = not_removed.find(|(member, _)| !view.is_up(**member)) {
-            return LivenessProgress::NotYet(format!("{id} has not removed {crashed}, which is crashed"));
+            return LivenessProgress::NotYet(format!("{id} hasn’t removed {crashed}, which has crashed"));
         }
     }
     LivenessProgress::Reached
@@ -94,7 +94,7 @@ fn suspicions_end(view: &Global<'_>) -> LivenessProgress {
     for (id, process) in group_members(view) {
         let mut doubted = process.members.iter().filter(|(_, belief)| belief.status != Status::Alive);
         if let Some((member, _)) = doubted.find(|(member, _)| view.is_up(**member)) {
-            return LivenessProgress::NotYet(format!("{id} does not trust {member}, which is up"));
+            return LivenessProgress::NotYet(format!("{id} doesn’t trust {member}, which is up"));
         }
     }
     LivenessProgress::Reached

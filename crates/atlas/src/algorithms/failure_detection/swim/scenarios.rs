@@ -13,50 +13,53 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "crash",
             title: "A member crashes",
-            headline: "B crashes, and only one member pings it next: how do the others learn of it?",
-            look: "Whoever pings B gets no answer and asks two helpers, who get none either. Then B is suspected. That news \
-                   travels on the pings and answers of the next periods, and when nobody has refuted it, B is removed.",
+            headline: "Each member pings one other member per protocol period. B crashes. How does the whole group \
+                       find out?",
+            look: "C’s ping and its indirect probes all fail, so C suspects B. The suspicion is piggybacked on later \
+                   pings and ACKs. B doesn’t refute it within four periods, so it is removed from the membership.",
             ..Plan::new(&CARD).at(ms(90)).crash(B).shows(23..125, BOTH)
         },
         BuiltinScenario {
             id: "broken-link",
-            title: "One broken link",
-            headline: "The link between A and C is cut, and both are up: will they suspect each other?",
-            look: "No. When one of them gets no answer from the other, it asks helpers, whose links are whole. The answer \
-                   comes by way of them within the same period.",
+            title: "Indirect probes around a broken link",
+            headline: "The link between A and C is down, but both members are up. Do A and C suspect each other?",
+            look: "When a direct ping times out, the prober sends PING-REQ to two helpers. Their links work, so an \
+                   ACK comes back within the same protocol period.",
             ..Plan::new(&CARD).at(0).cut(A, C).shows(10..60, BOTH)
         },
         BuiltinScenario {
             id: "short-pause",
-            title: "A member pauses",
-            headline: "D stands still for 250 ms, and is suspected meanwhile: will it be removed?",
-            look: "No. When D goes on, it hears of the suspicion, because each ping to a suspected member says so. It answers \
-                   with a greater incarnation number, and that news overrides the older one everywhere.",
+            title: "Refuting a suspicion",
+            headline: "D pauses for 250 ms, and other members start to suspect it. Is D removed from the group?",
+            look: "Every message to a suspect carries the suspicion, so D finds out when it resumes. It increments \
+                   its incarnation number, and its “alive” update overrides the older suspicion everywhere.",
             ..pause(Plan::new(&CARD), 350).shows(47..110, BOTH)
         },
         BuiltinScenario {
             id: "long-pause",
-            title: "A long pause",
-            headline: "D stands still for longer than a suspicion lasts: what does it find when it goes on?",
-            look: "That it has been removed. Nobody could tell it from a crashed member. The paper lets it come back only \
-                   under a new name; a longer suspicion would have saved it, but members that have crashed would \
-                   be removed later too.",
+            title: "A pause that outlasts the suspicion",
+            headline: "D pauses for 800 ms, but it hasn’t crashed. Is D still a member when it resumes?",
+            look: "No member can tell a long pause from a crash, and D can only rejoin under a new identity. Longer \
+                   suspicion timeouts would prevent this, but they would also delay the removal of members that \
+                   really have crashed.",
             ..pause(Plan::new(&CARD), 900).shows(88..175, ExpectedOutcome::Unpromised(ACCURACY))
         },
         BuiltinScenario {
             id: "no-suspicion",
             title: "Removing without suspicion",
-            headline: "D stands still for 250 ms: how long does the group wait for it?",
-            look: "One period. D is removed as soon as one ping and its helpers have got no answer. With the rule on, it \
-                   would have had four more periods to refute that.",
+            headline: "In this scenario, a member is removed as soon as one probe fails. D pauses for 250 ms. Is D \
+                       still a member when it resumes?",
+            look: "One protocol period without an ACK is enough to remove a live member. With the suspicion \
+                   mechanism, D would have four more periods to respond.",
             ..pause(Plan::new(&CARD).variant("no-suspicion"), 350).shows(35..80, ExpectedOutcome::Violates(ACCURACY))
         },
         BuiltinScenario {
             id: "same-incarnation",
-            title: "Refuting with the old number",
-            headline: "D says that it is alive, with the incarnation number under which it is suspected: who believes it?",
-            look: "Nobody. Of two statements with one number the suspicion counts, because it could be the newer one. So D \
-                   is removed while it answers every ping.",
+            title: "Refuting with the old incarnation number",
+            headline: "In this scenario, a suspect doesn’t increment its incarnation number. D pauses, is suspected, \
+                       and then says that it is alive. Do the others believe D?",
+            look: "When two updates have the same incarnation number, “suspect” overrides “alive,” because the \
+                   suspicion could be more recent. Only a higher number can clear it.",
             ..pause(Plan::new(&CARD).variant("same-incarnation"), 350)
                 .shows(92..130, ExpectedOutcome::Violates(ACCURACY))
         },

@@ -1,113 +1,254 @@
-//! Steps of SWIM in words, for somebody who watches a run.
+//! Narration of the steps of SWIM.
 
 use super::*;
 use crate::algorithms::words::{names, timer_duration};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
-    let (me, after, waited) = (step.me, step.after, timer_duration(step));
-    if let Some(reason) = step.ignore_reason() {
-        return (reason == reason::NO_LONGER_MEMBER).then(|| format!("{me} has been removed: {me} answers nobody."));
-    }
-    let target = after.probe.map(|probe| probe.target);
-    Some(match &step.cause {
-        StepCause::Start => "All members are up, and each pings one other to see whether it answers.".to_owned(),
-        StepCause::Recovery => format!("{me} is back: {me} pings {}.", target?),
-        StepCause::Timer { timer: Timer::Period, .. } => match (step.ran_line(label::SUSPECT), target) {
-            (true, _) => tell_unanswered(step)?,
-            (false, Some(target)) => format!("{me} begins a new round and pings {target}."),
-            (false, None) => format!("{me} begins a new round, but nobody is left to ping."),
-        },
-        StepCause::Timer { timer: Timer::Suspicion(member), .. } if step.ran_line(label::ADOPT_FAILED) => {
-            format!(
-                "{me} has suspected {member} for {waited}, and hears nothing newer of {member}: {me} removes {member}."
-            )
+pub const DIRECT: &str = "Direct probe";
+pub const INDIRECT: &str = "Indirect probe";
+pub const SUSPECT: &str = "Suspect";
+pub const RESOLVE: &str = "Confirm or refute";
+
+type Step<'a> = StepView<'a, Swim>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, waited) = (step.me, timer_duration(step));
+    let target = step.after.probe.map(|probe| probe.target);
+    Some(match (&step.cause, step.ignore_reason()) {
+        (StepCause::Message { from, message }, Some(reason)) => {
+            Narration::routine(format!("{me} ignores {from}’s {} because {reason}.", name(message)))
         }
-        StepCause::Timer { timer: Timer::AnswerDue, .. } => {
-            let (helpers, silent) = (names(step.sent().map(|(to, _)| to)), target?);
-            match helpers.is_empty() {
-                true => format!("{me} has no answer from {silent} after {waited}, and there is nobody else to ask."),
-                false => format!("{me} has no answer from {silent} after {waited}: {me} asks {helpers} to try."),
+        (_, Some(reason)) => Narration::routine(format!("{me} does nothing because {reason}.")),
+        (StepCause::Start, _) => Narration::new(
+            "Every member sends a PING to one other member.",
+            "Each member probes only one target per protocol period, so its load doesn’t grow with the size of the \
+             group.",
+        ),
+        (StepCause::Recovery, _) => Narration::new(
+            format!("{me} recovers and sends a PING to {}.", target?),
+            "Only its incarnation number survived. If the group has already removed it, it would have to rejoin under \
+             a new identity.",
+        ),
+        (StepCause::Timer { timer: Timer::Period, .. }, _) if step.ran_line(label::SUSPECT) => failed_probe(step)?,
+        (StepCause::Timer { timer: Timer::Period, .. }, _) => Narration::routine(match target {
+            Some(target) => format!("{me} starts a new protocol period and sends a PING to {target}."),
+            None => format!("{me} starts a new protocol period, but has no member left to ping."),
+        }),
+        (StepCause::Timer { timer: Timer::Suspicion(member), .. }, _) => removal(
+            Narration::new(
+                format!("{me} declares {member} failed and removes it from the group."),
+                format!(
+                    "{me} has suspected {member} for {waited} without receiving a higher incarnation number for \
+                     it. The removal is permanent."
+                ),
+            ),
+            *member,
+        ),
+        (StepCause::Timer { timer: Timer::AnswerDue, .. }, _) => {
+            let (helpers, target) = (names(step.sent().map(|(to, _)| to)), target?);
+            if helpers.is_empty() {
+                Narration::new(
+                    format!("{me}’s PING to {target} times out, but it has no helpers."),
+                    format!(
+                        "Without an indirect probe, {me} can’t tell whether the problem is {target} or just the \
+                         link between them."
+                    ),
+                )
+            } else {
+                Narration::new(
+                    format!("{me}’s PING to {target} times out, so it sends PING-REQ to {helpers}."),
+                    format!(
+                        "No ACK came within {waited}. The helpers will probe {target} over their own links, in \
+                         case only the direct path is at fault."
+                    ),
+                )
+                .key(format!("Helpers probe {target}"))
+                .caption("timeout")
             }
         }
-        StepCause::Message { from, message } => {
-            tell_membership_change(step, *from).or_else(|| tell_message(step, *from, message))?
+        (StepCause::Message { from, message }, _) => {
+            membership_change(step, *from, message).or_else(|| probe_message(step, *from, message))?
         }
-        _ => return None,
+        (StepCause::Request(_), _) => return None,
     })
 }
 
-/// Sentence for the end of a period whose ping was not answered.
-fn tell_unanswered(step: &StepView<'_, Swim>) -> Option<String> {
+fn name(message: &Message) -> &'static str {
+    match message {
+        Message::Ping { .. } => "PING",
+        Message::Ack { .. } => "ACK",
+        Message::PingRequest { .. } => "PING-REQ",
+    }
+}
+
+fn suspicion(narration: Narration, member: ProcessId) -> Narration {
+    narration.phase(SUSPECT).key(format!("{member} suspected")).caption(format!("suspects {member}"))
+}
+
+fn removal(narration: Narration, member: ProcessId) -> Narration {
+    narration.phase(RESOLVE).key(format!("{member} removed")).caption(format!("removes {member}"))
+}
+
+/// The protocol period ends without an ACK from the target.
+fn failed_probe(step: &Step<'_>) -> Option<Narration> {
     let (me, before) = (step.me, step.before?);
     let member = before.probe?.target;
     Some(match before.members.get(&member)?.status {
-        _ if step.ran_line(label::ADOPT_FAILED) => {
-            format!("{me} has no answer from {member}: {me} removes {member} at once.")
+        _ if step.ran_line(label::ADOPT_FAILED) => removal(
+            Narration::new(
+                format!("{me} removes {member} after one protocol period without an ACK."),
+                format!("The suspicion mechanism is disabled, so {member} gets no chance to show that it is alive."),
+            ),
+            member,
+        ),
+        _ if step.ran_line(label::ADOPT_SUSPECT) => suspicion(
+            Narration::new(
+                format!("{me} suspects {member} after a protocol period without an ACK."),
+                format!(
+                    "{member} might only be slow, so it isn’t removed yet. {me} piggybacks the suspicion on its \
+                     next messages and starts a timer."
+                ),
+            ),
+            member,
+        ),
+        Status::Failed => Narration::routine(format!("{me} gets no ACK from {member}, which it has already removed.")),
+        Status::Alive | Status::Suspect => {
+            Narration::routine(format!("{me} gets no ACK from {member}, which it already suspects."))
         }
-        _ if step.ran_line(label::ADOPT_SUSPECT) => {
-            format!("{me} has no answer from {member}: {me} suspects {member}.")
-        }
-        Status::Failed => {
-            format!("{me} has no answer from {member}, which it has removed already: nothing changes.")
-        }
-        _ => format!("{me} has no answer from {member} this time either: {me} still suspects {member}."),
     })
 }
 
-/// Sentence for a change of membership that a message caused; of several, the gravest.
-fn tell_membership_change(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
-    let (me, after, state_before) = (step.me, step.after, step.before?);
-    let inc = after.incarnation;
-    if step.ran_line(label::REFUTE) {
-        return Some(match inc == state_before.incarnation {
-            true => {
-                format!("{me} hears that others suspect it: {me} says that it is alive, but with its old number {inc}.")
-            }
-            false => {
-                format!("{me} hears that others suspect it: {me} says that it is alive, with the new number {inc}.")
-            }
-        });
-    }
+/// The most serious effect of the updates that are piggybacked on a message, if they have any.
+fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, before, after) = (step.me, step.before?, step.after);
+    let (source, incarnation) = (format!("{from}’s {}", name(message)), after.incarnation);
     if step.ran_line(label::LEAVE) {
-        return Some(format!("{me} hears that the others have removed it: {me} stops."));
+        return Some(
+            Narration::new(
+                format!("{me} learns from {source} that it has been removed, and stops."),
+                "It is too late to refute anything, because a removal overrides every other update.",
+            )
+            .phase(RESOLVE)
+            .key(format!("{me} leaves"))
+            .caption("leaves"),
+        );
+    }
+    if step.ran_line(label::REFUTE) {
+        let reason = if incarnation == before.incarnation {
+            format!(
+                "{me} announces that it is alive, but keeps incarnation number {incarnation}. An update with the \
+                 same number can’t override the suspicion."
+            )
+        } else {
+            format!(
+                "{me} raises its incarnation number to {incarnation} and announces that it is alive. The higher \
+                 number overrides the suspicion."
+            )
+        };
+        return Some(
+            Narration::new(format!("{me} learns from {source} that it is suspected, and refutes it."), reason)
+                .phase(RESOLVE)
+                .key(format!("{me} refutes"))
+                .caption("refutes"),
+        );
     }
     let changed = after.members.iter().filter_map(|(member, belief)| {
-        let before = state_before.members.get(member)?;
-        (before != belief).then_some((belief.status, before.status, member))
+        let old = before.members.get(member)?;
+        (old != belief).then_some((*member, old.status, *belief))
     });
-    // A failure is told before a suspicion.
-    let (status, before, member) = changed.max_by_key(|(status, ..)| *status as u8)?;
-    Some(match status {
-        Status::Failed => format!("{from} tells {me} that {member} has failed: {me} removes {member} too."),
-        Status::Suspect => format!("{from} tells {me} that {member} is suspected: {me} suspects {member} too."),
-        Status::Alive if before == Status::Suspect => {
-            format!("{from} tells {me} that {member} is alive, with a newer number: {me} trusts {member} again.")
-        }
+    let Some((member, old_status, belief)) = changed.max_by_key(|(.., belief)| belief.status as u8) else {
+        let (Message::Ping { updates, .. } | Message::Ack { updates, .. } | Message::PingRequest { updates, .. }) =
+            message;
+        let is_overridden = |update: &&Update| {
+            update.status == Status::Alive
+                && after.members.get(&update.member).is_some_and(|belief| belief.status == Status::Suspect)
+        };
+        let Update { member, incarnation, .. } = updates.iter().find(is_overridden)?;
+        return Some(
+            Narration::new(
+                format!("{source} says that {member} is alive, but {me} keeps suspecting it."),
+                format!(
+                    "The update has incarnation number {incarnation}, which isn’t higher than the suspicion’s, so \
+                     it could be out of date."
+                ),
+            )
+            .phase(RESOLVE)
+            .key("Update ignored"),
+        );
+    };
+    let number = belief.incarnation;
+    Some(match belief.status {
+        Status::Failed => removal(
+            Narration::new(
+                format!("{me} learns from {source} that {member} has failed, and removes it."),
+                "Membership updates are piggybacked on the probe messages, and a failure overrides every other update \
+                 about that member.",
+            ),
+            member,
+        ),
+        Status::Suspect => suspicion(
+            Narration::new(
+                format!("{me} learns from {source} that {member} is suspected, and suspects it too."),
+                "Membership updates are piggybacked on the probe messages, so they spread like gossip without any \
+                 extra messages.",
+            ),
+            member,
+        ),
+        Status::Alive if old_status == Status::Suspect => Narration::new(
+            format!("{me} learns from {source} that {member} is alive, and trusts it again."),
+            format!(
+                "The update has incarnation number {number}, which is higher than the suspicion’s. Only {member} \
+                 can raise that number, so the update is newer."
+            ),
+        )
+        .phase(RESOLVE)
+        .key(format!("{member} trusted again"))
+        .caption(format!("trusts {member}")),
         Status::Alive => {
-            format!("{from} tells {me} that {member} is alive. {me} never doubted that, and notes the new number.")
+            Narration::routine(format!("{me} learns from {source} that {member} now has incarnation number {number}."))
         }
     })
 }
 
-fn tell_message(step: &StepView<'_, Swim>, from: ProcessId, message: &Message) -> Option<String> {
+fn probe_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
     let me = step.me;
-    let target = step.after.probe.map(|probe| probe.target);
-    Some(match message {
-        Message::PingRequest { target, .. } => {
-            format!("{from} gets no answer from {target} and asks {me} to try: {me} pings {target}.")
+    Some(match *message {
+        Message::PingRequest { target, .. } => Narration::new(
+            format!("{me} receives {from}’s PING-REQ and sends a PING to {target}."),
+            format!("{me} acts as a helper. If {target} replies, {me} will relay the ACK to {from}."),
+        )
+        .phase(INDIRECT),
+        Message::Ping { asker: None, .. } => {
+            Narration::routine(format!("{me} receives {from}’s PING and replies with an ACK."))
         }
-        Message::Ping { asker: None, .. } => format!("{from} pings {me} to see whether {me} is up: {me} answers."),
-        Message::Ping { asker: Some(asker), .. } => format!("{from} pings {me} for {asker}: {me} answers."),
-        Message::Ack { asker: Some(asker), .. } if *asker != me => {
-            format!("{from} has answered {me}, which had asked for {asker}: {me} passes the answer on.")
-        }
+        Message::Ping { asker: Some(asker), .. } => Narration::new(
+            format!("{me} receives a PING from the helper {from} and replies with an ACK."),
+            format!("{from} is probing on behalf of {asker}, so the ACK travels back through {from}."),
+        )
+        .phase(INDIRECT),
+        Message::Ack { asker: Some(asker), .. } if asker != me => Narration::new(
+            format!("{me} receives {from}’s ACK and relays it to {asker}."),
+            format!(
+                "{me} pinged {from} because of {asker}’s PING-REQ. The relayed ACK counts if it arrives within \
+                 the same protocol period."
+            ),
+        )
+        .phase(INDIRECT),
         Message::Ack { .. } if step.ran_line(label::LATE) => {
-            format!("{me} does not wait for this answer any more: only the news in it counts.")
+            Narration::routine(format!("{me} receives an ACK from {from} that it is no longer waiting for."))
         }
-        Message::Ack { .. } => match target? {
-            target if target == from => format!("{from} has answered {me} in time: nothing changes."),
-            target => format!("{from} passes on {target}’s answer: {target} is up, and nothing changes."),
+        Message::Ack { .. } => match step.after.probe?.target {
+            target if target == from => {
+                Narration::routine(format!("{me} receives {from}’s ACK, so its probe has succeeded."))
+            }
+            target => Narration::new(
+                format!("{me} receives {target}’s ACK by way of the helper {from}."),
+                format!(
+                    "The indirect probe succeeded within the protocol period, so {me} has no reason to suspect \
+                     {target}."
+                ),
+            )
+            .phase(INDIRECT)
+            .key(format!("{target} reached via {from}")),
         },
     })
 }
