@@ -3,9 +3,46 @@
 use super::*;
 
 impl Appearance for Bully {
-    const TAKEAWAY: &'static str = "The highest process that is up will lead, as long as every reply comes in time.";
+    const TAKEAWAY: &'static str = "The live process with the highest ID wins, as long as every reply arrives in time.";
     const NEXT: &'static str = "chang-roberts";
     const HAS_LEADER: bool = true;
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("ID"),
+            StateColumn::new("leader").shown_as("coordinator").short("coord.").note("as it believes"),
+            StateColumn::new("Timeout").timer(&[]),
+        ])
+        .messages(&[
+            MessageLabel::new("ELECTION", "").phase(words::ELECTION),
+            MessageLabel::new("ALIVE", "").phase(words::WAIT).reply(),
+            MessageLabel::new("COORDINATOR", "").phase(words::ANNOUNCE),
+        ])
+        .phases(&[&[words::ELECTION, words::WAIT, words::ANNOUNCE]])
+        .meanings(&[
+            ("state", "its part in an election"),
+            ("leader", "the process that it believes is the coordinator"),
+        ])
+        .scenarios(&[ScenarioView::of(&["short-timeout"]).parameters(&[("answer-timeout", "T")])]);
+
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let row = match self.state {
+            State::Normal => StateRow::new(if self.is_leader() { "coordinator" } else { "process" }),
+            State::Candidate => StateRow::new("candidate"),
+            State::Waiting => StateRow::new("process").note("awaits winner"),
+        };
+        row.cell("ID", StateCell::value(self.id.0 + 1))
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        let round_trip = 2 * settings.longest_delay()?;
+        let relation = if settings.micros("answer-timeout") > round_trip { "covers" } else { "doesn’t cover" };
+        Some(format!("The timeout {relation} a round trip of {}.", Time(round_trip)))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self.state {
@@ -15,10 +52,6 @@ impl Appearance for Bully {
             State::Waiting => ("waiting", RoleStyle::Retired),
         };
         Role { name, style }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -12,21 +12,21 @@ pub fn all() -> &'static [Property<Bully>] {
                  predecessor, until its announcement arrives.",
                 one_leader,
             )
-            .with_label("only one may lead")
+            .with_label("there is at most one coordinator")
             .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.is_leader() && b.is_leader())),
             Property::always(
                 "no higher process is passed over",
                 "Nobody leads while a higher process is up that has never crashed.",
                 nobody_passed_over,
             )
-            .with_label("nobody leads below a higher one")
+            .with_label("no higher process is passed over")
             .with_evidence(passed_over_evidence),
             Property::eventually(
                 "everybody follows the highest",
                 "Once the crash of a leader is noticed, all processes that are up follow the highest of them.",
                 everybody_follows_the_highest,
             )
-            .with_label("in the end the highest leads")
+            .with_label("the highest process is elected")
             .within(election_bound),
         ]
     }
@@ -42,31 +42,35 @@ fn one_leader(view: &Global<'_>) -> Option<Violation> {
     if view.process(higher)?.has_recovered {
         return None;
     }
-    let sentence = format!("{lower} and {higher} both take themselves for the leader");
+    let sentence = format!("{lower} and {higher} both believe that they are the coordinator");
     Some(Violation { process: Some(id), variable: "leader", sentence })
 }
 
 fn nobody_passed_over(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| process.is_leader())?;
     let (higher, _) = view.live().find(|&(other, process)| other > id && !process.has_recovered)?;
-    let sentence = format!("{id} leads, but {higher} is higher and up");
+    let sentence = format!("{id} has declared itself coordinator, but {higher} is up and has a higher ID");
     Some(Violation { process: Some(id), variable: "leader", sentence })
 }
 
 fn everybody_follows_the_highest(view: &Global<'_>) -> LivenessProgress {
     let Some((highest, _)) = view.live().last() else { return LivenessProgress::Reached };
     if let Some((id, _)) = view.live().find(|(_, process)| process.state != State::Normal) {
-        return LivenessProgress::NotYet(format!("{id} takes part in an election that is not over"));
+        return LivenessProgress::NotYet(format!("{id} is still in an election"));
     }
     let mut unnoticed_crash = None;
     for (id, process) in view.live().filter(|(_, process)| process.leader != Some(highest)) {
         match process.leader {
             Some(leader) if !view.is_up(leader) => unnoticed_crash = Some((id, leader)),
-            _ => return LivenessProgress::NotYet(format!("{id} does not follow {highest}, the highest that is up")),
+            _ => {
+                return LivenessProgress::NotYet(format!(
+                    "{id} doesn’t follow {highest}, the live process with the highest ID"
+                ));
+            }
         }
     }
     unnoticed_crash.map_or(LivenessProgress::Reached, |(id, leader)| {
-        LivenessProgress::Blocked(format!("{leader} is crashed, and {id} has not noticed"))
+        LivenessProgress::Blocked(format!("{leader} has crashed, and {id} hasn’t noticed"))
     })
 }
 

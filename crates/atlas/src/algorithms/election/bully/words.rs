@@ -1,82 +1,156 @@
-//! Steps of the bully algorithm in words, for somebody who watches a run.
+//! Narration of the steps of the bully algorithm.
 
 use super::*;
-use crate::algorithms::words::{names_or, timer_duration};
+use crate::algorithms::words::{names, timer_duration};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
+pub const ELECTION: &str = "Election";
+pub const WAIT: &str = "Wait for higher IDs";
+pub const ANNOUNCE: &str = "Announce";
+
+type Step<'a> = StepView<'a, Bully>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
-    let before = step.before.unwrap_or(after);
-    let from = step.sender().unwrap_or(me);
-    if let Some(reason) = step.ignore_reason() {
-        return tell_ignored(step, from, reason);
-    }
-    let is_highest = me.0 + 1 == step.process_count;
-    let higher = names_or((me.0 + 1..step.process_count).map(ProcessId), &format!("all above {me}"));
-    let lower = names_or((0..me.0).map(ProcessId), &format!("all below {me}"));
-    let (starts_election, wins, waited) =
-        (step.ran_line(label::START), step.ran_line(label::WIN), timer_duration(step));
-    Some(match step.cause {
-        _ if step.ran_line(label::TAKE_OVER) && wins && !is_highest => {
-            format!("{me} replies to {from}, asks {higher}, but does not wait for a reply: {me} leads.")
+    Some(match (&step.cause, step.ignore_reason()) {
+        (StepCause::Start, _) => Narration::new(
+            format!("{} starts as the coordinator because it has the highest ID.", after.leader?),
+            "Every process knows the IDs of all the others, but it doesn’t know which of them are up.",
+        ),
+        (StepCause::Message { from, .. }, Some(_)) if after.is_leader() => Narration::new(
+            format!("{me} ignores {from}’s ALIVE because it has already declared victory."),
+            format!("The reply shows that a higher process is up, but it arrives too late to stop {me}."),
+        )
+        .caption("too late"),
+        (StepCause::Message { from, .. }, Some(reason)) => {
+            Narration::routine(format!("{me} ignores {from}’s ALIVE because {reason}."))
         }
-        _ if step.ran_line(label::TAKE_OVER) && wins && before.is_leader() => {
-            format!("{me} replies to {from}: {me} is up and leads, and tells {lower} so once more.")
+        (_, Some(reason)) => Narration::routine(format!("{me} doesn’t start an election because {reason}.")),
+        _ if step.ran_line(label::WIN) => victory(step).phase(ANNOUNCE).key(format!("{me} elected")).caption("elected"),
+        _ if step.ran_line(label::START) => election(step)?.phase(ELECTION),
+        (StepCause::Recovery, _) => Narration::new(
+            format!("{me} recovers but doesn’t start an election."),
+            format!(
+                "{me} doesn’t know who the coordinator is, and it will only find out if a higher process \
+                 announces itself."
+            ),
+        ),
+        (StepCause::Message { from, message: Message::Election }, _) => {
+            let reason = if after.state == State::Normal {
+                format!(
+                    "The reply stops {from}, but {me} doesn’t start its own election, so the election makes no \
+                     progress."
+                )
+            } else {
+                format!(
+                    "{me} has the higher ID, so {from} can’t win. {me} is already in an election and doesn’t \
+                     start another."
+                )
+            };
+            Narration::new(format!("{me} receives {from}’s ELECTION and replies with ALIVE."), reason).phase(ELECTION)
         }
-        _ if step.ran_line(label::TAKE_OVER) && wins => {
-            format!("{me} replies to {from}, and nobody is above {me}: {me} leads, and tells {lower}.")
+        (StepCause::Message { from, message: Message::Alive }, _) => Narration::new(
+            format!("{me} receives ALIVE from {from} and drops out of the election."),
+            format!(
+                "{from} has a higher ID and has replied, so {me} can’t win. It now waits for a COORDINATOR \
+                 message."
+            ),
+        )
+        .caption("drops out"),
+        (StepCause::Message { from, message: Message::Coordinator }, _) => {
+            let reason = match step.before?.leader {
+                Some(old) if old == me => format!("{from} has a higher ID, so {me} steps down."),
+                Some(old) if old > *from => {
+                    format!(
+                        "{me} was following {old}, but it always believes the latest announcement, even one from \
+                         a lower process."
+                    )
+                }
+                _ => format!(
+                    "The sender has declared victory, so {me} records it as the coordinator and cancels any \
+                     timeout."
+                ),
+            };
+            Narration::new(format!("{me} receives COORDINATOR from {from} and follows it."), reason)
         }
-        _ if step.ran_line(label::TAKE_OVER) => {
-            format!("{me} is above {from}: {me} replies, and now asks {higher} itself.")
-        }
-        _ if starts_election && wins && !is_highest => {
-            format!("{me} asks {higher} for a reply, but does not wait for one: {me} leads.")
-        }
-        StepCause::Recovery if wins => {
-            format!("{me} is back, and nobody is above {me}: {me} leads, and tells {lower}.")
-        }
-        StepCause::Recovery if starts_election => {
-            format!("{me} is back and knows of no leader: {me} asks {higher} for a reply.")
-        }
-        StepCause::Recovery => format!("{me} is back, knows of no leader, and asks nobody."),
-        _ if starts_election && wins => {
-            format!("{me} knows of no leader, and nobody is above {me}: {me} leads, and tells {lower}.")
-        }
-        _ if step.ran_line(label::NOTICE) => match before.leader {
-            Some(leader) => format!("{me} believes that its leader {leader} is down, and asks {higher} for a reply."),
-            None => format!("{me} knows of no leader, and asks {higher} for a reply."),
-        },
-        _ if step.ran_line(label::AGAIN) => {
-            format!("No new leader has come within {waited}: {me} asks {higher} again.")
-        }
-        _ if step.ran_line(label::ANSWER) && before.state == State::Normal => {
-            format!("{me} replies to {from} that it is up, and does nothing more.")
-        }
-        _ if step.ran_line(label::ANSWER) => {
-            format!("{me} replies to {from}, and asks nobody again: {me} is taking part already.")
-        }
-        _ if step.ran_line(label::ALIVE) => {
-            format!("{from} has replied and is above {me}: {me} does not lead, and waits for a new leader.")
-        }
-        _ if wins && me.0 > 0 => {
-            format!("Nobody above {me} has replied within {waited}: {me} leads, and tells {lower}.")
-        }
-        _ if wins => format!("Nobody above {me} has replied within {waited}: {me} leads."),
-        _ if step.ran_line(label::FOLLOW) => format!("{from} says that it leads: {me} follows {from}."),
         _ => return None,
     })
 }
 
-fn tell_ignored(step: &StepView<'_, Bully>, from: ProcessId, reason: &str) -> Option<String> {
-    let me = step.me;
-    Some(match reason {
-        reason::OTHER_ANSWERED_FIRST => {
-            format!("{from} has replied too: {me} is waiting for a new leader already.")
+fn higher(step: &Step<'_>) -> String {
+    names((step.me.0 + 1..step.process_count).map(ProcessId))
+}
+
+/// The process starts an election and waits for replies.
+fn election(step: &Step<'_>) -> Option<Narration> {
+    let (me, higher) = (step.me, higher(step));
+    let rule = "It challenges every process with a higher ID, and it wins if none of them replies before the timeout.";
+    Some(match step.cause {
+        StepCause::Message { from, .. } => Narration::new(
+            format!("{me} replies to {from} with ALIVE and sends its own ELECTION to {higher}."),
+            format!("{me} has a higher ID than {from}, so it takes over the election. {rule}"),
+        )
+        .caption("takes over"),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and sends ELECTION to {higher}."),
+            format!("{me} doesn’t know who the coordinator is. {rule}"),
+        ),
+        StepCause::Timer { .. } => Narration::new(
+            format!("{me} times out and sends ELECTION to {higher} again."),
+            format!(
+                "No COORDINATOR message came within {}, so {me} assumes that the process that took over has crashed.",
+                timer_duration(step)
+            ),
+        )
+        .key("Election restarts")
+        .caption("timeout"),
+        _ => {
+            let cause = step.before?.leader.map_or(format!("{me} has no coordinator."), |leader| {
+                format!("{me} suspects that the coordinator {leader} has crashed.")
+            });
+            Narration::new(
+                format!("{me} starts an election by sending ELECTION to {higher}."),
+                format!("{cause} {rule}"),
+            )
         }
-        reason::ELECTION_OVER if step.after.is_leader() => {
-            format!("{from}’s reply comes too late: {me} leads already.")
-        }
-        reason::ELECTION_OVER => format!("{from}’s reply comes too late: {me} is not asking any more."),
-        _ => return None,
     })
+}
+
+fn victory(step: &Step<'_>) -> Narration {
+    let me = step.me;
+    let announces = if me.0 == 0 {
+        "declares itself coordinator".to_owned()
+    } else {
+        format!("sends COORDINATOR to {}", names((0..me.0).map(ProcessId)))
+    };
+    if !step.ran_line(label::START) {
+        return Narration::new(
+            format!("{me} times out and {announces}."),
+            format!(
+                "No ALIVE reply came within {}, so {me} concludes that every higher process has crashed and that it \
+                 has won.",
+                timer_duration(step)
+            ),
+        );
+    }
+    if me.0 + 1 < step.process_count {
+        return Narration::new(
+            format!("{me} sends ELECTION and immediately {announces}."),
+            format!(
+                "{me} doesn’t wait for replies from {}, so it can’t know whether a higher process is up.",
+                higher(step)
+            ),
+        );
+    }
+    let opening = match step.cause {
+        StepCause::Recovery => "recovers".to_owned(),
+        StepCause::Message { from, .. } => format!("replies to {from} with ALIVE"),
+        _ => "starts an election".to_owned(),
+    };
+    Narration::new(
+        format!("{me} {opening} and {announces}."),
+        format!(
+            "{me} has the highest ID of all, so it wins without waiting, even if another process is the \
+             coordinator."
+        ),
+    )
 }
