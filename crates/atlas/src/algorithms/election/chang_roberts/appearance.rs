@@ -3,10 +3,43 @@
 use super::*;
 
 impl Appearance for ChangRoberts {
-    const TAKEAWAY: &'static str = "On a ring, only the greatest number gets all the way round: its process leads.";
+    const TAKEAWAY: &'static str =
+        "Only the highest ID makes it all the way around the ring, so its owner is the leader.";
     const NEXT: &'static str = "raft";
     const IN_RING: bool = true;
     const HAS_LEADER: bool = true;
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("id").shown_as("ID"),
+            StateColumn::new("leader").note("its ID"),
+            StateColumn::new("sent").note("ELECTIONs").optional(),
+        ])
+        .messages(&[
+            MessageLabel::new("ELECTION", "ID {id}").phase(words::ELECTION),
+            MessageLabel::new("ELECTED", "ID {id}").phase(words::ANNOUNCE),
+        ])
+        .phases(&[&[words::ELECTION, words::ANNOUNCE]])
+        .meanings(&[
+            ("id", "the ID of a process"),
+            ("participant", "whether it has joined the current election"),
+            ("leader", "the ID of the winner"),
+            ("sent", "how many ELECTION messages it has sent"),
+        ])
+        .scenarios(&[ScenarioView::of(&["furthest-start", "best-case", "worst-case", "forget-participant"])
+            .columns(&["id", "leader", "sent"])]);
+
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        StateRow::new(match self.leader {
+            Some(leader) if leader == self.id => "leader",
+            _ if self.participant => "participant",
+            _ => "non-participant",
+        })
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self.leader {
@@ -16,10 +49,6 @@ impl Appearance for ChangRoberts {
             None => ("idle", RoleStyle::Plain),
         };
         Role { name, style }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
     }
 
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {

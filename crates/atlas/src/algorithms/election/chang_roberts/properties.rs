@@ -29,26 +29,26 @@ pub fn all() -> &'static [Property<ChangRoberts>] {
     const {
         &[
             Property::always("one leader", "At most one process ever takes itself for the leader.", one_leader)
-                .with_label("only one may lead")
+                .with_label("there is at most one leader")
                 .with_evidence(|view| Evidence::between(view.ghost().first_leader.zip(view.ghost().second_leader))),
             Property::always(
                 "the greatest leads",
                 "Whoever is announced as the leader has the greatest identifier of all.",
                 the_greatest_leads,
             )
-            .with_label("the greatest number leads"),
+            .with_label("the highest ID wins"),
             Property::always(
                 "few messages",
                 "One election costs at most N(N+1)/2 ELECTION messages, if the links keep order.",
                 few_messages,
             )
-            .with_label("there is a limit to the messages"),
+            .with_label("the message count is bounded"),
             Property::eventually(
                 "everyone knows the leader",
                 "Once an election has started, every process learns who leads, if nobody crashes.",
                 everyone_knows_the_leader,
             )
-            .with_label("in the end all know who leads")
+            .with_label("every process learns the leader")
             .within(election_bound),
         ]
     }
@@ -58,7 +58,7 @@ type Global<'a> = GlobalState<'a, ChangRoberts>;
 
 fn one_leader(view: &Global<'_>) -> Option<Violation> {
     let Ghost { first_leader: Some(first), second_leader: Some(second), .. } = *view.ghost() else { return None };
-    let sentence = format!("{first} and {second} both take themselves for the leader");
+    let sentence = format!("{first} and {second} both believe that they are the leader");
     Some(Violation { process: Some(second), variable: "leader", sentence })
 }
 
@@ -68,7 +68,7 @@ fn the_greatest_leads(view: &Global<'_>) -> Option<Violation> {
     (id != greatest).then(|| Violation {
         process: Some(process),
         variable: "leader",
-        sentence: format!("{process} says that {id} leads, but the greatest identifier is {greatest}"),
+        sentence: format!("{process} believes that ID {id} has won, but the highest ID is {greatest}"),
     })
 }
 
@@ -82,7 +82,7 @@ fn few_messages(view: &Global<'_>) -> Option<Violation> {
     (sent > max_messages).then(|| Violation {
         process: Some(id),
         variable: "sent",
-        sentence: format!("the election has cost {sent} messages, and {max_messages} is the limit"),
+        sentence: format!("the election has used {sent} ELECTION messages, but it should need at most {max_messages}"),
     })
 }
 
@@ -96,11 +96,11 @@ fn everyone_knows_the_leader(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached; // Nobody has started one.
     }
     if let Some(crashed) = ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        return LivenessProgress::Blocked(format!("{crashed} is crashed, so the ring is open there"));
+        return LivenessProgress::Blocked(format!("{crashed} has crashed, so the ring is broken"));
     }
     let waiting = view.live().find(|(_, process)| process.participant || process.leader != greatest);
     let waiting_id = waiting.map_or(ProcessId(0), |(id, _)| id);
-    LivenessProgress::NotYet(format!("{waiting_id} does not know yet who leads"))
+    LivenessProgress::NotYet(format!("{waiting_id} doesn’t know the leader yet"))
 }
 
 /// Longest time an election takes, in microseconds: N−1 hops to wake the greatest process, N for its identifier, and N

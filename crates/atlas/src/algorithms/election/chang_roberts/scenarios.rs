@@ -18,47 +18,47 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "figure",
             title: "Election on a ring",
-            headline: "Process 17 has started an election, and the greatest identifier met so far is 24: what will 28 do \
-                       with it?",
-            look: "B, which is 24, has put its own identifier in the place of 17, and C, which is 1, has passed it on. D, \
-                   which is 28, will do what B did. Then 28 travels once around the ring: only when it comes home does D \
-                   know that nobody is greater, and the second lap tells the others.",
+            headline: "Eight processes with unique IDs form a unidirectional ring. A starts an election. Who wins, \
+                       and how does it know?",
+            look: "B replaces 17 with its own 24, and D replaces 24 with 28. When 28 returns, D knows that no process \
+                   has a higher ID. An ELECTED message then makes a second lap to inform the others.",
             ..start(ring(8, FIGURE), 0, A).shows(3..21, ELECTS)
         },
         BuiltinScenario {
             id: "furthest-start",
-            title: "Ring election with one starter",
-            headline: "B starts, and the greatest identifier is right behind it: how many messages until the ring is \
-                       still?",
-            look: "Four hops until B's identifier reaches A, which is greater; five until A's own is back; five more to \
-                   tell everybody. 3N−1 is the most that a single starter can cost.",
+            title: "Worst case with one initiator",
+            headline: "B starts an election on a ring of five. A has the highest ID and is the last process that B’s \
+                       message reaches. How many messages does the election take?",
+            look: "With a single initiator, the worst-case message complexity is 3N − 1. It occurs when the highest \
+                   ID is just before the initiator on the ring.",
             ..start(ring(5, FALLING), 0, B).shows(5..16, ELECTS)
         },
         BuiltinScenario {
             id: "best-case",
-            title: "All start, identifiers rise",
-            headline: "All six start at once and every identifier meets a greater one at its first hop: how many messages \
-                       are left after one delay?",
-            look: "One. Everybody is a participant, so five identifiers are swallowed where they arrive and only F's \
-                   travels on: 2N−1 ELECTION messages. With all starting in lock step this is LCR, and F knows that it \
-                   leads after N rounds.",
+            title: "Best case: IDs in increasing order",
+            headline: "All six processes start at once, and the IDs increase in the direction of the messages. How \
+                       many IDs get past their first hop?",
+            look: "Every process is already a participant, so five IDs are discarded immediately and only F’s travels \
+                   on. That makes 2N − 1 ELECTION messages. When all processes start in lockstep, this is the LCR \
+                   algorithm.",
             ..all_start(ring(6, RISING)).shows(6..24, ELECTS)
         },
         BuiltinScenario {
             id: "worst-case",
-            title: "All start, identifiers fall",
-            headline: "The same six, placed the other way round: which identifier travels how far?",
-            look: "Each meets only smaller processes until it reaches A, the greatest: F's goes one hop, E's two, A's all \
-                   six. That makes N(N+1)/2 ELECTION messages instead of 2N−1, after the same number of delays.",
+            title: "Worst case: IDs in decreasing order",
+            headline: "All six processes start at once, and the IDs decrease in the direction of the messages. How \
+                       many ELECTION messages does it take?",
+            look: "F’s ID travels one hop, E’s travels two, and so on, up to six for A’s. The message complexity is \
+                   N(N + 1)/2, although the election takes no longer than in the best case.",
             ..all_start(ring(6, FALLING)).shows(9..34, ELECTS)
         },
         BuiltinScenario {
             id: "three-starters",
             title: "Three elections at once",
-            headline: "A, D and G start at different times on a shuffled ring: can they elect different leaders?",
-            look: "Follow one identifier: it ends at the first process that is greater, which has sent its own or does so \
-                   now. So all that remains of three elections is one identifier on its way, and the swallowed ones are \
-                   marked where they fell.",
+            headline: "A, D, and G start elections at different times on a ring of nine. Can they elect different \
+                       leaders?",
+            look: "Each ID travels until it meets a higher process, which sends its own ID unless it is already a \
+                   participant. The three elections merge into one.",
             ..[(0, 0), (5, 3), (18, 6)]
                 .into_iter()
                 .fold(ring(9, SHUFFLED), |plan, (ms, process)| start(plan, ms, ProcessId(process)))
@@ -66,37 +66,38 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "open-ring",
-            title: "A crash during a ring election",
-            headline: "The only message is on its way to D when D crashes: who will lead?",
-            look: "Nobody. The identifier is gone, and A, B and C stay participants and wait for ever: none of them can tell \
-                   a lost message from a slow one. Starting anew needs a timeout, and skipping D a way to know that it is \
-                   down.",
+            title: "A crash breaks the ring",
+            headline: "One ELECTION message is traveling around a ring of six. D crashes just before the message \
+                       reaches it. Who will be the leader?",
+            look: "A, B, and C remain participants forever, because they can’t tell a lost message from a slow one. \
+                   Recovering would take a timeout and a way to route around D.",
             ..with_fault(start(ring(6, RISING), 0, A), 25, Fault::Crash { process: D })
                 .shows(5..6, ExpectedOutcome::Blocks("everyone knows the leader"))
         },
         BuiltinScenario {
             id: "no-swallow",
-            title: "Passing on every identifier",
-            headline: "Every identifier is passed on, however small: what does its owner conclude when it comes home?",
-            look: "Each process sees its own identifier again and takes itself for elected. With the rule on, only the \
-                   greatest can come home, because every other one meets a greater process on its way.",
+            title: "Forwarding every ID",
+            headline: "In this scenario, processes forward lower IDs too. All four processes start at once. Who will \
+                       be the leader?",
+            look: "Getting your own ID back only proves that it is the highest if every higher process would have \
+                   discarded it.",
             ..all_start(ring(4, RISING).variant("no-swallow")).shows(9..30, ExpectedOutcome::Violates("one leader"))
         },
         BuiltinScenario {
             id: "duplicate-ids",
-            title: "Two equal identifiers",
-            headline: "C has the same identifier as A: what does it conclude when A's message arrives?",
-            look: "C reads its own identifier, takes it for the one that it sent, and leads; the same happens to A. Neither \
-                   can know better. Among processes that are all alike no deterministic algorithm elects one; that \
-                   takes coins.",
+            title: "Duplicate IDs",
+            headline: "In this scenario, A and C both have the highest ID, 4. Who will be the leader?",
+            look: "Neither process can tell that the message started somewhere else. Without unique IDs, no \
+                   deterministic algorithm can break the symmetry of a ring.",
             ..all_start(ring(4, FALLING).variant("duplicate-ids")).shows(8..18, ExpectedOutcome::Violates("one leader"))
         },
         BuiltinScenario {
             id: "forget-participant",
-            title: "Joining an election twice",
-            headline: "A puts its identifier on the ring again for every smaller one that arrives: is that dangerous?",
-            look: "Not for the outcome: A leads, and only A. But it takes the lead five times, and each of the smaller \
-                   identifiers costs another lap of its own. With the rule on they are swallowed.",
+            title: "Ignoring the participant flag",
+            headline: "In this scenario, a process resends its own ID whenever a lower one arrives. All five \
+                       processes start at once. What does that cost?",
+            look: "The result is correct, but each lower ID that reaches A triggers another full lap. The participant \
+                   flag lets A discard those IDs instead.",
             ..all_start(ring(5, FALLING).variant("forget-participant"))
                 .shows(10..66, ExpectedOutcome::Violates("few messages"))
         },

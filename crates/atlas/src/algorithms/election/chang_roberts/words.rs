@@ -1,38 +1,94 @@
-//! Steps of Chang and Roberts’ election in words, for somebody who watches a run.
+//! Narration of the steps of the Chang–Roberts election.
 
 use super::*;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, ChangRoberts>) -> Option<String> {
-    let (me, id, before) = (step.me, step.after.id, step.before?);
+pub const ELECTION: &str = "Election";
+pub const ANNOUNCE: &str = "Announce";
+
+pub fn narrate(step: &StepView<'_, ChangRoberts>) -> Option<Narration> {
+    let (me, id) = (step.me, step.after.id);
     let next = ProcessId((me.0 + 1) % step.process_count);
     Some(match step.cause {
-        StepCause::Message { message: Message::Election(j), .. } => match j {
-            _ if step.ran_line(label::WIN) => {
-                format!("Its own number, {id}, comes to {me}: nobody seems to be greater, so {me} leads.")
-            }
-            j if step.ran_line(label::FORWARD) && *j < id => {
-                format!("{j} is smaller than {me}’s own {id}, and {me} passes the {j} on anyway.")
-            }
-            j if step.ran_line(label::FORWARD) => {
-                format!("{j} is greater than {me}’s own {id}: {me} passes the {j} on to {next}.")
-            }
-            j if step.ran_line(label::REPLACE) && before.participant => {
-                format!("{j} is smaller than {me}’s own {id}: {me} sends its {id} round once more.")
-            }
-            j if step.ran_line(label::REPLACE) => {
-                format!("{me}’s own {id} is greater than {j}: {me} sends the {id} on, and the {j} ends here.")
-            }
-            j => format!("{j} is smaller than {me}’s own {id}, so the {j} cannot win: it ends here."),
-        },
-        StepCause::Message { message: Message::Elected(j), .. } => match step.ran_line(label::DONE) {
-            true => format!("The news that {j} leads reaches {me}, which is {j} itself: the news ends here."),
-            false => format!("{me} hears that {j} leads, and tells {next}."),
-        },
-        StepCause::Request(Request::Start) => match step.ignore_reason() {
-            Some(_) => format!("{me} takes part in an election already: nothing new begins."),
-            None => format!("{me} wants a leader, and sends its own number, {id}, to {next}."),
-        },
-        _ => return None,
+        StepCause::Start => Narration::new(
+            format!("The {} processes form a unidirectional ring.", step.process_count),
+            "Each process knows only its own ID and can send only to the next process. The goal is to elect the \
+             highest ID.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers as a non-participant."),
+            "It has forgotten any election and its result. The algorithm assumes that no process crashes.",
+        ),
+        StepCause::Request(_) if step.ignore_reason().is_some() => {
+            Narration::routine(format!("{me} doesn’t start an election because it is already a participant."))
+        }
+        StepCause::Request(_) => Narration::new(
+            format!("{me} starts an election by sending ELECTION with ID {id} to {next}."),
+            format!("{me} marks itself as a participant. It wins if its ID travels all the way around the ring."),
+        ),
+        StepCause::Message { message: &Message::Election(other), .. } => election(step, other, next)?,
+        StepCause::Message { message: &Message::Elected(_), .. } if step.ran_line(label::DONE) => Narration::new(
+            format!("{me} receives ELECTED with its own ID and doesn’t forward it."),
+            format!(
+                "{me} concludes that its announcement has been around the whole ring, so the election is \
+                 finished."
+            ),
+        )
+        .key("Election finished"),
+        StepCause::Message { message: &Message::Elected(winner), .. } => Narration::new(
+            format!("{me} records {winner} as the leader and forwards ELECTED to {next}."),
+            "The announcement makes one more lap, so that every process learns the result and becomes a \
+             non-participant again.",
+        ),
+        StepCause::Timer { .. } => return None,
     })
+}
+
+/// The process compares the ID in an ELECTION message with its own.
+fn election(step: &StepView<'_, ChangRoberts>, other: u32, next: ProcessId) -> Option<Narration> {
+    let (me, id) = (step.me, step.after.id);
+    let narration = if step.ran_line(label::WIN) {
+        Narration::new(
+            format!("{me} receives ELECTION with its own ID, {id}, and becomes the leader."),
+            format!(
+                "{me} concludes that its ID has passed every process, so none has a higher one. It announces the \
+                 result by sending ELECTED to {next}."
+            ),
+        )
+        .phase(ANNOUNCE)
+        .key(format!("{me} elected"))
+        .caption("elected")
+    } else if step.ran_line(label::FORWARD) {
+        let reason = if other > id {
+            format!(
+                "{other} is higher than {me}’s own ID, {id}, so {me} can’t win and passes the message on \
+                 unchanged."
+            )
+        } else {
+            format!("{other} is lower than {me}’s own ID, {id}, but the rule that stops lower IDs is disabled.")
+        };
+        Narration::new(format!("{me} forwards ELECTION with ID {other} to {next}."), reason)
+    } else if step.ran_line(label::REPLACE) {
+        let reason = if step.before?.participant {
+            format!(
+                "{me} is already a participant, so it could just discard {other}. It ignores that and starts \
+                 another lap with its own ID."
+            )
+        } else {
+            format!(
+                "{other} can’t win because {id} is higher. {me} wasn’t a participant yet, so it joins the \
+                 election with its own ID."
+            )
+        };
+        Narration::new(format!("{me} replaces ID {other} with its own, {id}, and sends ELECTION to {next}."), reason)
+            .key(format!("{id} replaces {other}"))
+            .caption(format!("replaces {other}"))
+    } else {
+        Narration::new(
+            format!("{me} discards ELECTION with ID {other} because its own ID, {id}, is higher."),
+            format!("{me} is already a participant, so an ID at least as high as its own is already on the ring."),
+        )
+        .key("Lower ID discarded")
+        .caption(format!("discards {other}"))
+    };
+    Some(narration.compares(me, "id", None))
 }
