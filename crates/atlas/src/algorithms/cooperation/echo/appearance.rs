@@ -4,9 +4,54 @@ use super::*;
 
 impl Appearance for Echo {
     const TAKEAWAY: &'static str =
-        "If each answers only when its neighbours have, the last answer says that all have heard.";
+        "Each node echoes only after all its neighbors respond, so the last echo covers every node.";
     const NEXT: &'static str = "dijkstra-scholten";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("parent"),
+            StateColumn::new("missing").shown_as("waiting for").short("waiting"),
+            StateColumn::new("total").note("nodes counted"),
+        ])
+        .messages(&[
+            MessageLabel::new("WAVE", "of {started by}").phase(words::WAVE),
+            MessageLabel::new("ECHO", "total {total} · of {started by}").phase(words::ECHO).reply(),
+        ])
+        .phases(&[&[words::WAVE, words::ECHO, words::DONE]])
+        .meanings(&[
+            ("started by", "the initiator of the wave"),
+            ("wave of", "the initiator of the wave that is shown"),
+            ("parent", "the sender of its first WAVE"),
+            ("missing", "the neighbors that it hasn’t heard from"),
+            ("total", "the nodes counted in its subtree"),
+        ]);
+
+    /// A node that is part of several waves has one line for each.
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let cell = |text: fn(&Wave) -> String| match self.waves.len() {
+            0 | 1 => self.waves.values().next().map(|wave| StateCell::value(text(wave))),
+            _ => Some(StateCell::versions(
+                self.waves.iter().map(|(initiator, wave)| CellItem::new(text(wave)).note(format!("{initiator}:"))),
+            )),
+        };
+        let is_leaf = !self.waves.is_empty() && self.waves.values().all(|wave| wave.is_over && wave.total == 1);
+        let role = if self.waves.contains_key(&env.me) {
+            "initiator"
+        } else if is_leaf {
+            "leaf"
+        } else {
+            "node"
+        };
+        StateRow::new(role)
+            .cell("parent", cell(|wave| StateCell::or_none(wave.parent).to_string()))
+            .cell("missing", cell(|wave| StateCell::list(&wave.missing).to_string()))
+            .cell("total", cell(|wave| wave.total.to_string()))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self.shown_wave() {
@@ -16,10 +61,6 @@ impl Appearance for Echo {
             Some(_) => ("waiting", RoleStyle::Candidate),
         };
         Role { name, style }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
     }
 
     /// The network with the spanning tree of one wave: the one shown at the process that handled the last event.

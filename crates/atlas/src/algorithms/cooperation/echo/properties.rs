@@ -29,15 +29,15 @@ pub fn all() -> &'static [Property<Echo>] {
                 "When a process decides, everybody whom its wave can reach has heard of it.",
                 all_have_heard,
             )
-            .with_label("it ends only when all have heard"),
+            .with_label("the wave reaches every node first"),
             Property::always(
                 "the parents form a tree",
                 "From each process the parents lead to the one who started the wave.",
                 parents_form_tree,
             )
-            .with_label("all ways back lead to the start"),
+            .with_label("the parents form a tree"),
             Property::eventually("the wave returns", "Whoever starts a wave decides, if nobody crashes.", wave_returns)
-                .with_label("whoever begins learns the end")
+                .with_label("the initiator decides")
                 .within(|view, delay| 2 * u64::from(view.count()) * delay),
         ]
     }
@@ -50,7 +50,7 @@ fn all_have_heard(view: &Global<'_>) -> Option<Violation> {
     process.waves.get(&id).filter(|wave| wave.is_over)?;
     let reached = view.ghost().reached.get(&id)?;
     let missed = reachable_from(&view.options().graph, id).into_iter().find(|process| !reached.contains(process))?;
-    let sentence = format!("{id} has decided, and {missed} has not heard of its wave");
+    let sentence = format!("{id} has decided, but its wave hasn’t reached {missed}");
     Some(Violation { process: Some(id), variable: "missing", sentence })
 }
 
@@ -81,7 +81,7 @@ fn parents_form_tree(view: &Global<'_>) -> Option<Violation> {
         true
     };
     let (initiator, _) = process.waves.iter().find(has_broken_tree)?;
-    let sentence = format!("the parents of {id} do not lead to {initiator}");
+    let sentence = format!("following the parents from {id} doesn’t lead to the initiator {initiator}");
     Some(Violation { process: Some(id), variable: "parent", sentence })
 }
 
@@ -89,7 +89,7 @@ fn wave_returns(view: &Global<'_>) -> LivenessProgress {
     let waits = |(id, process): &(ProcessId, &Echo)| process.waves.get(id).is_some_and(|wave| !wave.is_over);
     let Some((id, _)) = view.live().find(waits) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id}'s wave has not returned, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id}'s wave has not returned")),
+        Some(down) => LivenessProgress::Blocked(format!("{id}'s wave hasn’t returned, and {down} is down")),
+        None => LivenessProgress::NotYet(format!("{id}'s wave hasn’t returned")),
     }
 }

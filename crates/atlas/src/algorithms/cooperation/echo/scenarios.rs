@@ -14,34 +14,36 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "grid",
             title: "A wave through a grid",
-            headline: "A tells its neighbours, and they tell theirs: how will A know that everybody has heard?",
-            look: "Each process waits until it has heard from all its neighbours, and then answers the one who told it first. \
-                   When A has heard from both of its neighbours, the wave has been everywhere. Over each of the seven links \
-                   went two messages.",
+            headline: "The initiator A sends a wave to its neighbors, and they forward it to theirs. How does A know \
+                       that it has reached every node?",
+            look: "The parent links form a spanning tree, and the echoes travel back along it. When A has heard from \
+                   both of its neighbors, the wave has been everywhere. Each of the seven links carries exactly two \
+                   messages.",
             ..grid(Plan::new(&CARD)).at(0).request(A, Start).shows(3..16, RETURNS)
         },
         BuiltinScenario {
             id: "slow-link",
             title: "A slow direct link",
-            headline: "A has a link to C, but it takes 80 ms: whom will C answer?",
-            look: "B, although C stands next to A. The tree shows over which links the wave came first, which need not be the \
-                   shortest way.",
+            headline: "A sends a wave to B and C. The link to C is slow, so the wave reaches C through B first. Which \
+                       node does C send its echo to?",
+            look: "The spanning tree follows the fastest paths in this particular run. They aren’t necessarily the \
+                   paths with the fewest hops.",
             ..triangle().shows(2..8, RETURNS)
         },
         BuiltinScenario {
             id: "two-waves",
             title: "Two waves at once",
-            headline: "A and F each start a wave: will they get in each other's way?",
-            look: "No. Each message says whose wave it belongs to, and a process plays its part in each of them. Its parent in \
-                   the one need not be its parent in the other.",
+            headline: "A and F each start a wave at the same time. Do the two waves interfere?",
+            look: "Each node keeps separate state for each wave, so it can have a different parent in each spanning \
+                   tree.",
             ..grid(Plan::new(&CARD)).at(0).request(A, Start).at(0).request(F, Start).shows(6..31, RETURNS)
         },
         BuiltinScenario {
             id: "one-is-down",
-            title: "One process is down",
-            headline: "E crashes before the wave gets there: what will A be told?",
-            look: "Nothing, for ever. B, D and F wait for E, and whoever told them waits for them. The algorithm assumes that \
-                   nobody crashes; a failure detector would have to take E off the lists of its neighbours.",
+            title: "A crashed node blocks the wave",
+            headline: "A starts a wave, and E crashes before the wave reaches it. What does A learn?",
+            look: "B, D, and F wait for E forever, and their parents wait for them. Tolerating the crash would take a \
+                   failure detector that removes E from its neighbors’ lists.",
             ..grid(Plan::new(&CARD))
                 .at(0)
                 .request(A, Start)
@@ -51,18 +53,20 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "first-echo",
-            title: "One answer is enough?",
-            headline: "D has answered A, and B has not: may A say that everybody knows?",
-            look: "It says so, and E has not heard yet. An answer speaks only for the part of the tree below it. With the rule \
-                   on, A waits for B too.",
+            title: "Deciding on the first echo",
+            headline: "In this scenario, the initiator decides as soon as one neighbor responds. D echoes long before \
+                       B does. Has the wave reached every node?",
+            look: "An echo only speaks for the subtree below its sender. The initiator has to wait for all of its \
+                   neighbors.",
             ..branches(Plan::new(&CARD).variant("first-echo")).shows(4..9, ExpectedOutcome::Violates("all have heard"))
         },
         BuiltinScenario {
             id: "parent-too",
-            title: "Who speaks first?",
-            headline: "B has heard of the wave from A, and wants another word from A before it answers: what does A do?",
-            look: "A waits for B's answer, and B waits for A. With the rule on, the message that brought the wave counts, and B \
-                   answers.",
+            title: "Waiting for the parent",
+            headline: "In this scenario, a node also waits for a second message from its parent. A sends a wave to B \
+                       and D. When does A get its echoes?",
+            look: "This is a deadlock. The first WAVE has to count as the parent’s message, because the parent never \
+                   sends another one.",
             ..branches(Plan::new(&CARD).variant("parent-too"))
                 .shows(3..6, ExpectedOutcome::Violates("the wave returns"))
         },

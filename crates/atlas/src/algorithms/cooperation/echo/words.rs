@@ -1,63 +1,137 @@
-//! Steps of the echo algorithm in words, for somebody who watches a run.
+//! Narration of the steps of the echo algorithm.
 
 use super::*;
-use crate::algorithms::words::neighbour_names;
+use crate::algorithms::words::names;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let receivers: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
-    let receiver_names = neighbour_names(&receivers);
-    let awaited_text = if receivers.len() == 1 { receiver_names.clone() } else { "each".to_owned() };
-    let (from, i) = match &step.cause {
-        StepCause::Request(Request::Start) if step.ignore_reason().is_none() => {
-            return Some(format!(
-                "{me} starts a wave: {me} tells {receiver_names}, and waits to hear from {awaited_text}."
+pub const WAVE: &str = "Wave out";
+pub const ECHO: &str = "Echo back";
+pub const DONE: &str = "Done";
+
+pub fn narrate(step: &StepView<'_, Echo>) -> Option<Narration> {
+    let me = step.me;
+    let (initiator, narration) = match (&step.cause, step.ignore_reason()) {
+        (StepCause::Start, _) => {
+            return Some(Narration::new(
+                "Each node knows only its own neighbors.",
+                "No node knows the shape or size of the network, so an initiator can’t tell directly when a message \
+                 has reached every node.",
             ));
         }
-        StepCause::Message { from, message: Message::Wave { initiator } | Message::Echo { initiator, .. } } => {
-            (*from, *initiator)
+        (StepCause::Recovery, _) => {
+            return Some(Narration::new(
+                format!("{me} recovers with no memory of any wave."),
+                "The algorithm assumes that no node crashes, so it stores nothing on disk.",
+            ));
         }
-        _ => return None,
-    };
-    if step.ignore_reason().is_some() {
-        return Some(format!("{me} has decided already: what comes from {from} changes nothing."));
-    }
-    let wave = after.waves.get(&i)?;
-    let (missing, total, has_several_waves) = (neighbour_names(&wave.missing), wave.total, after.waves.len() > 1);
-    Some(match wave.parent {
-        None if step.ran_line(label::DECIDE) && !wave.missing.is_empty() => {
-            format!("{from} has answered, and that is enough here: {me} decides without {missing}.")
+        (StepCause::Request(_), Some(reason)) => {
+            return Some(Narration::routine(format!("{me} can’t start a wave because {reason}.")));
         }
-        None if step.ran_line(label::DECIDE) => {
-            format!("{me} has heard from all its neighbours: all {total} processes know, and {me}’s wave is over.")
-        }
-        Some(parent) if step.ran_line(label::ECHO) && step.ran_line(label::JOIN) => {
-            format!("{me} hears of {i}’s wave, and has no other neighbour: {me} answers {parent} at once.")
-        }
-        Some(parent) if step.ran_line(label::ECHO) => match total {
-            _ if has_several_waves => {
-                format!("In {i}’s wave {me} has heard from all its neighbours: {me} answers {parent}.")
-            }
-            1 => format!("{me} has heard from all its neighbours: {me} answers {parent}, which told {me} first."),
-            _ => format!("{me} has heard from all its neighbours: {me} answers {parent}, for {total} processes."),
-        },
-        _ if step.ran_line(label::JOIN) => match wave.missing.contains(&from) {
-            true if receivers.is_empty() => {
-                format!("{me} hears of {i}’s wave from {from}, and waits to hear from {from} once more.")
-            }
-            true => format!(
-                "{me} hears of {i}’s wave from {from}: {me} tells {receiver_names}, and wants to hear from {from} again."
-            ),
-            false => {
+        (StepCause::Request(_), None) if step.ran_line(label::DECIDE) => (
+            me,
+            Narration::new(format!("{me} starts a wave and decides immediately."), "It has no neighbors to wait for.")
+                .phase(DONE),
+        ),
+        (StepCause::Request(_), None) => (
+            me,
+            Narration::new(
+                format!("{me} starts a wave by sending WAVE to {}.", names(step.sent().map(|(to, _)| to))),
                 format!(
-                    "{me} first hears of {i}’s wave from {from}: {me} tells {receiver_names}, and waits to hear from {awaited_text}."
-                )
+                    "{me} is the initiator and the root of the spanning tree. It now waits for messages from its \
+                     neighbors."
+                ),
+            ),
+        ),
+        (&StepCause::Message { from, message }, ignored) => {
+            let (name, initiator) = match *message {
+                Message::Wave { initiator } => ("WAVE", initiator),
+                Message::Echo { initiator, .. } => ("ECHO", initiator),
+            };
+            if let Some(reason) = ignored {
+                return Some(Narration::routine(format!("{me} ignores {from}’s {name} because {reason}.")));
             }
-        },
-        _ if has_several_waves => {
-            format!("In {i}’s wave {me} hears from {from}, and still has to hear from {missing}.")
+            let wave = step.after.waves.get(&initiator)?;
+            (
+                initiator,
+                if step.ran_line(label::JOIN) { join(step, from, wave) } else { hear(step, from, message, wave) },
+            )
         }
-        _ => format!("{me} hears from {from}, and still has to hear from {missing}."),
-    })
+        (StepCause::Timer { .. }, _) => return None,
+    };
+    Some(narration.scope(format!("{initiator}’s wave")))
+}
+
+/// The wave reaches a node for the first time.
+fn join(step: &StepView<'_, Echo>, from: ProcessId, wave: &Wave) -> Narration {
+    let (me, receivers) = (step.me, names(step.sent().map(|(to, _)| to)));
+    if step.ran_line(label::ECHO) {
+        return Narration::new(
+            format!("{me} receives WAVE from {from} and immediately replies with ECHO."),
+            format!(
+                "{from} becomes {me}’s parent. {me} has no other neighbors, so it is a leaf and has nothing to \
+                 wait for."
+            ),
+        )
+        .phase(ECHO)
+        .key("Echoes start");
+    }
+    let headline = if receivers.is_empty() {
+        format!("{me} receives WAVE from {from}, but doesn’t reply with ECHO.")
+    } else {
+        format!("{me} adopts {from} as its parent and forwards WAVE to {receivers}.")
+    };
+    let reason = if wave.missing.contains(&from) {
+        format!(
+            "{me} doesn’t count this WAVE as its parent’s message, so it waits for a second one that {from} will \
+             never send."
+        )
+    } else {
+        format!(
+            "The sender of a node’s first WAVE becomes its parent in the spanning tree. {me} will send ECHO once \
+             it has heard from its other neighbors."
+        )
+    };
+    Narration::new(headline, reason).caption(format!("parent {from}"))
+}
+
+/// A node that is already part of the wave hears from a neighbor.
+fn hear(step: &StepView<'_, Echo>, from: ProcessId, message: &Message, wave: &Wave) -> Narration {
+    let (me, total, missing) = (step.me, wave.total, names(&wave.missing));
+    let (name, meaning) = match message {
+        Message::Wave { .. } => {
+            ("WAVE", format!("Both nodes were already in the wave, so {from}’s WAVE counts as its reply."))
+        }
+        Message::Echo { total, .. } => {
+            ("ECHO", format!("{from} is {me}’s child, and its subtree adds {total} to the count."))
+        }
+    };
+    let receives = format!("{me} receives {name} from {from}");
+    match wave.parent {
+        _ if !wave.is_over => Narration::new(format!("{receives}, but is still waiting for {missing}."), meaning),
+        Some(parent) => Narration::new(
+            format!("{receives} and sends ECHO to its parent {parent}."),
+            format!(
+                "{meaning} {me} has now heard from every neighbor, so it reports a total of {total} in the \
+                 convergecast."
+            ),
+        )
+        .phase(ECHO)
+        .key("Echoes start"),
+        None if wave.missing.is_empty() => Narration::new(
+            format!("{receives} and decides that the wave is complete."),
+            format!(
+                "The initiator has heard from every neighbor, so the wave has reached every node. The echoes add \
+                 up to {total} nodes."
+            ),
+        )
+        .phase(DONE)
+        .key(format!("{me} decides"))
+        .caption("decides"),
+        None => Narration::new(
+            format!("{receives} and decides without waiting for {missing}."),
+            "One neighbor can only speak for its own subtree, so the wave may not have reached every node.",
+        )
+        .phase(DONE)
+        .key(format!("{me} decides"))
+        .caption("decides"),
+    }
 }
