@@ -4,10 +4,45 @@ use super::*;
 
 impl Appearance for DijkstraScholten {
     const TAKEAWAY: &'static str =
-        "If each answers for the work that it passes on, the first one learns when all is done.";
+        "When the root is passive and its deficit is zero, the whole computation has terminated.";
     const NEXT: &'static str = "chandy-misra-haas";
     const CHARTED: &'static [&'static str] = &["deficit"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("deficit").note("signals due"),
+            StateColumn::new("parent"),
+            StateColumn::new("tasks").note("by size").queue(),
+        ])
+        .messages(&[
+            MessageLabel::new("TASK", "size {size}").phase(words::COMPUTE),
+            MessageLabel::new("SIGNAL", "").phase(words::SIGNAL).reply(),
+        ])
+        .phases(&[&[words::COMPUTE, words::SIGNAL, words::TERMINATED]])
+        .meanings(&[
+            ("size", "how many tasks this one leads to, including itself"),
+            ("tasks", "the sizes of its unfinished tasks"),
+            ("engaged", "whether it is in the tree"),
+            ("parent", "the sender of the task that engaged it"),
+            ("deficit", "how many of its tasks are unacknowledged"),
+            ("announced", "whether the root has announced termination"),
+        ]);
+
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let note = if env.me == ROOT {
+            "root"
+        } else if self.parent.is_some() {
+            "in the tree"
+        } else {
+            ""
+        };
+        StateRow::new(if self.tasks.is_empty() { "passive" } else { "active" }).note(note)
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match (self.engaged, self.tasks.is_empty()) {
@@ -17,10 +52,6 @@ impl Appearance for DijkstraScholten {
             (false, true) => ("idle", RoleStyle::Plain),
         };
         Role { name, style }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
     }
 
     /// The tree of the engaged processes.

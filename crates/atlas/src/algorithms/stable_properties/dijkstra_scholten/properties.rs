@@ -11,11 +11,11 @@ pub fn all() -> &'static [Property<DijkstraScholten>] {
                 "When the end is announced, nobody works and no message of the computation is on its way.",
                 no_false_termination,
             )
-            .with_label("“all is done” must be true"),
+            .with_label("no false termination"),
             Property::always("one tree", "Whoever takes part has a parent that takes part, except the root.", one_tree)
-                .with_label("who gave work stays to the end"),
+                .with_label("engaged processes form a tree"),
             Property::eventually("the end is announced", "Once all is over, the root says so.", end_is_announced)
-                .with_label("the end is noticed")
+                .with_label("termination is detected")
                 .within(|view, delay| MAX_TASKS * (view.options().work + 2 * delay)),
         ]
     }
@@ -29,7 +29,7 @@ type Global<'a> = GlobalState<'a, DijkstraScholten>;
 fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
     view.process(ROOT).filter(|root| root.announced)?;
     if let Some((id, _)) = view.live().find(|(_, process)| !process.tasks.is_empty()) {
-        let sentence = format!("{ROOT} has announced the end, and {id} works");
+        let sentence = format!("{ROOT} announced termination while {id} is still active");
         return Some(Violation { process: Some(id), variable: "tasks", sentence });
     }
     let (sent, received) = view.live().fold((0, 0), |(sent, received), (_, process)| {
@@ -37,7 +37,7 @@ fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
     });
     let all_up = view.live().count() == usize::from(view.count());
     (all_up && sent > received).then(|| {
-        let sentence = format!("{ROOT} has announced the end, and a TASK is on its way");
+        let sentence = format!("{ROOT} announced termination while a TASK is still in flight");
         Violation { process: Some(ROOT), variable: "announced", sentence }
     })
 }
@@ -48,7 +48,7 @@ fn one_tree(view: &Global<'_>) -> Option<Violation> {
         parent.is_some_and(|parent| !parent.engaged)
     };
     let (id, process) = view.live().find(is_orphan)?;
-    let sentence = format!("{id} takes part, and {} does not any more", process.parent.to_value());
+    let sentence = format!("{id} is in the tree, but its parent {} has already left", process.parent.to_value());
     Some(Violation { process: Some(id), variable: "parent", sentence })
 }
 
@@ -58,11 +58,11 @@ fn end_is_announced(view: &Global<'_>) -> LivenessProgress {
         // Only the root announces the end.
         return match view.is_up(A) {
             true => LivenessProgress::Reached,
-            false => LivenessProgress::Blocked(format!("{A} is crashed, and nobody else announces the end")),
+            false => LivenessProgress::Blocked(format!("{A} is down, and only the root can announce termination")),
         };
     };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id} still takes part, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still takes part")),
+        Some(down) => LivenessProgress::Blocked(format!("{id} is still in the tree, and {down} is down")),
+        None => LivenessProgress::NotYet(format!("{id} is still in the tree")),
     }
 }

@@ -11,32 +11,37 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "tree-of-work",
-            title: "Work that spreads",
-            headline: "A has nothing to do any more, and others work on what it gave them: how will A know when all is over?",
-            look: "B and C have not answered A's messages. Each does so only when it has no work and all of its own messages are \
-                   answered. So when A has both answers, nobody works and nothing is on its way.",
+            title: "A diffusing computation",
+            headline: "The root A sends tasks to B and C, which pass parts of them on. A then becomes passive. How \
+                       does A know when all the work is done?",
+            look: "Each child signals its parent only when it is passive and all of its own tasks have been \
+                   acknowledged. So when A’s deficit reaches 0, no process is active and no task is in flight.",
             ..begin(Plan::new(&CARD), 7).shows(4..21, ANNOUNCED)
         },
         BuiltinScenario {
             id: "engaged-again",
-            title: "Once around the ring",
-            headline: "A task goes round in a circle and comes back to A, which takes part already: what does A do?",
-            look: "It answers at once, and does the task. So B and C can leave the tree, and join it again when the task comes \
-                   round a second time.",
+            title: "Leaving and rejoining the tree",
+            headline: "A sends a task to B, B sends one to C, and C sends one back to A. Then the work goes around \
+                       again. Can A still detect termination?",
+            look: "A is already in the tree when C’s task arrives, so it signals immediately. That lets C and B leave \
+                   the tree, and they rejoin it when the next tasks reach them.",
             ..begin(Plan::new(&CARD).processes(3).set("spread", 1), 6).shows(6..18, ANNOUNCED)
         },
         BuiltinScenario {
             id: "long-chain",
             title: "A long chain of parents",
-            headline: "The last task is done at F: how long until A knows?",
-            look: "Five message delays: F answers E, E answers D, and so on up to A. The deeper the tree, the later the news.",
+            headline: "A sends a task to B, B sends one to C, and so on, down to F. How soon does A detect \
+                       termination?",
+            look: "F signals E, E signals D, and so on, back to A. The detection delay grows with the depth of the \
+                   tree.",
             ..begin(Plan::new(&CARD).processes(6).set("spread", 1), 6).shows(11..18, ANNOUNCED)
         },
         BuiltinScenario {
             id: "one-crashes",
             title: "A crash in the tree",
-            headline: "C crashes at its task: what does A announce?",
-            look: "Nothing. A waits for C's signal, and so does B, which sends C a task later. The algorithm assumes that nobody crashes.",
+            headline: "A sends tasks to B and C. C crashes while it is working. Does A detect termination?",
+            look: "A waits forever for C’s signal. So does B, which sends C a task after the crash. The algorithm \
+                   assumes that no process crashes.",
             ..begin(Plan::new(&CARD), 7)
                 .at(ms(45))
                 .crash(C)
@@ -44,18 +49,20 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "signal-at-once",
-            title: "Every message is answered at once",
-            headline: "B and C answer A, and go on working: what does A think?",
-            look: "That all is over. An answer then only says that a message has arrived, not that it has led to nothing more. With \
-                   the rule on, B and C answer when they are done.",
+            title: "Signaling the parent too early",
+            headline: "In this scenario, every task is acknowledged as soon as it arrives. A sends tasks to B and C. \
+                       Is A’s announcement correct?",
+            look: "An immediate signal only says that the task has arrived. The signal to the parent has to wait \
+                   until all the work caused by that task is finished.",
             ..begin(Plan::new(&CARD).variant("signal-at-once"), 7).shows(4..8, TOO_EARLY)
         },
         BuiltinScenario {
             id: "ignore-deficit",
-            title: "Idle, so it is over?",
-            headline: "A has done its part and sent two tasks away: may it announce the end?",
-            look: "It does, and its tasks have not even arrived. With the rule on, A counts its messages and waits for a signal \
-                   for each.",
+            title: "Ignoring the deficit",
+            headline: "In this scenario, the root announces termination as soon as it is passive. A has just sent \
+                       tasks to B and C. Is A’s announcement correct?",
+            look: "Every process is passive at that moment, but the tasks in the channels will activate B and C. The \
+                   deficit is what accounts for those messages.",
             ..begin(Plan::new(&CARD).variant("ignore-deficit"), 7).shows(1..6, TOO_EARLY)
         },
     ]

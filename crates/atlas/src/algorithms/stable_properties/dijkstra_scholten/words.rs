@@ -1,57 +1,129 @@
-//! Steps of Dijkstra and Scholten’s detection of termination in words, for somebody who watches a run.
+//! Narration of the steps of Dijkstra–Scholten termination detection.
 
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, DijkstraScholten>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    let from = step.sender().unwrap_or(me);
-    let to: Vec<ProcessId> =
-        step.sent().filter(|(_, message)| matches!(message, Message::Task(_))).map(|(to, _)| to).collect();
-    let has_tasks = !after.tasks.is_empty();
-    Some(match step.cause {
-        StepCause::Request(_) if step.ignore_reason().is_some() => {
-            format!("{me} cannot begin now: only the first process begins, and only when nothing is under way.")
-        }
-        StepCause::Request(Request::Begin(1)) => format!("{me} has one task, and begins with it."),
-        StepCause::Request(Request::Begin(tasks)) => format!("{me} has {tasks} tasks, and begins with the first."),
-        _ if step.ran_line(label::ANNOUNCE) && after.deficit > 0 => {
-            let missing = after.deficit;
-            format!("{me} has no task left: {me} says that all is done, although {missing} answers are missing.")
-        }
+pub const COMPUTE: &str = "Compute";
+pub const SIGNAL: &str = "Signal back";
+pub const TERMINATED: &str = "Terminated";
+
+type Step<'a> = StepView<'a, DijkstraScholten>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let deficit = after.deficit;
+    let event = step.sender().map_or("finishes its last task".to_owned(), |from| format!("receives {from}’s SIGNAL"));
+    Some(match (&step.cause, step.ignore_reason()) {
+        (StepCause::Start, _) => Narration::new(
+            format!("Every process is passive, and {ROOT} is the root."),
+            "In a diffusing computation, a passive process only becomes active when it receives a task. The root has \
+             to detect when all the work is done.",
+        ),
+        (StepCause::Recovery, _) => Narration::new(
+            format!("{me} recovers as a passive process outside the tree."),
+            "It has lost its tasks, parent, and deficit. The algorithm assumes that no process crashes.",
+        ),
+        (_, Some(reason)) => Narration::routine(format!("{me} does nothing because {reason}.")),
+        (StepCause::Request(Request::Begin(size)), _) => Narration::new(
+            format!("The root {me} becomes active and starts a task of size {size}."),
+            "An active process works for a while, and then sends any remaining work to other processes in TASK \
+             messages.",
+        )
+        .phase(COMPUTE),
         _ if step.ran_line(label::ANNOUNCE) => {
-            format!("{me} has no task left, and all answers are here: {me} says that all is done.")
+            let narration = match deficit {
+                0 => Narration::new(
+                    format!("{me} {event} and announces termination."),
+                    "The root is passive and its deficit is 0, so it concludes that no process is active and no task \
+                     is in flight.",
+                ),
+                _ => Narration::new(
+                    format!("{me} becomes passive and announces termination with a deficit of {deficit}."),
+                    "The root doesn’t wait for its tasks to be acknowledged, so it can’t know whether they are \
+                     finished.",
+                ),
+            };
+            narration.phase(TERMINATED).key("Termination").caption("announces")
         }
-        _ if step.ran_line(label::LEAVE) && step.ran_line(label::WORK) => {
-            format!("{me} has done its last task and waits for no answer: {me} answers {}.", before.parent?)
+        _ if step.ran_line(label::LEAVE) => Narration::new(
+            format!("{me} {event} and sends SIGNAL to its parent {}.", step.before?.parent?),
+            format!(
+                "{me} is passive and its deficit is 0, so it finally acknowledges the task that engaged it and \
+                 leaves the tree."
+            ),
+        )
+        .phase(SIGNAL)
+        .key(format!("{me} leaves the tree"))
+        .caption("leaves"),
+        (StepCause::Timer { .. }, _) => work(step).phase(COMPUTE),
+        (StepCause::Message { from, message: Message::Task(_) }, _) => task(step, *from)?.phase(COMPUTE),
+        (StepCause::Message { .. }, _) => {
+            let reason = match (after.engaged, after.tasks.is_empty()) {
+                (false, _) => format!("{me} is no longer in the tree, so it has nothing more to do."),
+                (true, false) => format!("One of {me}’s tasks is now acknowledged, but {me} itself is still active."),
+                (true, true) => {
+                    format!(
+                        "{me} is passive, but it keeps waiting until every task that it sent has been acknowledged."
+                    )
+                }
+            };
+            Narration::new(format!("{me} {event} and lowers its deficit to {deficit}."), reason)
         }
-        _ if step.ran_line(label::LEAVE) => {
-            format!("{from} has answered, and {me} has nothing left to wait for: {me} answers {}.", before.parent?)
-        }
-        _ if step.ran_line(label::WORK) => match &to[..] {
-            [to] => format!("{me} has done one task: {me} gives the rest to {to}, and waits for an answer."),
-            [_, ..] => {
-                format!("{me} has done one task: {me} gives the rest to {}, and waits for their answers.", names(to))
-            }
-            [] if has_tasks => format!("{me} has done this task, and goes on with the next one."),
-            [] if after.deficit > 0 => format!("{me} has done all its tasks, and still waits for answers."),
-            [] => format!("{me} has done its last task, and has answered for it before."),
-        },
-        _ if step.ran_line(label::ENGAGE) => {
-            format!("{me} had no work, and gets some from {from}: {me} answers only when all of it is done.")
-        }
-        _ if step.ran_line(label::SIGNAL) && !before.engaged => {
-            format!("{me} gets work from {from}, and answers before the work is done.")
-        }
-        _ if step.ran_line(label::SIGNAL) => {
-            format!("{me} takes part already: {me} answers {from} at once, and does this work as well.")
-        }
-        _ if step.ran_line(label::COUNT) => match (after.deficit, has_tasks) {
-            (1.., _) => format!("{from} has answered {me}: {me} still waits for other answers."),
-            (0, true) => format!("{from} has answered {me}: {me} waits for no answer now, but still has work."),
-            (0, false) => format!("{from} has answered {me}, which has nothing left to do: nothing changes."),
-        },
-        _ => return None,
     })
+}
+
+/// The process finishes a task but can't leave the tree yet.
+fn work(step: &Step<'_>) -> Narration {
+    let (me, after, receivers) = (step.me, step.after, names(step.sent().map(|(to, _)| to)));
+    let deficit = after.deficit;
+    if !receivers.is_empty() {
+        return Narration::new(
+            format!("{me} finishes a task and sends the remaining work to {receivers} in TASK."),
+            format!(
+                "Each TASK adds 1 to {me}’s deficit, which is now {deficit}. The deficit counts the tasks that \
+                 haven’t been acknowledged with a SIGNAL."
+            ),
+        );
+    }
+    if !after.tasks.is_empty() {
+        return Narration::new(
+            format!("{me} finishes a task and starts the next one in its queue."),
+            format!("{me} is still active, so it can’t leave the tree yet."),
+        );
+    }
+    let reason = if deficit > 0 {
+        format!("Its deficit is still {deficit}, so {me} has to wait for more signals.")
+    } else {
+        format!("{me} acknowledged its tasks when they arrived, so it has no signal left to send.")
+    };
+    Narration::new(format!("{me} finishes its last task and becomes passive."), reason)
+}
+
+fn task(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
+    let me = step.me;
+    if step.ran_line(label::ENGAGE) {
+        return Some(
+            Narration::new(
+                format!("{me} receives a TASK and joins the tree with {from} as its parent."),
+                format!(
+                    "{me} becomes active. It holds back the SIGNAL for this task until it is passive again and \
+                     its own deficit is 0."
+                ),
+            )
+            .key("Tree grows")
+            .caption("joins"),
+        );
+    }
+    let reason = if step.before?.engaged {
+        format!(
+            "{me} is already engaged in the computation, so it doesn’t need {from} as a parent. It acknowledges \
+             the task and adds it to its queue."
+        )
+    } else {
+        format!("{me} acknowledges the task before doing it, so no process’s deficit will account for this work.")
+    };
+    Some(
+        Narration::new(format!("{me} receives {from}’s TASK and immediately replies with SIGNAL."), reason)
+            .key("Immediate signal"),
+    )
 }
