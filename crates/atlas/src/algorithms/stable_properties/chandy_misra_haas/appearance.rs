@@ -3,8 +3,56 @@
 use super::*;
 
 impl Appearance for ChandyMisraHaas {
-    const TAKEAWAY: &'static str = "A probe that comes back to where it began shows that processes wait in a circle.";
+    const TAKEAWAY: &'static str =
+        "If a probe returns to its initiator, the wait-for graph has a cycle, which is a deadlock.";
     const NEXT: &'static str = "two-phase-commit";
+
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("waits for"),
+            StateColumn::new("owes").shown_as("waited on by").short("waiters"),
+            StateColumn::new("seen").shown_as("probes seen").short("seen"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "").phase(words::BLOCK),
+            MessageLabel::new("GRANT", "").phase(words::GRANT).reply(),
+            MessageLabel::new("PROBE", "initiator {sent out by} · #{number}").phase(words::PROBE),
+        ])
+        .phases(&[&[words::BLOCK, words::PROBE, words::DETECTED], &[words::BLOCK, words::PROBE, words::GRANT]])
+        .meanings(&[
+            ("sent out by", "the initiator of the probe"),
+            ("number", "the initiator’s probe count"),
+            ("waits for", "its outgoing edges in the wait-for graph"),
+            ("owes", "the processes that are waiting for it"),
+            ("probes", "how many probes it has initiated"),
+            ("seen", "the latest probe from each initiator"),
+            ("deadlocked", "whether it has detected a deadlock"),
+        ]);
+
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let is_blocked = !self.waits_for.is_empty();
+        let note = if self.deadlocked {
+            "reports deadlock"
+        } else if is_blocked && self.probes > 0 {
+            "initiator"
+        } else {
+            ""
+        };
+        let seen = self.seen.iter().map(|(initiator, number)| format!("{initiator}#{number}"));
+        StateRow::new(if is_blocked { "blocked" } else { "active" }).note(note).cell("seen", StateCell::list(seen))
+    }
+
+    /// The wait-for graph, with an arrow from each blocked process to those that it is waiting for.
+    fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
+        let edges = view.live().flat_map(|(waiter, state)| {
+            state.waits_for.iter().map(move |&holder| TreeLink { ends: (waiter, holder), kind: TreeLinkKind::Parent })
+        });
+        Some(Shape::Tree(TreeShape { roots: vec![A], links: edges.collect(), ..TreeShape::default() }))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match (self.deadlocked, self.waits_for.is_empty()) {
@@ -13,19 +61,6 @@ impl Appearance for ChandyMisraHaas {
             (false, true) => ("running", RoleStyle::Plain),
         };
         Role { name, style }
-    }
-
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
-    }
-
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let names: Vec<String> = self.waits_for.iter().map(ToString::to_string).collect();
-        Some(match (self.deadlocked, names.is_empty()) {
-            (true, _) => Holdings::settled("waits in a circle"),
-            (false, true) => Holdings::state("waits for nobody"),
-            (false, false) => Holdings::result("waits for", names.join(", ")),
-        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -30,15 +30,15 @@ pub fn all() -> &'static [Property<ChandyMisraHaas>] {
     const {
         &[
             Property::always("no false alarm", "Whoever reports a deadlock is on a circle of waits.", no_false_alarm)
-                .with_label("no false alarm"),
+                .with_label("no phantom deadlock is reported"),
             Property::always("probes come to rest", "No process passes the same probe on twice.", no_probe_repeated)
-                .with_label("nobody passes a probe on twice"),
+                .with_label("no probe is forwarded twice"),
             Property::eventually(
                 "every deadlock is found",
                 "Whoever sends out a probe while it is on a circle of waits learns of it.",
                 deadlock_found,
             )
-            .with_label("every deadlock is found")
+            .with_label("every deadlock is detected")
             .within(|view, delay| view.options().patience + (u64::from(view.count()) + 1) * delay),
         ]
     }
@@ -67,14 +67,14 @@ fn is_deadlocked(view: &Global<'_>, id: ProcessId) -> bool {
 fn no_false_alarm(view: &Global<'_>) -> Option<Violation> {
     let reporting = view.live().filter(|(_, process)| process.deadlocked);
     let (id, _) = reporting.into_iter().find(|(id, _)| !is_deadlocked(view, *id))?;
-    let sentence = format!("{id} reports a deadlock, and is not on a circle of waits");
+    let sentence = format!("{id} reports a phantom deadlock, because it isn’t on a cycle of the wait-for graph");
     Some(Violation { process: Some(id), variable: "deadlocked", sentence })
 }
 
 fn no_probe_repeated(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let (initiator, number) = process.repeated_probe.0?;
-    let sentence = format!("{id} has passed probe {number} of {initiator} on twice");
+    let sentence = format!("{id} has forwarded {initiator}’s probe {number} twice");
     Some(Violation { process: Some(id), variable: "seen", sentence })
 }
 
@@ -82,7 +82,7 @@ fn deadlock_found(view: &Global<'_>) -> LivenessProgress {
     let unaware = |id: &&ProcessId| view.process(**id).is_some_and(|process| !process.deadlocked);
     let Some(id) = view.ghost().must_detect.iter().find(unaware) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id}'s probe has not come back, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id}'s probe has not come back")),
+        Some(down) => LivenessProgress::Blocked(format!("{id}'s probe hasn’t returned, and {down} is down")),
+        None => LivenessProgress::NotYet(format!("{id}'s probe hasn’t returned")),
     }
 }

@@ -11,33 +11,37 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "circle",
-            title: "Four that wait for one another",
-            headline: "A waits for B, B for C, C for D, and D for A: how does A find out?",
-            look: "It sends a probe to B, and whoever waits passes it on. When it comes back to A, the circle is closed. Nobody had to \
-                   see all of the waits.",
+            title: "A cycle of four processes",
+            headline: "A is waiting for B, B for C, C for D, and D for A. Each process knows only its own edges. How \
+                       do they detect the deadlock?",
+            look: "Each blocked process forwards the probe along its edge of the wait-for graph. This is called edge \
+                   chasing, and it finds the cycle without collecting the graph in one place.",
             ..waits(Plan::new(&CARD), &[(A, B), (B, C), (C, D), (D, A)]).shows(9..29, FOUND)
         },
         BuiltinScenario {
             id: "no-circle",
             title: "A long wait without a deadlock",
-            headline: "A waits for B, and B for C, and C is busy: where does A's probe end?",
-            look: "At C, which waits for nobody. C will give B what it needs, and then B will give A the rest. To wait long is no proof \
-                   of a deadlock.",
+            headline: "A is waiting for B, and B is waiting for C, which is busy. A sends a probe. Is this a deadlock?",
+            look: "C isn’t blocked, so it discards the probes. It eventually grants B’s request, and B then grants \
+                   A’s. Long waits alone don’t prove a deadlock.",
             ..waits(Plan::new(&CARD).processes(3), &[(A, B), (B, C)]).shows(5..14, FOUND)
         },
         BuiltinScenario {
             id: "outside",
-            title: "Waiting for somebody in a deadlock",
-            headline: "A waits for B, and B, C and D wait for one another: will A learn of it?",
-            look: "No. Its probe goes round the circle once and does not come back to A. B, C and D find out by probes of their own, \
-                   and if one of them is aborted, A will go on.",
+            title: "Blocked behind a cycle",
+            headline: "B, C, and D are waiting for each other in a cycle, and A is waiting for B. Each sends a probe. \
+                       Which processes detect the deadlock?",
+            look: "A’s probe goes around the cycle once, and then B discards it. A is stuck too, but it can continue \
+                   once the deadlock is broken by aborting B, C, or D.",
             ..waits(Plan::new(&CARD), &[(A, B), (B, C), (C, D), (D, B)]).shows(9..26, FOUND)
         },
         BuiltinScenario {
             id: "two-ways",
-            title: "Waiting for two",
-            headline: "C waits for D and for E, and only D waits as well: is there a deadlock?",
-            look: "Yes. C needs both, and D waits for A, which waits for C over B. E's part does not help. A's probe takes five messages.",
+            title: "Waiting for two resources",
+            headline: "A is waiting for B, and B for C. C needs both D, which is waiting for A, and E, which isn’t \
+                       blocked. Is this a deadlock?",
+            look: "In the AND model, a process needs every resource that it has requested, so any cycle is a \
+                   deadlock. C forwards the probe along both edges, and the copy that goes through D returns to A.",
             ..waits(
                 Plan::new(&CARD).processes(5).set("patience", 0).set("hold", 1_000),
                 &[(A, B), (B, C), (C, D), (C, E), (D, A)],
@@ -48,10 +52,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "one-crashes",
-            title: "A deadlock that is over",
-            headline: "D crashes when it has passed A's probe on: what will A report?",
-            look: "A deadlock that does not exist any more, because D waits for nobody now. The same happens if a process gives up. The \
-                   algorithm assumes that whoever waits goes on waiting.",
+            title: "A phantom deadlock after a crash",
+            headline: "A, B, C, and D are waiting in a cycle. D forwards A’s probe and then crashes. Is A’s report \
+                       correct?",
+            look: "The probe only shows that each edge existed when the probe crossed it. The algorithm assumes that \
+                   blocked processes never crash or give up.",
             ..waits(Plan::new(&CARD).set("patience", 0), &[(A, B), (B, C), (C, D), (D, A)])
                 .at(ms(50))
                 .request(A, Probe)
@@ -61,27 +66,31 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "no-owes-check",
-            title: "A probe that comes too late",
-            headline: "B has given A what it needed, and now gets A's old probe: should it pass it on?",
-            look: "It does, and the probe comes back to A before B's answer does. So A reports a deadlock and goes on a moment later. \
-                   With the rule on, B sees that A does not wait for it any more.",
+            title: "Following a stale edge",
+            headline: "In this scenario, a process forwards probes without checking that the sender is still waiting \
+                       for it. B has already granted A’s request. What does A report?",
+            look: "The probe travels from B to C and back to A before the slow GRANT arrives. With the check, B would \
+                   see that the edge from A no longer exists and discard the probe.",
             ..late_probe(Plan::new(&CARD).variant("no-owes-check"))
                 .shows(11..17, ExpectedOutcome::Violates("no false alarm"))
         },
         BuiltinScenario {
             id: "flag-only",
-            title: "One probe for each process",
-            headline: "A's first probe found no circle, and now there is one: will its second probe find it?",
-            look: "No. B has passed on a probe of A before, and drops the second one. With the rule on, B sees by the number that \
-                   it is a new one.",
+            title: "Probes without sequence numbers",
+            headline: "In this scenario, a process forwards only one probe per initiator. A’s first probe finds \
+                       nothing, and a cycle forms later. Does A’s second probe find the cycle?",
+            look: "B has forwarded a probe from A before, so it discards the new one. Sequence numbers let B tell a \
+                   new search from an old one.",
             ..second_probe(Plan::new(&CARD).variant("flag-only"))
                 .shows(10..12, ExpectedOutcome::Violates("every deadlock is found"))
         },
         BuiltinScenario {
             id: "pass-on-again",
-            title: "A probe without an end",
-            headline: "A waits for a circle and is not on it: when does its probe stop?",
-            look: "Never: B, C and D pass it on in turn. With the rule on, B knows it when it comes back.",
+            title: "A probe that circles forever",
+            headline: "In this scenario, processes forward the same probe every time it arrives. B, C, and D form a \
+                       cycle, and A is waiting for B. When does A’s probe stop?",
+            look: "Only the initiator would stop the probe, and it never reaches A. Normally B would recognize the \
+                   probe the second time and discard it.",
             ..waits(Plan::new(&CARD).set("patience", 0).variant("pass-on-again"), &[(A, B), (B, C), (C, D), (D, B)])
                 .at(ms(50))
                 .request(A, Probe)

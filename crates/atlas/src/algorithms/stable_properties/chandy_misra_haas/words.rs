@@ -1,64 +1,136 @@
-//! Steps of Chandy, Misra and Haas’s detection of deadlocks in words, for somebody who watches a run.
+//! Narration of the steps of Chandy–Misra–Haas deadlock detection.
 
 use super::*;
 use crate::algorithms::words::{names, timer_duration};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let awaited = names(&after.waits_for);
-    Some(match &step.cause {
-        StepCause::Request(Request::Need(holder)) if step.ran_line(label::WAIT) => {
-            format!("{me} needs something that {holder} has: {me} asks {holder}, and waits.")
+pub const BLOCK: &str = "Block";
+pub const PROBE: &str = "Send probes";
+pub const DETECTED: &str = "Deadlock detected";
+pub const GRANT: &str = "Grant";
+
+type Step<'a> = StepView<'a, ChandyMisraHaas>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, is_blocked, awaited) = (step.me, !step.after.waits_for.is_empty(), names(&step.after.waits_for));
+    Some(match (&step.cause, step.ignore_reason()) {
+        (StepCause::Start, _) => Narration::new(
+            "Every process is active and holds a resource.",
+            "Processes block when they request each other’s resources. Each one sees only its own edges of the \
+             wait-for graph.",
+        ),
+        (StepCause::Recovery, _) => Narration::new(
+            format!("{me} recovers as an active process."),
+            "It has forgotten its edges of the wait-for graph. The algorithm assumes that no process crashes.",
+        ),
+        (&StepCause::Message { from, message: &Message::Probe { initiator, number } }, _) => {
+            probe(step, from, initiator, number)?.scope(format!("{initiator}’s probe {number}"))
         }
-        StepCause::Request(Request::Probe) if step.ran_line(label::PROBE) => {
-            format!("{me} wants to know whether it is in a circle: {me} sends {awaited} a probe.")
+        (_, Some(reason)) => Narration::routine(format!("{me} does nothing because {reason}.")),
+        (StepCause::Request(Request::Need(holder)), _) => Narration::new(
+            format!("{me} sends a REQUEST for {holder}’s resource and blocks."),
+            format!(
+                "This adds an edge from {me} to {holder} in the wait-for graph. While {me} is blocked, it won’t \
+                 release its own resource."
+            ),
+        ),
+        (StepCause::Request(Request::Probe) | StepCause::Timer { timer: Timer::ProbeDue, .. }, _) => {
+            let waited = if matches!(step.cause, StepCause::Timer { .. }) {
+                format!("has been blocked for {}", timer_duration(step))
+            } else {
+                "is blocked".to_owned()
+            };
+            Narration::new(
+                format!("{me} initiates a PROBE and sends it to {awaited}."),
+                format!(
+                    "{me} {waited} and suspects a deadlock. The probe follows the wait-for edges, and it returns \
+                     only if they form a cycle through {me}."
+                ),
+            )
+            .scope(format!("{me}’s probe {}", step.after.probes))
         }
-        StepCause::Timer { .. } if step.ran_line(label::PROBE) => {
-            let waited = timer_duration(step);
-            format!("{me} has waited for {waited}: {me} sends {awaited} a probe, to see whether it comes back.")
+        (StepCause::Timer { timer: Timer::GrantDue, .. }, _) => Narration::new(
+            format!("{me} finishes with its resource and sends GRANT to {}.", names(&step.before?.owes)),
+            format!(
+                "{me} isn’t blocked, so it can release the resource. From its point of view, no process is \
+                 waiting for it anymore."
+            ),
+        )
+        .key(format!("{me} grants")),
+        (StepCause::Message { from, message: Message::Request }, _) => {
+            let reason = if is_blocked {
+                format!("{me} is itself waiting for {awaited}, so it can’t grant the request yet.")
+            } else {
+                format!("{me} is still using the resource, and will grant the request when it finishes.")
+            };
+            Narration::new(format!("{me} receives {from}’s REQUEST and makes {from} wait."), reason)
         }
-        StepCause::Timer { timer: Timer::GrantDue, .. } => {
-            let owes = &step.before?.owes;
-            let waiters = names(owes);
-            match owes.len() {
-                _ if step.ignore_reason().is_some() => format!("{me} waits itself, and can give nothing away."),
-                1 => format!("{me} has done its work: {me} gives {waiters} what {waiters} has waited for."),
-                _ => format!("{me} has done its work: {me} gives {waiters} what they have waited for."),
-            }
+        (StepCause::Message { from, message: Message::Grant }, _) if is_blocked => Narration::new(
+            format!("{me} receives {from}’s GRANT, but is still waiting for {awaited}."),
+            "In the AND model, a process stays blocked until it has every resource that it requested.",
+        ),
+        (StepCause::Message { from, message: Message::Grant }, _) => Narration::new(
+            format!("{me} receives {from}’s GRANT and becomes active again."),
+            format!(
+                "{me} now has every resource that it requested, so it has no outgoing edges left in the wait-for \
+                 graph."
+            ),
+        )
+        .key(format!("{me} unblocked"))
+        .caption("unblocked"),
+    })
+}
+
+fn probe(step: &Step<'_>, from: ProcessId, initiator: ProcessId, number: u32) -> Option<Narration> {
+    let (me, awaited, before) = (step.me, names(&step.after.waits_for), step.before?);
+    let seen = before.seen.get(&initiator).copied();
+    let discards = |because: &str, reason: String| {
+        Narration::new(format!("{me} discards {initiator}’s PROBE because {because}."), reason)
+            .key("Probe discarded")
+            .caption("discards")
+    };
+    let forwards = |reason: String| Narration::new(format!("{me} forwards {initiator}’s PROBE to {awaited}."), reason);
+    Some(match step.ignore_reason() {
+        Some(reason::NOT_BLOCKED) => discards(
+            "it isn’t blocked",
+            format!("{me} has no outgoing edge in the wait-for graph, so this path can’t be part of a cycle."),
+        ),
+        Some(reason::SENDER_NOT_WAITING) => discards(
+            "the edge is stale",
+            format!("{me} has no pending request from {from}, so following this edge could report a phantom deadlock."),
+        ),
+        Some(_) if seen < Some(number) => discards(
+            "it has seen an earlier one",
+            format!(
+                "This is a new probe, but {me} ignores the sequence number and forwards only one probe per \
+                 initiator."
+            ),
+        ),
+        Some(_) => discards(
+            "it has already seen it",
+            "Each process forwards a probe only once. Otherwise, the probe could go around a cycle forever.".to_owned(),
+        ),
+        None if step.ran_line(label::DEADLOCK) => Narration::new(
+            format!("{me} receives its own PROBE and reports a deadlock."),
+            format!(
+                "The probe has followed wait-for edges all the way back to its initiator, so {me} concludes that \
+                 it is on a cycle."
+            ),
+        )
+        .phase(DETECTED)
+        .key("Deadlock reported")
+        .caption("deadlock"),
+        None if !before.owes.contains(&from) => forwards(format!(
+            "{me} has no pending request from {from}, so the probe arrived over a stale edge. But \
+                 {me} doesn’t check that."
+        ))
+        .key("Stale edge used"),
+        None if seen == Some(number) => {
+            forwards(format!("{me} has forwarded this probe before, but it doesn’t check for duplicates."))
+                .key("Probe repeats")
         }
-        StepCause::Message { from, message: Message::Request } => match after.waits_for.is_empty() {
-            true => {
-                format!("{from} asks {me} for what {me} still needs: {from} must wait until {me} has done its work.")
-            }
-            false => format!("{from} asks {me}, but {me} itself waits for {awaited}: {from} gets nothing for now."),
-        },
-        StepCause::Message { from, message: Message::Grant } => match after.waits_for.is_empty() {
-            true => format!("{from} gives {me} what {me} has waited for: {me} can go on."),
-            false => format!("{from} gives {me} what it has, but {me} still waits for {awaited}."),
-        },
-        StepCause::Message { from, message: Message::Probe { initiator: i, number } } => {
-            let seen = step.before?.seen.get(i).copied();
-            match step.ignore_reason() {
-                Some(reason::NOT_BLOCKED) => {
-                    format!("{me} waits for nobody: {i}’s probe ends here, and no circle is found on this way.")
-                }
-                Some(reason::SENDER_NOT_WAITING) => {
-                    format!("{from} no longer waits for {me}: {i}’s probe comes too late, and {me} drops it.")
-                }
-                Some(_) if seen.is_some_and(|seen| seen < *number) => {
-                    format!("{me} has passed on a probe of {i} before, and takes no second one: {me} drops it.")
-                }
-                Some(_) => format!("{me} has passed this probe of {i} on already: {me} drops it."),
-                None if step.ran_line(label::DEADLOCK) => {
-                    format!("{me}’s probe has come back, so the circle is closed: {me} knows that it is in a deadlock.")
-                }
-                None if seen == Some(*number) => {
-                    format!("{i}’s probe reaches {me} again, and nobody stops it here: {me} passes it on to {awaited}.")
-                }
-                None => format!("{me} waits too, for {awaited}: {me} passes {i}’s probe on to {awaited}."),
-            }
-        }
-        _ => return None,
+        None => forwards(format!(
+            "{me} is blocked too, so it passes the probe along its own wait-for edges. This is \
+             called edge chasing."
+        )),
     })
 }
