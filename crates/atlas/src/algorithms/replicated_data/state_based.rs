@@ -59,7 +59,7 @@ pub const fn same_updates_same_state<A: Replica>() -> Property<A> {
         "Replicas that have had the same updates are in the same state.",
         strong_convergence::<A>,
     )
-    .with_label("the same changes, the same value")
+    .with_label("same updates give the same state")
     .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.updates() == b.updates() && a.object() != b.object()))
 }
 
@@ -70,7 +70,7 @@ pub const fn replicas_agree<A: Replica>() -> Property<A> {
         "When no updates are made for a while, all replicas come to the same state.",
         agreement::<A>,
     )
-    .with_label("in the end all have the same")
+    .with_label("the replicas converge")
     .within(|view, delay| u64::from(view.count()) * A::period(view.options()) + 2 * delay)
 }
 
@@ -78,7 +78,7 @@ fn strong_convergence<A: Replica>(view: &GlobalState<'_, A>) -> Option<Violation
     let (id, replica) = view.touched()?;
     let differs = |other: &A| other.updates() == replica.updates() && other.object() != replica.object();
     let (other, _) = view.live().find(|(_, other)| differs(other))?;
-    let sentence = format!("{id} and {other} know of the same changes, and do not have the same");
+    let sentence = format!("{id} and {other} have seen the same updates, but their states differ");
     Some(Violation { process: Some(id), variable: "value", sentence })
 }
 
@@ -90,7 +90,7 @@ fn agreement<A: Replica>(view: &GlobalState<'_, A>) -> LivenessProgress {
     match live.find(|(_, other)| other.object() != replica.object()) {
         None => LivenessProgress::Reached,
         Some((other, state)) => {
-            LivenessProgress::NotYet(format!("{first} has {} and {other} {}", replica.reads(), state.reads()))
+            LivenessProgress::NotYet(format!("{first} has {} and {other} has {}", replica.reads(), state.reads()))
         }
     }
 }

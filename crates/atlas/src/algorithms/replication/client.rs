@@ -122,7 +122,7 @@ pub struct Client {
 }
 
 /// Why a client refuses a request while another is open.
-pub const BUSY: &str = "its last operation has not ended";
+pub const BUSY: &str = "its previous operation is still in progress";
 
 impl Client {
     pub fn begin(&mut self, request: Request) {
@@ -261,10 +261,10 @@ impl AtomicityMonitor {
         let (client, Answer { value, place, .. }, prior_seq, known_value) = self.wrong_answer?;
         let sentence = if known_value == value {
             format!(
-                "{client}'s answer is as of command {place}, and one that ended before is as of command {prior_seq}"
+                "{client}'s reply reflects log position {place}, but an earlier reply reflected position {prior_seq}"
             )
         } else {
-            format!("{client} was told {value} as of command {place}, and somebody was told {known_value} before")
+            format!("{client} got {value} at log position {place}, but an earlier reply had {known_value} there")
         };
         Some(Violation { process: Some(client), variable: "operation", sentence })
     }

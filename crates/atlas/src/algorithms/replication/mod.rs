@@ -2,6 +2,7 @@
 
 pub mod chain;
 pub mod client;
+mod client_view;
 pub mod craq;
 mod ping_timer;
 pub mod primary_backup;

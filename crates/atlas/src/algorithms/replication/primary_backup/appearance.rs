@@ -1,10 +1,43 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
 
 impl Appearance for PrimaryBackup {
-    const TAKEAWAY: &'static str = "If the backups have a write before the client is told, the primary may crash.";
+    const TAKEAWAY: &'static str =
+        "If every backup has a write before the client gets its reply, a failover can’t lose it.";
     const NEXT: &'static str = "chain-replication";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("log").log(),
+            StateColumn::new("view").note("and its primary"),
+            StateColumn::new("ACKs").note("from backups"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "{command}").phase(words::REQUESTING),
+            MessageLabel::new("REPLY", "{value}").phase(words::REPLYING).reply().like("REQUEST"),
+            MessageLabel::new("UPDATE", "view {view} · log {log}"),
+            MessageLabel::new("ACK", "view {view} · length {length}").reply(),
+            MessageLabel::new("VIEW", "{view} · primary {primary} · backups {backups}").phase(words::CHANGING_VIEW),
+            MessageLabel::new("PING", "view {view}").heartbeat(),
+            MessageLabel::new("JOIN", "").like("VIEW"),
+        ])
+        .phases(&[
+            &[words::REQUESTING, words::REPLICATING, words::REPLYING],
+            &[words::CHANGING_VIEW, words::TRANSFERRING],
+        ])
+        .meanings(&[
+            ("view", "the numbered choice of a primary and its backups"),
+            ("log", "the commands, in the primary’s order"),
+            ("complete in view", "the latest view in which it had the full state"),
+            ("latest view", "the highest view number it has seen"),
+            ("acknowledged", "whether the primary has confirmed the view"),
+            ("complete", "the servers known to have the full state"),
+            ("up", "the servers heard from recently"),
+            ("length", "the length of the backup’s log"),
+            ("number", "the client’s request number"),
+            ("value", "the value that was read or written"),
+        ]);
     const HAS_LEADER: bool = true;
     const CHARTED: &'static [&'static str] = &["log"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -21,8 +54,31 @@ impl Appearance for PrimaryBackup {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        match self {
+            Self::Server(server) => server_row(server),
+            Self::ViewService(service) => {
+                let view = service.view.as_ref();
+                let note = if service.acknowledged { "confirmed" } else { "unconfirmed" };
+                StateRow::new("view service")
+                    .pair("view", view.map_or(StateCell::value("none"), |view| StateCell::noted(view.number, note)))
+                    .pair("primary", StateCell::or_none(view.map(|view| view.primary)))
+                    .pair("up", StateCell::list(&service.up))
+            }
+            Self::Client { client, view } => {
+                client_row(client).pair("primary", StateCell::or_none(view.as_ref().map(|view| view.primary)))
+            }
+        }
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let Message::Update { view, log } = message else { return crate::sim::Message::fields(message) };
+        let log = StateCell::list(log.0.iter().map(command_item)).to_string();
+        vec![("view", view.number.to_value()), ("log", Value::text(log))]
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn badge(&self) -> Option<Badge> {
@@ -32,13 +88,6 @@ impl Appearance for PrimaryBackup {
             Self::Client { view, .. } => view.as_ref(),
         };
         view.map(|view| Badge { letter: 'V', number: view.number })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let Self::ViewService(service) = self else {
-            return Some(Holdings::from_summary(&self.summary(env.process_count)));
-        };
-        Some(service.view.as_ref().map_or(Holdings::default(), |view| Holdings::result("primary:", view.primary)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -86,6 +135,29 @@ impl Appearance for PrimaryBackup {
         let is_new = server.acked.get(&from).is_none_or(|acked| acked < length);
         (server.is_primary && *view == server.view_number() && *length == server.log.len() && is_new).then_some(0)
     }
+}
+
+fn server_row(server: &Server) -> StateRow {
+    let Some(view) = &server.view else {
+        return StateRow::new("idle server")
+            .note("no state")
+            .cell("log", log_cell(&server.log, 0))
+            .cell("view", StateCell::value("none"));
+    };
+    let (row, committed) = match server.is_primary {
+        true => (StateRow::new("primary"), server.replicated_len().unwrap_or(0)),
+        false if server.synced_view == 0 => (StateRow::new("backup").note("no state yet"), 0),
+        false => (StateRow::new("backup"), 0),
+    };
+    let acked = view.backups.iter().filter(|backup| server.acked.get(*backup) == Some(&server.log.len()));
+    let needed = view.backups.len() as u16;
+    row.cell("log", log_cell(&server.log, committed))
+        .cell("view", StateCell::noted(view.number, format!("primary {}", view.primary)))
+        .cell(
+            "ACKs",
+            (server.is_primary && needed > 0 && !server.log.is_empty())
+                .then(|| StateCell::quorum(acked, (needed, needed), "")),
+        )
 }
 
 fn view_value(view: &Option<View>) -> Value {

@@ -24,20 +24,23 @@ pub fn all() -> &'static [Property<PrimaryBackup>] {
         &[
             Property::<PrimaryBackup>::always(
                 "atomicity",
-                "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
+                "Clients see a single variable. All operations fit one order, in which each comes after those that \
+                 completed before it began.",
                 |view| view.ghost().0.violation(),
-            ).with_label("as if there were only one copy"),
+            )
+            .with_label("operations are linearizable"),
             Property::always(
                 "backups follow",
-                "What a backup has in a view is a beginning of what the primary of that view has.",
+                "Within a view, each backup's log is a prefix of the primary's log.",
                 backups_follow,
-            ).with_label("no copy is ahead of its leader"),
+            )
+            .with_label("backups follow their primary"),
             Property::eventually(
                 "every operation ends",
-                "Each client gets an answer, as long as a server is up of which the view service knows that it has the whole \
-                 state.",
+                "Each client gets a reply, as long as the view service knows of a live server with the full state.",
                 every_operation_ends,
-            ).with_label("everybody gets an answer")
+            )
+            .with_label("every operation finishes")
             .under(Synchrony::PartiallySynchronous, FailureModel::CrashRecovery)
             .within(operation_bound),
         ]
@@ -77,7 +80,7 @@ fn backups_follow(view: &Global<'_>) -> Option<Violation> {
             && !server.log.is_prefix_of(&primary.log)
     };
     let (id, _) = servers(view).find(has_diverged)?;
-    let sentence = format!("{id} has something in view {view_number} that its primary does not have");
+    let sentence = format!("{id}'s log in view {view_number} isn't a prefix of its primary's log");
     Some(Violation { process: Some(id), variable: "log", sentence })
 }
 
@@ -87,15 +90,15 @@ fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     let watcher = view.options().parts.watcher();
     let Some(PrimaryBackup::ViewService(service)) = view.process(watcher) else {
-        return LivenessProgress::Blocked(format!("{watcher}, the view service, is crashed"));
+        return LivenessProgress::Blocked(format!("{watcher}, the view service, is down"));
     };
     if let Some(current) = &service.view {
         let has_state = |server: &Server| server.synced_view > 0 || current.number == 1;
         let can_lead = |(id, server): (ProcessId, &Server)| service.complete.contains(&id) && has_state(server);
         if !servers(view).any(can_lead) {
-            let sentence = "no server is up that has the whole state, as far as the view service knows".to_owned();
+            let sentence = "no live server is known to have the full state".to_owned();
             return LivenessProgress::Blocked(sentence);
         }
     }
-    LivenessProgress::NotYet(format!("{id} still waits for an answer"))
+    LivenessProgress::NotYet(format!("{id} is still waiting for a reply"))
 }

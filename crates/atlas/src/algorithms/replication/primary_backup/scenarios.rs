@@ -12,17 +12,20 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "write-and-read",
-            title: "A write and a read at the primary",
-            headline: "E writes 5 at the primary A: when may A say that it is done?",
-            look: "When B and C have it too. From then on any of the three may crash, and the write is not lost. A read goes \
-                   the same way, so that A learns whether it is still the primary.",
+            title: "Synchronous replication",
+            headline: "A is the primary, and B and C are its backups. E writes 5 and then reads. When can A reply to \
+                   the write?",
+            look: "A waits for ACKs from B and C. After that, any of the three servers can crash without losing the \
+                   write. Reads also go through the backups, so that A finds out whether it is still the primary.",
             ..Plan::new(&CARD).at(0).request(E, Write(5)).at(ms(50)).request(E, Read).shows(3..15, ENDS)
         },
         BuiltinScenario {
             id: "leader-crashes",
-            title: "The primary crashes",
-            headline: "A leads, and has told E that 5 is written. Then A crashes: what does E read?",
-            look: "5. D misses A and makes B the primary. A had answered only when B and C had the write too, so nothing is lost but time.",
+            title: "Failover",
+            headline: "The primary, A, acknowledges E’s write of 5 and then crashes. What does E read after the \
+                   failover?",
+            look: "The view service times out on A and promotes B. A replied only after B and C had the write, so the \
+                   failover costs time but loses no data.",
             ..Plan::new(&CARD)
                 .at(0)
                 .request(E, Write(5))
@@ -34,81 +37,92 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "primary-crashes",
-            title: "The primary crashes before it answers",
-            headline: "A has sent E's write to both backups and crashes: will it be executed twice?",
-            look: "No. D misses A and makes B the primary. E asks again there, and B finds the command in its log, by client and \
-                   number. So it only answers.",
+            title: "Failover with a retried request",
+            headline: "A has replicated E’s write to B and C, but it crashes before it replies to E. Is the write \
+                   lost, or executed twice?",
+            look: "The view service promotes B, and E resends its request. B recognizes the command by its client and \
+                   request number, so it replies without executing it again.",
             ..Plan::new(&CARD).at(0).request(E, Write(5)).at(ms(25)).crash(A).shows(5..25, ENDS)
         },
         BuiltinScenario {
             id: "backup-crashes",
             title: "A backup crashes",
-            headline: "C is down, and A waits for it before it answers: for how long?",
-            look: "Until D has missed C and makes a view without it. This is the price of synchronous replication: the slowest \
-                   copy sets the pace, and a dead one stops everybody for a timeout.",
+            headline: "The primary, A, needs ACKs from B and C before it replies, but C has crashed. How long does E \
+                   wait for its reply?",
+            look: "This is the cost of synchronous replication. The slowest backup sets the pace, and a crashed one \
+                   blocks every request until the view service times out on it.",
             ..backup_down(Plan::new(&CARD)).shows(5..24, ENDS)
         },
         BuiltinScenario {
             id: "deposed-primary",
-            title: "The old primary wakes up",
-            headline: "A was paused and B has taken its place, but F still asks A: what will A answer?",
-            look: "Nothing. It asks its backups first, and they know a later view. F gets its answer from B, as soon as it hears \
-                   who is the primary.",
+            title: "A deposed primary wakes up",
+            headline: "B became the primary while A was paused. Neither A nor F knows that, and F sends its read to \
+                   A. What does A reply?",
+            look: "A must contact its backups before it replies, and they reject its old view number. That prevents a \
+                   split brain. F retries at B as soon as it learns about the new view.",
             ..deposed(Plan::new(&CARD), Read).shows(32..66, ENDS)
         },
         BuiltinScenario {
             id: "first-views",
             title: "The first four views",
-            headline: "Two servers start without a view, and the first one crashes later and comes back: who leads when?",
-            look: "A leads view 1 alone, and view 2 with B. When A is silent, B leads view 3. A comes back without its state \
-                   and is B's backup in view 4.",
+            headline: "A and B join, and A becomes the primary. Later, A crashes and recovers. Which server is the \
+                   primary in the end?",
+            look: "A is alone in view 1 and has B as its backup in view 2. When A crashes, B becomes the primary of \
+                   view 3. A recovers without its state and becomes B’s backup in view 4.",
             ..first_views().shows(3..46, ENDS)
         },
         BuiltinScenario {
             id: "too-early",
-            title: "A crash during the change of views",
-            headline: "B has just joined and has no state yet, and A crashes: may B take over?",
-            look: "No. A has not acknowledged the view, so nobody can know whether B has the whole state. The service stops \
-                   for good, because only A had the state: better no answer than a wrong one.",
+            title: "A crash before the state transfer",
+            headline: "B has just recovered with an empty log. A, the only server with the data, crashes before it \
+                   can send its log. Can B take over?",
+            look: "A never confirmed the new view, so the view service can’t assume that B has the state. It gives up \
+                   availability rather than risk losing an acknowledged write.",
             ..too_early(Plan::new(&CARD)).shows(19..30, ExpectedOutcome::Blocks("every operation ends"))
         },
         BuiltinScenario {
             id: "asynchronous",
-            title: "Answer first, replicate later",
-            headline: "A answers E's write before it tells its backups, and crashes in between: what is read then?",
-            look: "The value before it. E was told that its write was done, and it is lost. Many systems replicate like this, \
-                   because it is fast; they do not promise what synchronous replication does.",
+            title: "Asynchronous replication loses a write",
+            headline: "With asynchronous replication, A replies to E’s write before it updates B and C. It crashes in \
+                   between. What does E read after the failover?",
+            look: "E was told that its write succeeded, but the write is lost. Many systems use asynchronous \
+                   replication because it is fast, and accept this risk.",
             ..asynchronous().shows(3..24, ExpectedOutcome::Unpromised("atomicity"))
         },
         BuiltinScenario {
             id: "no-fencing",
-            title: "Backups that listen to an old primary",
-            headline: "F writes at A, which was replaced and does not know it: what do B and C do with A's log?",
-            look: "They take it, and what E has written in the meantime is gone. With the rule on, they refuse what comes from \
-                   an earlier view.",
+            title: "Split brain without fencing",
+            headline: "In this run, backups accept updates from old views. E writes 5 at the new primary, B, and then \
+                   F writes 6 at the old one, A. What happens to E’s write?",
+            look: "B and C accept A’s log, which doesn’t contain E’s write. Normally they would reject any UPDATE \
+                   from an earlier view.",
             ..deposed(Plan::new(&CARD).variant("no-fencing"), Write(6)).shows(32..58, STALE)
         },
         BuiltinScenario {
             id: "local-reads",
-            title: "A read from one log",
-            headline: "E has written 5 at the new primary, and F reads at the old one: what does it get?",
-            look: "The value before it. A thinks that it is the primary, and asks nobody. With the rule on, it asks its backups, \
-                   and they refuse.",
+            title: "Stale read at a deposed primary",
+            headline: "In this run, a primary answers reads without contacting its backups. A doesn’t know that B has \
+                   replaced it. What does F read at A?",
+            look: "A still believes that it is the primary, and it answers from its own log. Normally it would \
+                   contact its backups first, and they would reject it.",
             ..deposed(Plan::new(&CARD).variant("local-reads"), Read).shows(32..46, STALE)
         },
         BuiltinScenario {
             id: "promote-unsynced",
-            title: "A primary without the state",
-            headline: "B joined a moment ago, and A, which has the only copy of the state, crashes: what is read at B?",
-            look: "The value at the start. D's write is lost, although it was answered. With the rule on, B may not take over, and \
-                   D waits.",
+            title: "Promoting a backup without the state",
+            headline: "In this run, any backup can be promoted. Only A has D’s write, and it crashes just after B \
+                   rejoins with an empty log. What does D read?",
+            look: "D’s write is lost, even though it was acknowledged. Normally the view service would refuse to \
+                   promote B, and D would wait.",
             ..too_early(Plan::new(&CARD).variant("promote-unsynced")).shows(19..36, STALE)
         },
         BuiltinScenario {
             id: "only-primary-watched",
-            title: "Nobody watches the backups",
-            headline: "C is down, and the view service does not care about backups: what happens to E's write?",
-            look: "A waits for C's answer for ever. With the rule on, the next view is without C.",
+            title: "Not monitoring the backups",
+            headline: "In this run, a failed backup doesn’t cause a view change. C is down, and E sends a write to A. \
+                   When does E get its reply?",
+            look: "A needs an ACK from every backup in its view, including C. Normally the view service would start a \
+                   new view without C.",
             ..backup_down(Plan::new(&CARD).variant("only-primary-watched"))
                 .shows(6..40, ExpectedOutcome::Violates("every operation ends"))
         },

@@ -1,180 +1,270 @@
-//! Steps of primary-backup replication in words, for somebody who watches a run.
+//! The narration of primary-backup replication’s steps.
 
 use super::*;
-use crate::algorithms::words::{names, timer_duration};
+use crate::algorithms::replication::client_view::reply_narration;
+use crate::algorithms::replication::words::command_text;
+use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, PrimaryBackup>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match (step.after, step.before) {
-        _ if step.ignore_reason().is_some() => tell_ignored(step, from),
-        (PrimaryBackup::Server(after), Some(PrimaryBackup::Server(before))) => tell_server(step, from, before, after),
-        (PrimaryBackup::Server(after), _) => tell_server(step, from, after, after),
-        (PrimaryBackup::ViewService(after), Some(PrimaryBackup::ViewService(before))) => {
-            tell_view_service(step, from, before, after)
-        }
-        (PrimaryBackup::Client { client: after, view }, Some(PrimaryBackup::Client { client: before, .. })) => {
-            tell_client(step, from, (before, after), view.as_ref())
-        }
-        _ => None,
-    }
-}
+pub const REQUESTING: &str = "Request";
+pub const REPLICATING: &str = "Replicate";
+pub const REPLYING: &str = "Reply";
+pub const CHANGING_VIEW: &str = "View change";
+pub const TRANSFERRING: &str = "State transfer";
 
-fn tell_server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, before: &Server, after: &Server) -> Option<String> {
-    let me = step.me;
-    let backups = after.view.iter().flat_map(|view| &view.backups);
-    let clients: Set<ProcessId> =
-        step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
-    let clients = names(&clients);
-    let receiver_of =
-        |predicate: fn(&Message) -> bool| step.sent().find(|(_, message)| predicate(message)).map(|(to, _)| to);
-    let watcher = receiver_of(|message| matches!(message, Message::Ping(_) | Message::Join));
-    Some(match step.cause {
-        _ if step.ran_line(label::ACKNOWLEDGE_VIEW) && step.ran_line(label::LEAD) => {
-            format!("{from} makes {me} the primary, and there is no backup.")
+type Step<'a> = StepView<'a, PrimaryBackup>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, from) = (step.me, step.sender().unwrap_or(step.me));
+    let narration = match (step.before, step.after) {
+        _ if step.ignore_reason().is_some() => ignored(step, from)?,
+        _ if matches!(step.cause, StepCause::Start) => Narration::new(
+            format!("{me} starts."),
+            "Each view names one primary and its backups. The view service monitors the servers and starts a new view when one of them fails or joins.",
+        ),
+        (None, PrimaryBackup::Server(_)) => Narration::new(
+            format!("{me} recovers without its log and sends JOIN to the view service."),
+            format!(
+                "The log was only in memory, so {me} needs a state transfer before it can take over as the primary."
+            ),
+        ),
+        (Some(PrimaryBackup::Server(before)), PrimaryBackup::Server(after)) => server(step, from, before, after)?,
+        (Some(PrimaryBackup::ViewService(before)), PrimaryBackup::ViewService(after)) => {
+            view_service(step, from, before, after)?
         }
-        _ if step.ran_line(label::ACKNOWLEDGE_VIEW) && step.ran_line(label::REPLY) => {
-            format!("All backups have {me}’s whole log: {me} tells {} and answers {clients}.", watcher?)
+        (Some(PrimaryBackup::Client { client: before, .. }), PrimaryBackup::Client { .. }) => {
+            client(step, from, before)?
         }
-        _ if step.ran_line(label::ACKNOWLEDGE_VIEW) => {
-            format!("All backups have {me}’s whole log: {me} tells {} so.", watcher?)
-        }
-        _ if step.ran_line(label::REQUEST) => match backups.count() {
-            _ if after.log.len() == before.log.len() => {
-                format!("{from}’s request is in {me}’s log already: {me} does not carry it out twice.")
-            }
-            0 => format!("{me} has no backup to wait for: {me} answers {from} at once."),
-            _ if step.ran_line(label::REPLY) => {
-                format!("{me} answers {from} at once, before any backup has the request.")
-            }
-            _ => format!("The backups must have {from}’s request first: {me} sends them its log."),
-        },
-        StepCause::Message { message: Message::Request(_), .. } => {
-            format!("{me} asks nobody and answers {from} from its own log.")
-        }
-        _ if step.ran_line(label::REPLY) => {
-            format!("All backups have {clients}’s request now: {me} answers {clients}.")
-        }
-        _ if step.ran_line(label::ACK) => {
-            let is_lagging =
-                |backup: &&ProcessId| after.acked.get(*backup).is_none_or(|length| *length < after.log.len());
-            let missing: Vec<&ProcessId> = backups.filter(is_lagging).collect();
-            match missing.is_empty() {
-                true => format!("{from} has {me}’s log: now all backups have the same log."),
-                false if missing.contains(&&from) => {
-                    format!("{from} has {me}’s log as it was before: {me} still waits for {}.", names(missing))
-                }
-                false => format!("{from} has {me}’s log: {me} still waits for {}.", names(missing)),
-            }
-        }
-        StepCause::Message { message: Message::Update { view, .. }, .. } => match view.number < before.latest_view {
-            true => format!("{from} is no longer the primary, but {me} takes over its log anyway."),
-            false => format!("{from} is the primary: {me} takes over its log and says so."),
-        },
-        _ if step.ran_line(label::PING) => format!("{me} is up and tells {} so.", watcher?),
-        _ if step.ran_line(label::JOIN) => format!("{me} is up, but has no data: {me} tells {} so.", watcher?),
-        _ if step.ran_line(label::LEAD) && before.is_primary => {
-            format!("{from} has changed the group: {me} stays the primary and sends its log to all backups.")
-        }
-        _ if step.ran_line(label::LEAD) => {
-            format!("{from} makes {me} the primary: {me} tells the clients and sends its log to the backups.")
-        }
-        _ if step.ran_line(label::VIEW) => {
-            format!("{from} says that {} is the primary: {me} is a backup.", after.view.as_ref()?.primary)
-        }
-        _ => return None,
+        (_, PrimaryBackup::ViewService(_)) => Narration::new(
+            format!("{me} recovers and reloads the current view from disk."),
+            "It gives each server in the view a full timeout in which to send a PING.",
+        ),
+        _ => Narration::new(
+            format!("{me} recovers and no longer knows which server is the primary."),
+            "Only its request number was on disk, so it will send its next request to every server.",
+        ),
+    };
+    Some(match step.after.badge() {
+        Some(view) => narration.scope(format!("View {}", view.number)),
+        None => narration,
     })
 }
 
-fn tell_view_service(
-    step: &StepView<'_, PrimaryBackup>,
-    from: ProcessId,
-    before: &ViewService,
-    after: &ViewService,
-) -> Option<String> {
-    let (me, waited) = (step.me, timer_duration(step));
-    let view = after.view.as_ref();
-    let primary = view.map(|view| view.primary);
-    let changes_view = step.ran_line(label::CHANGE_VIEW);
-    if let StepCause::Timer { timer: Timer::Silent(silent), .. } = step.cause {
-        let silence = format!("No sign of {silent} for {waited}");
-        let can_lead = |server| after.up.contains(&server) && after.complete.contains(&server);
-        return match view?.servers().any(|server| server == silent) {
-            false if changes_view && primary != before.view.as_ref().map(|view| view.primary) => {
-                Some(format!("{silence}: {me} makes {} the primary.", primary?))
-            }
-            false if changes_view => Some(format!("{silence}: {me} tells {} to go on without {silent}.", primary?)),
-            true if !changes_view && !view?.servers().any(can_lead) => {
-                Some(format!("{silence}, but nobody else has all data: no one may lead."))
-            }
-            true if !changes_view => Some(format!("{silence}, but {me} does not watch backups here.")),
-            _ => None,
+fn receivers(step: &Step<'_>, is_kind: fn(&Message) -> bool) -> String {
+    let receivers: Set<ProcessId> = step.sent().filter(|(_, message)| is_kind(message)).map(|(to, _)| to).collect();
+    names(&receivers)
+}
+
+fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> Option<Narration> {
+    let me = step.me;
+    let StepCause::Message { message, .. } = step.cause else {
+        let name = if step.ran_line(label::JOIN) { "JOIN" } else { "PING" };
+        return Some(Narration::routine(format!("{me} sends {name} to the view service.")));
+    };
+    let view = after.view.as_ref()?;
+    Some(match message {
+        Message::Request(command) => request(step, command, before, after),
+        Message::Ack { .. } => ack(step, from, before, after)?,
+        Message::Update { view, .. } if view.number < before.latest_view => Narration::new(
+            format!("{me} overwrites its log with {from}’s UPDATE from the old view {}.", view.number),
+            "In this run, backups don’t check the view number. That allows a split brain, in which two primaries both complete requests.",
+        )
+        .phase(REPLICATING)
+        .key("Split brain")
+        .caption("overwritten"),
+        Message::Update { view, .. } if before.synced_view < view.number => Narration::new(
+            format!("{me} copies the log in {from}’s UPDATE and replies with ACK."),
+            format!("This is the state transfer for view {}. Each backup must have the primary’s full log before it can be promoted.", view.number),
+        )
+        .phase(TRANSFERRING),
+        Message::Update { .. } => Narration::new(
+            format!("{me} copies the log in {from}’s UPDATE and replies with ACK."),
+            format!("{me} hasn’t seen a view later than {}, so it still accepts {from} as the primary.", view.number),
+        )
+        .phase(REPLICATING),
+        Message::View(_) if after.is_primary => {
+            let verb = if before.is_primary { "remains" } else { "becomes" };
+            let reason = match view.backups.is_empty() {
+                _ if before.synced_view == 0 && view.number > 1 => format!("In this run, a server can be promoted without a state transfer, so {me} takes over with an empty log."),
+                true if step.ran_line(label::REPLY) => format!("This view has no backups, so {me} stops waiting for ACKs and replies to its clients."),
+                true => format!("{me} announces the view to the clients. It has no backups, so it confirms the view right away."),
+                false => format!("{me} announces the view to the clients and starts a state transfer by sending its log to {} in an UPDATE.", names(&view.backups)),
+            };
+            let narration = Narration::new(format!("{me} receives VIEW and {verb} the primary in view {}.", view.number), reason).phase(CHANGING_VIEW);
+            if before.is_primary { narration } else { narration.key(format!("{me} is primary")).caption("primary") }
+        }
+        _ => Narration::new(
+            format!("{me} receives VIEW and is a backup of {} in view {}.", view.primary, view.number),
+            format!("{me} records the view number on disk and waits for the primary to send its log."),
+        ),
+    })
+}
+
+fn request(step: &Step<'_>, command: &Command, before: &Server, after: &Server) -> Narration {
+    let (me, text, client) = (step.me, command_text(command), command.client);
+    let backups = receivers(step, |message| matches!(message, Message::Update { .. }));
+    if !step.ran_line(label::REQUEST) {
+        Narration::new(
+            format!("{me} answers {client}’s read from its own log and sends REPLY."),
+            format!("In this run, reads skip the backups, so {me} has no way to check that it is still the primary."),
+        )
+        .phase(REPLYING)
+    } else if after.log.len() == before.log.len() {
+        let next = if step.ran_line(label::REPLY) {
+            "just sends REPLY"
+        } else {
+            "will reply once its backups have acknowledged it"
         };
+        Narration::new(
+            format!("{me} finds that {client}’s REQUEST is already in its log."),
+            format!("The client’s name and request number identify the duplicate, so {me} doesn’t execute it again. It {next}."),
+        )
+        .key("Duplicate found")
+    } else if backups.is_empty() {
+        Narration::new(
+            format!("{me} appends {text} to its log and sends REPLY."),
+            format!("This view has no backups to wait for, so only {me} has the command."),
+        )
+        .phase(REPLYING)
+    } else if step.ran_line(label::REPLY) {
+        Narration::new(
+            format!("{me} sends REPLY to {client} before it sends UPDATE to {backups}."),
+            "With asynchronous replication, the client doesn’t wait for the backups, but a failover can lose an acknowledged write.",
+        )
+        .phase(REPLYING)
+    } else {
+        let reason = match command.what {
+            Request::Read => {
+                "Reads go through the backups too, because their ACKs prove that this server is still the primary."
+            }
+            Request::Write(_) => {
+                "With synchronous replication, the primary replies only after every backup has acknowledged the command."
+            }
+        };
+        Narration::new(format!("{me} appends {text} to its log and sends UPDATE to {backups}."), reason)
+            .phase(REPLICATING)
     }
-    Some(match view {
-        Some(_) if changes_view && before.view.is_none() => {
-            format!("{from} is the first server that says that it is up: {me} makes {from} the primary.")
-        }
-        Some(View { primary, backups, .. }) if changes_view => match backups.contains(&from) {
-            true => format!("{from} is up: {me} makes {from} a backup of {primary}."),
-            false => format!("{from} is up: {me} makes a new group, with {primary} as the primary."),
-        },
-        Some(view) if step.ran_line(label::ACKNOWLEDGED) => match view.backups.is_empty() {
-            true => format!("{from} is alone in the group: only {from} has all data."),
-            false => format!("{from} and all its backups have the same log: now each of them may take over."),
-        },
-        _ if step.ran_line(label::JOINED) => format!("{from} is up, but has no data: {me} notes it."),
-        _ if step.ran_line(label::HEARD) => format!("{from} is up: {me} starts to wait for its next sign."),
-        _ => return None,
+}
+
+fn ack(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> Option<Narration> {
+    let (me, view) = (step.me, after.view.as_ref()?);
+    let clients = receivers(step, |message| matches!(message, Message::Reply(_)));
+    let is_behind = |backup: &&ProcessId| after.acked.get(*backup).is_none_or(|length| *length < after.log.len());
+    let behind = names(view.backups.iter().filter(is_behind));
+    Some(if !clients.is_empty() {
+        Narration::new(
+            format!("{me} receives the last ACK, from {from}, and sends REPLY to {clients}."),
+            format!("Every backup in view {} has acknowledged the command, so any of them could take over without losing it.", view.number),
+        )
+        .phase(REPLYING)
+    } else if step.ran_line(label::ACKNOWLEDGE_VIEW) {
+        Narration::new(
+            format!("{me} receives {from}’s ACK and confirms view {} with a PING.", view.number),
+            "The state transfer is complete. Once the view service knows that, it can promote any of the backups.",
+        )
+        .phase(TRANSFERRING)
+    } else if behind.is_empty() {
+        Narration::routine(format!("{me} receives {from}’s ACK, and all of its backups are up to date."))
+    } else {
+        Narration::new(
+            format!("{me} receives {from}’s ACK and keeps waiting for {behind}."),
+            "The primary needs an ACK from every backup in the view, and not just from a majority.",
+        )
+        .phase(if before.synced_view < view.number { TRANSFERRING } else { REPLICATING })
     })
 }
 
-fn tell_client(
-    step: &StepView<'_, PrimaryBackup>,
-    from: ProcessId,
-    (before, after): (&Client, &Client),
-    view: Option<&View>,
-) -> Option<String> {
-    let me = step.me;
-    Some(match (&step.cause, view) {
-        (StepCause::Request(_), None) => {
-            format!("{me} does not know who the primary is: {me} asks all servers.")
-        }
-        (StepCause::Request(request), Some(View { primary, .. })) => {
-            format!("{me} wants to {}: {me} asks {primary}, the primary.", request.text())
-        }
-        _ if step.ran_line(label::ASK_AGAIN) && after.open.is_some() => {
-            format!("{from} says that {from} is the primary: {me} asks {from} again.")
-        }
-        _ if step.ran_line(label::ASK_AGAIN) => {
-            format!("{from} says that {from} is the primary: {me} will ask {from} from now on.")
-        }
-        (StepCause::Message { message: Message::Reply(answer), .. }, _) => match before.open? {
-            Request::Write(value) => format!("{from} has answered: {me} knows that {value} is written."),
-            Request::Read => format!("{from} has answered: {me} reads {}.", answer.value),
-        },
-        _ => return None,
+fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &ViewService) -> Option<Narration> {
+    let (me, view) = (step.me, after.view.as_ref()?);
+    let silent = match step.cause {
+        StepCause::Timer { timer: Timer::Silent(silent), .. } => Some(silent),
+        _ => None,
+    };
+    let name = if step.ran_line(label::JOINED) { "JOIN" } else { "PING" };
+    let cause = silent.map_or(format!("receives {from}’s {name}"), |silent| format!("times out on {silent}"));
+    let View { number, primary, .. } = *view;
+    if step.ran_line(label::CHANGE_VIEW) {
+        let reason = match before.view.as_ref().map(|old| old.primary) {
+            None => "The first server to join becomes the primary, because there is no state to lose yet.".to_owned(),
+            Some(old) if old != primary && !after.complete.contains(&primary) => {
+                format!("In this run, the view service promotes {primary} without knowing that it has {old}’s state.")
+            }
+            Some(old) if old != primary => format!(
+                "This is a failover. The view service promotes {primary} because it is up and is known to have {old}’s state."
+            ),
+            Some(_) => match silent {
+                Some(silent) => {
+                    format!("The new view excludes {silent}, so the primary can stop waiting for its ACKs.")
+                }
+                None => format!(
+                    "{from} is in the new view, but the view isn’t confirmed until the primary has finished a state transfer."
+                ),
+            },
+        };
+        let headline = format!("{me} {cause} and sends VIEW {number}, with {primary} as the primary.");
+        return Some(Narration::new(headline, reason).key(format!("View {number}")).caption(format!("view {number}")));
+    }
+    let can_lead = |server| after.up.contains(&server) && after.complete.contains(&server);
+    Some(match silent {
+        Some(_) if !view.servers().any(can_lead) => Narration::new(
+            format!("{me} {cause}, but it has no server that it can promote."),
+            "No live server is known to have the full state. Promoting one could lose acknowledged writes, so the service stays unavailable.",
+        )
+        .phase(CHANGING_VIEW)
+        .key("No failover"),
+        Some(silent) if view.backups.contains(&silent) => Narration::new(
+            format!("{me} {cause}, but it doesn’t change the view."),
+            format!("In this run, only the primary’s failure causes a view change, so {primary} still needs ACKs from {silent}."),
+        )
+        .key("No view change"),
+        None if step.ran_line(label::ACKNOWLEDGED) => Narration::new(
+            format!("{me} {cause}, which confirms view {number}."),
+            "The view service now knows that every server in this view has the full state.",
+        )
+        .phase(TRANSFERRING),
+        _ => Narration::routine(format!("{me} {cause}, and the view stays the same.")),
     })
 }
 
-fn tell_ignored(step: &StepView<'_, PrimaryBackup>, from: ProcessId) -> Option<String> {
+fn client(step: &Step<'_>, from: ProcessId, before: &Client) -> Option<Narration> {
+    let (me, to) = (step.me, receivers(step, |_| true));
+    Some(match step.cause {
+        StepCause::Request(request) => Narration::new(
+            format!("{me} sends {to} a REQUEST to {}.", request.text()),
+            match step.after.badge() {
+                Some(_) => format!("Clients send every operation to the primary, which is {to} as far as {me} knows."),
+                None => format!("{me} doesn’t know the current view, so it tries every server. Only the primary will respond."),
+            },
+        ),
+        StepCause::Message { message: Message::Reply(answer), .. } => reply_narration((me, from), before.open?, answer, [
+            "From now on, the client expects every read to return this value or a later one.",
+            "The result is the last value written in the log of the server that replied.",
+        ]),
+        _ if before.open.is_some() => Narration::new(
+            format!("{me} receives {from}’s VIEW and resends its REQUEST to {from}."),
+            "The client can’t tell whether its command survived the view change. It retries with the same request number, so a duplicate can be detected.",
+        )
+        .phase(REQUESTING),
+        _ => Narration::routine(format!("{me} learns from VIEW that {from} is the primary.")),
+    })
+}
+
+fn ignored(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
     let me = step.me;
     Some(match step.ignore_reason()? {
-        _ if step.ran_line(label::REFUSE) => format!("{from} is no longer the primary: {me} refuses its log."),
-        reason::OLD_VIEW => {
-            format!("{from}’s answer comes too late: the group has changed since.")
-        }
-        reason::NOT_PRIMARY => format!("{me} is not the primary: {me} does not answer {from}."),
-        reason::VIEW_ALREADY_KNOWN => format!("{from} repeats who is the primary: {me} knows that already."),
-        reason::STATE_LOST => {
-            format!("{from} wants {me} to lead, but {me} has lost its data and cannot.")
-        }
-        reason::DUPLICATE_ANSWER => {
-            format!("{from}’s answer comes a second time: {me} has its answer already.")
-        }
-        reason::KNOWS_LATER_VIEW => {
-            format!("{from} says that {from} is the primary, but {me} knows a later one.")
-        }
+        reason::FROM_OLD_VIEW => Narration::new(
+            format!("{me} rejects {from}’s UPDATE because it comes from an old view."),
+            format!("Without this ACK, {from} can’t reply to its client. The view number fences off a deposed primary and prevents a split brain."),
+        )
+        .key("Old view rejected")
+        .caption("rejected"),
+        reason::NOT_PRIMARY => Narration::routine(format!("{me} ignores {from}’s REQUEST because it isn’t the primary.")),
+        reason::STATE_LOST => Narration::new(
+            format!("{me} ignores the VIEW that would make it the primary."),
+            format!("{me} lost its log in a crash, so it can’t serve clients."),
+        ),
+        reason::OLD_VIEW => Narration::routine(format!("{me} ignores {from}’s ACK because the view has changed.")),
+        reason::VIEW_ALREADY_KNOWN | reason::KNOWS_LATER_VIEW => Narration::routine(format!("{me} ignores {from}’s VIEW because it isn’t new.")),
+        reason::DUPLICATE_ANSWER => Narration::routine(format!("{me} ignores a duplicate REPLY from {from}.")),
         _ => return None,
     })
 }
