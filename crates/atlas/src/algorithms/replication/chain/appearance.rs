@@ -2,11 +2,45 @@
 
 use super::*;
 use crate::algorithms::replication::client::CommandLog;
+use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
 
 impl Appearance for Chain {
     const TAKEAWAY: &'static str =
-        "Whatever the tail has, all servers before it have too: so the tail alone may answer.";
+        "Every update at the tail is on all the servers, so the tail alone can answer reads.";
     const NEXT: &'static str = "craq";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("Hist").note("applied updates").log(),
+            StateColumn::new("Sent").note("unacknowledged").queue(),
+            StateColumn::new("successor").short("next"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "{command}"),
+            MessageLabel::new("REPLY", "{value}").reply().like("REQUEST"),
+            MessageLabel::new("UPDATE", "#{seq} · {command}").phase(words::PROPAGATING),
+            MessageLabel::new("ACK", "#{seq}").phase(words::ACKNOWLEDGING).reply().like("UPDATE"),
+            MessageLabel::new("PING", "").heartbeat(),
+            MessageLabel::new("PREDECESSOR", "{server}").phase(words::RECONFIGURING),
+            MessageLabel::new("LAST", "{seq}").phase(words::RECONFIGURING).reply(),
+            MessageLabel::new("SUCCESSOR", "{server}").phase(words::RECONFIGURING).like("PREDECESSOR"),
+            MessageLabel::new("HEAD", "").phase(words::RECONFIGURING).like("PREDECESSOR"),
+            MessageLabel::new("TAIL", "").phase(words::RECONFIGURING).like("PREDECESSOR"),
+        ])
+        .phases(&[
+            &[words::WRITING, words::PROPAGATING, words::REPLYING, words::ACKNOWLEDGING],
+            &[words::READING],
+            &[words::RECONFIGURING],
+        ])
+        .meanings(&[
+            ("Hist", "the updates it has applied, in order"),
+            ("Sent", "forwarded updates that the tail hasn’t acknowledged"),
+            ("chain", "the servers from head to tail"),
+            ("seq", "the sequence number of an update"),
+            ("server", "the receiver’s new neighbor in the chain"),
+            ("change", "the number of this reconfiguration"),
+            ("number", "the client’s request number"),
+            ("value", "the value that was read or written"),
+        ]);
     const CHARTED: &'static [&'static str] = &["updates", "sent"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
@@ -26,12 +60,22 @@ impl Appearance for Chain {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        match self {
+            Self::Server(server) => StateRow::new(self.role().name)
+                .cell("Hist", log_cell(&server.history, server.acked))
+                .cell("Sent", server.successor.map(|_| StateCell::queue(server.sent().0.iter().map(command_item))))
+                .cell("successor", StateCell::or_none(server.successor)),
+            Self::Master(master) => StateRow::new("master").pair("chain", StateCell::value(master.chain_text())),
+            Self::Client { client, head, tail } => client_row(client)
+                .pair("head", StateCell::value(head.server))
+                .pair("tail", StateCell::value(tail.server)),
+            Self::Gone => StateRow::new("out of service"),
+        }
     }
 
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        Some(Holdings::from_summary(&self.summary(env.process_count)))
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -62,7 +106,7 @@ impl Appearance for Chain {
 impl Master {
     fn chain_text(&self) -> String {
         let names: Vec<String> = self.chain.iter().map(ProcessId::to_string).collect();
-        if names.is_empty() { "nobody".to_owned() } else { names.join(" → ") }
+        if names.is_empty() { "empty".to_owned() } else { names.join(" → ") }
     }
 }
 

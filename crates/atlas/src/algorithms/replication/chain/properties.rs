@@ -24,19 +24,23 @@ pub fn all() -> &'static [Property<Chain>] {
         &[
             Property::<Chain>::always(
                 "atomicity",
-                "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
+                "Clients see a single variable. All operations fit one order, in which each comes after those that \
+                 completed before it began.",
                 |view| view.ghost().0.violation(),
-            ).with_label("as if there were only one copy"),
+            )
+            .with_label("operations are linearizable"),
             Property::always(
                 "update propagation",
-                "What a server has is a beginning of what its predecessors in the chain have.",
+                "Each server's history is a prefix of its predecessor's history.",
                 update_propagation,
-            ).with_label("the next one is never ahead"),
+            )
+            .with_label("each history is a prefix"),
             Property::eventually(
                 "every operation ends",
-                "Each client gets an answer, as long as one server is up.",
+                "Each client gets a reply, as long as one server is up.",
                 every_operation_ends,
-            ).with_label("everybody gets an answer")
+            )
+            .with_label("every operation finishes")
             .within(operation_bound),
         ]
     }
@@ -67,8 +71,7 @@ fn update_propagation(view: &Global<'_>) -> Option<Violation> {
     let mut diverged =
         pairs.filter(|((_, predecessor), (_, successor))| !successor.history.is_prefix_of(&predecessor.history));
     let ((predecessor, _), (successor, _)) = diverged.next()?;
-    let sentence =
-        format!("the updates of {successor} are not a beginning of those of {predecessor}, which comes before it");
+    let sentence = format!("{successor}'s history isn't a prefix of the history of its predecessor, {predecessor}");
     Some(Violation { process: Some(*successor), variable: "Hist", sentence })
 }
 
@@ -80,7 +83,7 @@ fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Blocked(format!("{watcher}, the master, has crashed"));
     }
     if live_chain(view).is_empty() {
-        return LivenessProgress::Blocked(format!("{id} waits for an answer, and no server is left"));
+        return LivenessProgress::Blocked(format!("{id} is waiting for a reply, but no server is left"));
     }
-    LivenessProgress::NotYet(format!("{id} still waits for an answer"))
+    LivenessProgress::NotYet(format!("{id} is still waiting for a reply"))
 }

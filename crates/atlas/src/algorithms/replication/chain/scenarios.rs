@@ -11,26 +11,29 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "update-and-query",
-            title: "An update and a query",
-            headline: "E's update enters at A and E's query at C: how many messages does each take?",
-            look: "The update takes four: to A, to B, to C, and the answer, which comes from the other end. The query takes \
-                   two. The acknowledgements that go back keep nobody waiting.",
+            title: "Write at the head, read at the tail",
+            headline: "E sends a write to the head, A. It travels through B to the tail, C, which replies. Which \
+                   servers have the write when C replies?",
+            look: "The write takes four messages: one to A, one to B, one to C, and the reply. The read takes only \
+                   two. The client doesn’t wait for the ACKs that travel back up the chain.",
             ..Plan::new(&CARD).at(0).request(E, Write(5)).at(ms(50)).request(E, Read).shows(3..12, ENDS)
         },
         BuiltinScenario {
             id: "query-beside-update",
-            title: "A query beside an update",
-            headline: "E's update is at B when F's query is at C: what does F read?",
-            look: "The old value. The update is not answered yet, so both values would be right. But whoever read the new one \
-                   could be followed by somebody who still reads the old one. Where the tail answers, all servers have what is read.",
+            title: "Reading during a write",
+            headline: "E’s write of 5 is still moving down the chain when F’s read reaches the tail. What does F \
+                   read?",
+            look: "The write hasn’t completed, so F may see either value. But once one client has read 5, no later \
+                   read may return 0. Reading only at the tail guarantees this, which makes the chain linearizable.",
             ..two_clients(Plan::new(&CARD)).at(0).request(E, Write(5)).at(ms(12)).request(F, Read).shows(5..12, ENDS)
         },
         BuiltinScenario {
             id: "updates-in-a-row",
-            title: "Updates in a row",
-            headline: "Three clients write, one right after the other: does one have to wait for another?",
-            look: "No. Each server works at one while the next server works at the one before, as in a pipeline. All servers have \
-                   them in the order of the head.",
+            title: "Pipelined writes",
+            headline: "Three clients send writes to the head in quick succession. Does each write wait for the \
+                   previous one to finish?",
+            look: "Each server handles one update while its successor handles the previous one. All the servers apply \
+                   the updates in the order that the head chose.",
             ..three_clients(Plan::new(&CARD))
                 .at(0)
                 .request(E, Write(1))
@@ -43,48 +46,52 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "head-crashes",
             title: "The head crashes",
-            headline: "A crashes before it has E's update: who will notice?",
-            look: "The master, which misses A's PINGs. B is the head then and tells the clients, and E asks again. Queries go on \
-                   all the time.",
+            headline: "The head, A, crashes before E’s write reaches it. Is E’s write lost?",
+            look: "The master notices that A’s PINGs have stopped and reconfigures the chain. B announces that it is \
+                   the new head, and E resends its write. The tail can answer reads the whole time.",
             ..Plan::new(&CARD).at(0).request(E, Write(5)).at(ms(5)).crash(A).shows(4..30, ENDS)
         },
         BuiltinScenario {
             id: "middle-crashes",
-            title: "A server in the middle crashes",
-            headline: "B crashes before E's update reaches it: how does it get to C?",
-            look: "A has it in Sent, because C has not acknowledged it. The master asks C how much it has, and A sends the rest. \
-                   E does not notice anything but the delay.",
+            title: "The middle server crashes",
+            headline: "B crashes while E’s write is in flight from A to B. How does the write reach C?",
+            look: "A keeps the update in Sent until the tail acknowledges it. The master finds out how many updates C \
+                   has, and A sends the rest. E notices only a delay.",
             ..Plan::new(&CARD).at(0).request(E, Write(5)).at(ms(15)).crash(B).shows(4..32, ENDS)
         },
         BuiltinScenario {
             id: "tail-crashes",
             title: "The tail crashes",
-            headline: "C crashes before it has answered E's update: who answers now?",
-            look: "B is the tail, and has the update in Sent. It cannot know whether C has answered, so it answers once more; a \
-                   client that has its answer ignores another one.",
+            headline: "The tail, C, crashes before E’s write reaches it. Which server replies to E?",
+            look: "B has the update in Sent. It can’t tell whether C replied, so it replies to be safe. Clients \
+                   ignore duplicate replies.",
             ..Plan::new(&CARD).at(0).request(E, Write(5)).at(ms(25)).crash(C).shows(5..30, ENDS)
         },
         BuiltinScenario {
             id: "slow-tail",
-            title: "A tail that was only slow",
-            headline: "C was paused and taken for crashed, and F has not heard of the new tail: what does C answer?",
-            look: "The old value, although E's update has ended. C does not know that it was replaced, and asks nobody. Chain \
-                   replication needs a master that is never wrong about a crash.",
+            title: "Stale read at a slow tail",
+            headline: "C is only paused, but the master removes it and makes B the tail. E writes 5. F hasn’t heard \
+                   about the change and reads at C. What does F read?",
+            look: "C doesn’t know that it has been removed, and a tail answers reads without contacting other \
+                   servers. Chain replication is linearizable only if the master never suspects a live server.",
             ..slow_tail().shows(24..50, ExpectedOutcome::Unpromised("atomicity"))
         },
         BuiltinScenario {
             id: "read-anywhere",
-            title: "Queries at every server",
-            headline: "E has read the new value at A, and G asks C after that: what does G read?",
-            look: "The old value: the update has not reached C. With the rule on, both would ask C.",
+            title: "Reading at any server",
+            headline: "In this run, every server answers reads. While F’s write of 5 is in progress, E reads 5 at A. \
+                   Then G reads at C. What does G read?",
+            look: "The update hasn’t reached C, so G sees an older value than E did. Normally both clients would read \
+                   at the tail.",
             ..read_anywhere().shows(8..24, ExpectedOutcome::Violates("atomicity"))
         },
         BuiltinScenario {
             id: "no-resend",
-            title: "A gap in the chain",
-            headline: "B crashed before E's update reached it, and A does not send it again: what happens to F's?",
-            look: "C takes it for the first one, so A and C have different histories. With the rule on, A sends C what it is \
-                   missing before anything else.",
+            title: "Not resending lost updates",
+            headline: "In this run, a server doesn’t resend updates to its new successor. E’s write is lost when B \
+                   crashes, and then F writes. Do A and C end up with the same history?",
+            look: "C applies F’s write as its first update, while A has it as the second. Normally A would first \
+                   resend everything that C is missing.",
             ..two_clients(Plan::new(&CARD).variant("no-resend"))
                 .at(0)
                 .request(E, Write(5))
@@ -96,9 +103,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "forget-sent",
-            title: "A new tail without a memory",
-            headline: "C crashed with E's update, and B, the new tail, has it too: who tells E?",
-            look: "Nobody, and E waits for ever. With the rule on, B answers all that it has in Sent.",
+            title: "The new tail ignores Sent",
+            headline: "In this run, a new tail doesn’t reply to the updates in Sent. C crashes before E’s write \
+                   reaches it. When does E get its reply?",
+            look: "B has the update but never replies, so E waits forever. Normally the new tail replies to every \
+                   update in Sent.",
             ..Plan::new(&CARD)
                 .variant("forget-sent")
                 .at(0)

@@ -1,168 +1,205 @@
-//! Steps of chain replication in words, for somebody who watches a run.
+//! The narration of chain replication’s steps.
 
 use super::*;
-use crate::algorithms::words::{names, timer_duration};
+use crate::algorithms::replication::client_view::reply_narration;
+use crate::algorithms::replication::words::command_text;
+use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Chain>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match (step.after, step.before) {
-        _ if step.ignore_reason().is_some() => tell_ignored(step),
-        (Chain::Server(state_after), Some(Chain::Server(state_before))) => {
-            tell_server(step, from, state_before, state_after)
-        }
-        (Chain::Master(state_after), Some(Chain::Master(state_before))) => {
-            tell_master(step, from, state_before, state_after)
-        }
-        (Chain::Client { tail, .. }, Some(Chain::Client { client: state_before, .. })) => {
-            tell_client(step, from, state_before, *tail)
-        }
-        _ => None,
+pub const WRITING: &str = "Write at head";
+pub const PROPAGATING: &str = "Propagate";
+pub const REPLYING: &str = "Reply from tail";
+pub const ACKNOWLEDGING: &str = "Acknowledge";
+pub const READING: &str = "Read";
+pub const RECONFIGURING: &str = "Reconfigure the chain";
+
+type Step<'a> = StepView<'a, Chain>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, from) = (step.me, step.sender().unwrap_or(step.me));
+    match (step.before, step.after) {
+        _ if step.ignore_reason().is_some() => ignored(step, from),
+        (Some(Chain::Server(before)), Chain::Server(after)) => server(step, from, before, after),
+        (Some(Chain::Master(before)), _) => master(step, from, before),
+        (Some(Chain::Client { client: before, .. }), Chain::Client { tail, .. }) => client(step, from, before, *tail),
+        (_, Chain::Gone) => Some(Narration::new(
+            format!("{me} restarts, but it doesn’t rejoin."),
+            "Chain replication assumes fail-stop processes, so a process that has crashed takes no further part.",
+        )),
+        _ => Some(Narration::new(
+            format!("{me} starts."),
+            "The servers form a chain. Writes enter at the head, and the tail answers all requests. The master monitors the servers and repairs the chain.",
+        )),
     }
 }
 
-fn tell_server(
-    step: &StepView<'_, Chain>,
-    from: ProcessId,
-    state_before: &Server,
-    state_after: &Server,
-) -> Option<String> {
+fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> Option<Narration> {
     let me = step.me;
-    let clients: Set<ProcessId> =
-        step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
-    let has_replied = step.ran_line(label::ANSWER);
-    Some(match step.cause {
-        _ if step.ran_line(label::HEAD) && has_replied => {
-            format!("{me} is the only server left: {me} stores {from}’s write and answers.")
+    let StepCause::Message { message, .. } = step.cause else {
+        return Some(Narration::routine(format!("{me} sends PING to the master.")));
+    };
+    Some(match message {
+        Message::Request(Command { what: Request::Read, .. }) => Narration::new(
+            format!("{me} answers {from}’s read by sending REPLY with {}.", after.history.value(after.history.len())),
+            match after.successor {
+                None => format!("As far as {me} knows, it is the tail. Every update at the tail is on all the servers, so it answers without contacting them."),
+                Some(_) => format!("In this run, any server can answer reads, so {me} may return a value that hasn’t reached the tail."),
+            },
+        )
+        .phase(READING),
+        Message::Request(command) | Message::Update { command, .. } => update(step, command, after),
+        Message::Ack { seq } => Narration::new(
+            match after.predecessor {
+                Some(predecessor) => format!("{me} receives the ACK for update {seq} and forwards it to {predecessor}."),
+                None => format!("The ACK for update {seq} reaches the head, {me}."),
+            },
+            format!("The tail has this update, so {me} removes it from Sent and will never have to resend it. The client doesn’t wait for these ACKs."),
+        ),
+        Message::Predecessor { server: None, .. } => Narration::new(
+            format!("{me} becomes the head and sends HEAD to the clients."),
+            "Any write that only the old head had is lost, but it was never acknowledged, so its client will retry.",
+        )
+        .key(format!("{me} is the head"))
+        .caption("new head"),
+        Message::Predecessor { server: Some(predecessor), .. } => Narration::new(
+            format!("{me} makes {predecessor} its predecessor and sends LAST to the master."),
+            format!("LAST reports the length of {me}’s history, {}, so that {predecessor} can tell which updates {me} is missing.", after.history.len()),
+        ),
+        Message::Successor { server: None, .. } => {
+            let reason = if step.ran_line(label::ANSWER) {
+                format!("The updates in Sent are now on every server in the chain. {me} can’t tell whether the old tail replied, so it sends a REPLY for each one.")
+            } else if before.acked < before.history.len() {
+                format!("In this run, {me} clears Sent without replying, even though the old tail may never have answered those clients.")
+            } else {
+                format!("{me} has every update that the old tail had, so it can answer reads right away.")
+            };
+            Narration::new(format!("{me} becomes the tail and sends TAIL to the clients."), reason)
+                .phase(RECONFIGURING)
+                .key(format!("{me} is the tail"))
+                .caption("new tail")
         }
-        _ if step.ran_line(label::HEAD) => {
-            format!("{from}’s write enters at the head: {me} stores it and passes it on to {}.", state_after.successor?)
-        }
-        _ if step.ran_line(label::UPDATE) && has_replied => {
-            format!("{me} is the tail, so now all servers have this write: {me} answers {}.", names(&clients))
-        }
-        _ if step.ran_line(label::UPDATE) => {
-            format!("{from} passes on a write: {me} stores it and passes it on to {}.", state_after.successor?)
-        }
-        _ if step.ran_line(label::NEW_TAIL) => match state_before.successor {
-            Some(gone) if has_replied => {
-                format!("{from} makes {me} the tail: {me} answers what {gone} may not have answered.")
-            }
-            _ => format!("{from} makes {me} the tail: {me} tells the clients to read here."),
-        },
-        _ if step.ran_line(label::ACK) => match state_after.predecessor {
-            Some(predecessor) => {
-                format!("{from} says that the write has reached the tail: {me} tells {predecessor} so.")
-            }
-            None => format!("{from} says that the write has reached the tail: {me} need not send it again."),
-        },
-        _ if step.ran_line(label::QUERY) && state_after.successor.is_none() => {
-            format!("{me} is the tail, as far as {me} knows: {me} answers {from} from its own log.")
-        }
-        _ if step.ran_line(label::QUERY) => format!("{me} asks nobody and answers {from} from its own log."),
-        _ if step.ran_line(label::PING) => format!("{me} is up and tells {} so.", step.sent().next()?.0),
-        _ if step.ran_line(label::NEW_HEAD) => {
-            format!("{from} makes {me} the head: {me} tells the clients to send their writes here.")
-        }
-        _ if step.ran_line(label::NEW_PREDECESSOR) => {
-            format!("{} now comes before {me}: {me} tells {from} how many writes {me} has.", state_after.predecessor?)
-        }
-        StepCause::Message { message: Message::Successor { server: Some(successor), seq, .. }, .. } => {
-            match step.sent().next() {
-                Some(_) => format!(
-                    "{successor} now comes after {me}: {me} sends {successor} the writes that are missing there."
-                ),
-                None if *seq < state_after.history.len() => {
-                    format!("{successor} now comes after {me}, but {me} does not send what {successor} lacks.")
-                }
-                None => format!("{successor} now comes after {me} and has all writes already."),
-            }
+        Message::Successor { server: Some(next), seq, .. } => {
+            let (action, reason) = match step.sent().next() {
+                Some(_) => ("resends each missing UPDATE", format!("{me} keeps every update in Sent until the tail acknowledges it, so it can fill the gap that the removed server left.")),
+                None if *seq < after.history.len() => ("doesn’t resend any UPDATE", format!("In this run, resending is disabled, so {next} never gets the updates that were lost with the removed server.")),
+                None => ("has nothing to resend", format!("{next} already has every update in {me}’s history.")),
+            };
+            Narration::new(format!("{me} makes {next} its successor and {action}."), reason).phase(RECONFIGURING).key("Chain relinked")
         }
         _ => return None,
     })
 }
 
-fn tell_master(
-    step: &StepView<'_, Chain>,
-    from: ProcessId,
-    state_before: &Master,
-    state_after: &Master,
-) -> Option<String> {
+fn update(step: &Step<'_>, command: &Command, after: &Server) -> Narration {
+    let (me, text) = (step.me, command_text(command));
+    let Some(successor) = after.successor else {
+        let narration = Narration::new(
+            format!("{me}, the tail, applies {text} and sends REPLY to {}.", command.client),
+            "An update commits when it reaches the tail, because it has then passed through every server in the chain.",
+        );
+        return narration.phase(REPLYING).caption("committed");
+    };
+    let headline = format!("{me} applies {text} and sends UPDATE to {successor}.");
+    match step.ran_line(label::HEAD) {
+        true => Narration::new(headline, format!("The head orders all writes. It gives this one the sequence number {}, and keeps it in Sent until the tail acknowledges it.", after.history.len())).phase(WRITING),
+        false => Narration::new(headline, "Each server applies updates in the order they arrive and forwards them to its successor over a FIFO channel."),
+    }
+}
+
+fn master(step: &Step<'_>, from: ProcessId, before: &Master) -> Option<Narration> {
     let me = step.me;
     Some(match step.cause {
-        StepCause::Timer { timer: Timer::Silent(gone), .. } => {
-            let index = state_before.chain.iter().position(|server| *server == gone)?;
-            let before = index.checked_sub(1).and_then(|before| state_after.chain.get(before));
-            let silence = format!("No sign of {gone} for {}", timer_duration(step));
-            match (before, state_after.chain.get(index)) {
-                (None, Some(after)) => format!("{silence}: {me} makes {after} the head."),
-                (Some(before), None) => format!("{silence}: {me} makes {before} the tail."),
-                (Some(before), Some(after)) => {
-                    format!("{silence}: {me} makes {after} the next one after {before}.")
+        StepCause::Timer { timer: Timer::Silent(silent), .. } => {
+            let (to, message) = step.sent().next()?;
+            let name = if matches!(message, Message::Successor { .. }) { "SUCCESSOR" } else { "PREDECESSOR" };
+            let repair = match message {
+                _ if before.chain.first() == Some(&silent) => format!("Its successor, {to}, becomes the head."),
+                Message::Predecessor { server: Some(previous), .. } => {
+                    format!("It will link {previous} directly to {to}.")
                 }
-                (None, None) => return None,
-            }
+                _ => format!("Its predecessor, {to}, becomes the tail."),
+            };
+            let reason =
+                format!("{silent}’s PINGs have stopped, so the master assumes that {silent} has crashed. {repair}");
+            Narration::new(format!("{me} removes {silent} from the chain and sends {name} to {to}."), reason)
+                .key(format!("{silent} removed"))
+                .caption(format!("removes {silent}"))
         }
-        _ if step.ran_line(label::HEARD) => format!("{from} is up: {me} starts to wait for its next sign."),
         _ if step.ran_line(label::MEND) => {
-            let before = step.sent().next()?.0;
-            format!("{from} has said which writes it has: {me} asks {before} to send the rest.")
+            let (to, _) = step.sent().next()?;
+            Narration::new(
+                format!("{me} receives {from}’s LAST and sends SUCCESSOR to {to}."),
+                format!(
+                    "The message tells {to} that {from} is its new successor, and how many updates {from} already has."
+                ),
+            )
         }
-        _ => return None,
+        _ => Narration::routine(format!("{me} receives {from}’s PING and restarts its timer for {from}.")),
     })
 }
 
-fn tell_client(step: &StepView<'_, Chain>, from: ProcessId, state_before: &Client, tail: End) -> Option<String> {
-    let me = step.me;
-    let to = step.sent().next().map(|(to, _)| to);
+fn client(step: &Step<'_>, from: ProcessId, before: &Client, tail: End) -> Option<Narration> {
+    let (me, to) = (step.me, names(step.sent().map(|(to, _)| to)));
     Some(match step.cause {
-        StepCause::Request(Request::Write(value)) => {
-            format!("{me} wants to write {value}: {me} asks {}, the head of the chain.", to?)
+        StepCause::Request(Request::Write(value)) => Narration::new(
+            format!("{me} sends {to} a REQUEST to write {value}."),
+            "Clients send every write to the head of the chain, but the reply comes from the tail.",
+        )
+        .phase(WRITING),
+        StepCause::Request(Request::Read) => Narration::new(
+            format!("{me} sends {to} a REQUEST to read."),
+            match step.sent().any(|(to, _)| to == tail.server) {
+                true => format!("As far as {me} knows, {to} is the tail, which has only committed updates."),
+                false => "In this run, each client reads from its nearest server instead of from the tail.".to_owned(),
+            },
+        )
+        .phase(READING),
+        StepCause::Message { message: Message::Reply(answer), .. } => {
+            let request = before.open?;
+            let reasons = [
+                "The reply comes from the tail, so every server in the chain has the write.",
+                "The read involved only one server, so it took a single round trip.",
+            ];
+            reply_narration((me, from), request, answer, reasons).phase(if request == Request::Read {
+                READING
+            } else {
+                REPLYING
+            })
         }
-        StepCause::Request(Request::Read) if to == Some(tail.server) => {
-            format!("{me} wants to read: {me} asks {}, the tail of the chain.", to?)
+        StepCause::Message { message, .. } => {
+            let (name, end) = if matches!(message, Message::Head { .. }) { ("HEAD", "head") } else { ("TAIL", "tail") };
+            match to.is_empty() {
+                true => Narration::routine(format!("{me} learns from {name} that {from} is the new {end}.")),
+                false => Narration::new(
+                    format!("{me} receives {name} from {from} and resends its REQUEST there."),
+                    format!(
+                        "The request may have been lost with the old {end}, so the client retries with the same request number."
+                    ),
+                ),
+            }
         }
-        StepCause::Request(Request::Read) => format!("{me} wants to read: {me} asks {}.", to?),
-        _ if step.ran_line(label::ASK_AGAIN) => match to {
-            Some(_) => format!("{from} has a new place in the chain: {me} asks {from} again."),
-            None => format!("{from} has a new place in the chain: {me} will ask {from} from now on."),
-        },
-        StepCause::Message { message: Message::Reply(answer), .. } => match state_before.open? {
-            Request::Write(value) => format!("{from} has answered: {me} knows that {value} is written."),
-            Request::Read => format!("{from} has answered: {me} reads {}.", answer.value),
-        },
         _ => return None,
     })
 }
 
-fn tell_ignored(step: &StepView<'_, Chain>) -> Option<String> {
-    let (me, reason) = (step.me, step.ignore_reason()?);
-    if let StepCause::Timer { timer: Timer::Silent(gone), .. } = step.cause
-        && reason == reason::NO_SERVER_LEFT
-    {
-        return Some(format!("No sign of {gone} for {}, and no server is left.", timer_duration(step)));
-    }
-    let from = step.sender()?;
-    Some(match reason {
-        reason::DUPLICATE_UPDATE => format!("{me} has this write already: it does not count twice."),
-        reason::NOT_HEAD | reason::NOT_TAIL => {
-            format!("{me} has another place in the chain: {me} does not answer {from}.")
+fn ignored(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
+    let me = step.me;
+    Some(Narration::routine(match step.ignore_reason()? {
+        reason::NO_SERVER_LEFT => {
+            return Some(Narration::new(
+                format!("{me} removes the last server from the chain."),
+                "With N servers, the chain tolerates N − 1 failures. Now no server is left to answer requests.",
+            ));
         }
-        reason::ALREADY_KNOWN => {
-            format!("{from} repeats that the write has reached the tail: {me} knows it.")
-        }
+        reason::DUPLICATE_UPDATE => format!("{me} ignores a write from {from} that is already in its history."),
+        reason::NOT_HEAD => format!("{me} ignores {from}’s REQUEST to write because it isn’t the head."),
+        reason::NOT_TAIL => format!("{me} ignores {from}’s REQUEST to read because it isn’t the tail."),
+        reason::ALREADY_KNOWN => format!("{me} ignores a duplicate ACK from {from}."),
         reason::NOT_IN_CHAIN => {
-            format!("{from} is up, but {me} has taken {from} out of the chain.")
+            format!("{me} ignores a PING from {}, which is no longer in the chain.", step.sender()?)
         }
-        reason::DUPLICATE_ANSWER => {
-            format!("{from}’s answer comes a second time: {me} has its answer already.")
-        }
-        reason::KNOWS_LATER => {
-            format!("{from} names its place in the chain, but {me} knows a newer chain.")
-        }
-        reason::NO_PREDECESSOR => {
-            format!("{from} is the head by now: nobody need send the rest.")
-        }
+        reason::DUPLICATE_ANSWER => format!("{me} ignores a duplicate REPLY from {from}."),
+        reason::KNOWS_LATER => format!("{me} ignores {from}’s announcement because it knows a newer chain."),
+        reason::NO_PREDECESSOR => format!("{me} ignores {from}’s LAST because {from} no longer has a predecessor."),
         _ => return None,
-    })
+    }))
 }
