@@ -1,11 +1,36 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::replication::client_view::client_row;
 
 impl Appearance for Craq {
     const TAKEAWAY: &'static str =
-        "Every copy may answer, if it asks the tail whenever it has something newer than that.";
+        "Every server can answer reads, as long as it checks with the tail when its data is dirty.";
     const NEXT: &'static str = "abd-register";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("versions").note("newest first").versions(),
+            StateColumn::new("clean").shown_as("latest clean").short("clean"),
+        ])
+        .messages(&[
+            MessageLabel::new("REQUEST", "{command}"),
+            MessageLabel::new("REPLY", "{value}").reply().like("REQUEST"),
+            MessageLabel::new("UPDATE", "v{version} · {command}").phase(words::PROPAGATING),
+            MessageLabel::new("ACK", "v{version}").phase(words::ACKNOWLEDGING).reply().like("UPDATE"),
+            MessageLabel::new("WHICH", "").shown_as("VERSION-QUERY").phase(words::QUERYING),
+            MessageLabel::new("VERSION", "v{version}").phase(words::QUERYING).reply(),
+        ])
+        .phases(&[
+            &[words::PROPAGATING, words::COMMITTING, words::ACKNOWLEDGING],
+            &[words::READING, words::QUERYING, words::REPLYING],
+        ])
+        .meanings(&[
+            ("versions", "the stored values, by version number"),
+            ("clean", "the latest version known to be committed"),
+            ("version", "a version number"),
+            ("number", "the client’s request number"),
+            ("value", "the value that was read or written"),
+        ]);
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
     fn role(&self) -> Role {
@@ -18,23 +43,28 @@ impl Appearance for Craq {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
+        let server = match self {
+            Self::Server(server) => server,
+            Self::Client(client) => return client_row(client),
+        };
+        let role = match env.me {
+            HEAD => "head",
+            me if me == options.tail() => "tail",
+            _ => "middle",
+        };
+        let item = |version: &Version| {
+            let is_dirty = version.number > server.clean;
+            let note = format!("v{} {}", version.number, if is_dirty { "dirty" } else { "clean" });
+            CellItem::new(version.value).note(note).pending(is_dirty)
+        };
+        StateRow::new(role)
+            .cell("versions", StateCell::versions(server.versions.iter().rev().map(item)))
+            .cell("clean", StateCell::value(format!("v{}", server.clean)))
     }
 
-    /// A server's versions, with the dirty ones dashed; or a client's pending request.
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        Some(match self {
-            Self::Server(server) => Holdings::cells(server.versions.iter().map(|version| {
-                let cell = HeldCell::new("", version.value);
-                HeldCell { settled: version.number <= server.clean, ..cell }
-            })),
-            Self::Client(client) => match client.open {
-                Some(Request::Read) => Holdings::state("reads"),
-                Some(Request::Write(value)) => Holdings::state(format!("writes {value}")),
-                None => Holdings::default(),
-            },
-        })
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

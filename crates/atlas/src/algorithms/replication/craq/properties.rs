@@ -23,18 +23,19 @@ pub fn all() -> &'static [Property<Craq>] {
         &[
             Property::<Craq>::always(
                 "atomicity",
-                "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
+                "Clients see a single variable. All operations fit one order, in which each comes after those that \
+                 completed before it began.",
                 |view| view.ghost().0.violation(),
             )
-            .with_label("as if there were only one copy"),
+            .with_label("operations are linearizable"),
             Property::always(
                 "nothing is clean before the tail has it",
-                "What a server takes for clean the tail has.",
+                "A server marks a version clean only if the tail has it.",
                 clean_at_the_tail,
             )
-            .with_label("clean is what the tail has"),
-            Property::eventually("every operation ends", "Each client gets an answer.", every_operation_ends)
-                .with_label("everybody gets an answer")
+            .with_label("the tail has every clean version"),
+            Property::eventually("every operation ends", "Each client gets a reply.", every_operation_ends)
+                .with_label("every operation finishes")
                 .within(operation_bound),
         ]
     }
@@ -51,7 +52,7 @@ fn operation_bound(view: &Global<'_>, delay: u64) -> u64 {
 fn clean_at_the_tail(view: &Global<'_>) -> Option<Violation> {
     let (id, Craq::Server(server)) = view.touched()? else { return None };
     let Some(Craq::Server(tail)) = view.process(view.options().tail()) else { return None };
-    let sentence = format!("{id} takes version {} for clean, and the tail has only {}", server.clean, tail.clean);
+    let sentence = format!("{id} marked version {} clean, but the tail has only version {}", server.clean, tail.clean);
     (server.clean > tail.clean).then_some(Violation { process: Some(id), variable: "clean", sentence })
 }
 
@@ -59,7 +60,7 @@ fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let is_waiting = |process: &Craq| matches!(process, Craq::Client(client) if client.open.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.options().servers).find(|server| !view.is_up(*server)) {
-        Some(server) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {server} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still waits for an answer")),
+        Some(server) => LivenessProgress::Blocked(format!("{id} is waiting for a reply, but {server} is down")),
+        None => LivenessProgress::NotYet(format!("{id} is still waiting for a reply")),
     }
 }

@@ -11,48 +11,54 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "every-server-answers",
-            title: "Three clients read at three servers",
-            headline: "E has written 5, and all servers know that the tail has it. Now three clients read: who answers?",
-            look: "Each server for itself, with two messages. In chain replication C would answer all three. That is what CRAQ is for: \
-                   where reading is common, every further server takes a share of the reads.",
+            title: "Clean reads at every server",
+            headline: "E’s write of 5 is clean at all three servers. Now three clients read at the same time. Does \
+                   the tail have to answer all three reads?",
+            look: "In plain chain replication, C would answer all three reads. With apportioned queries, each server \
+                   takes a share, so read throughput grows with the length of the chain.",
             ..at_once(plan().processes(6).set("clients", 3)).shows(10..17, ENDS)
         },
         BuiltinScenario {
             id: "read-beside-write",
-            title: "A read where the newest value is dirty",
-            headline: "E's write of 5 is at A, but not at the tail. D reads at A: what does it get?",
-            look: "The old value, 0. A has 5 already, but somebody who reads at C later would still get 0. So A asks C which \
-                   version counts, and answers with that one.",
+            title: "Dirty read with a version query",
+            headline: "E’s write of 5 has reached A but not the tail. D reads at A. Does D read 0 or 5?",
+            look: "If A returned 5, a later read at C could still return 0. So A asks the tail for the committed \
+                   version number and returns that version.",
             ..plan().at(0).request(E, Write(5)).at(ms(4)).request(D, Read).shows(3..13, ENDS)
         },
         BuiltinScenario {
             id: "tail-has-it",
-            title: "The tail is ahead of what a server knows",
-            headline: "The tail has answered E's write, and word of that has not reached A. D reads at A: what does it get?",
-            look: "5, the new value. To A it is dirty, so A asks the tail, and learns that it counts. Had A answered with the last \
-                   version that it knew to be clean, D would have read 0 after the write had ended.",
+            title: "Committed but still dirty",
+            headline: "E’s write of 5 has completed, but the ACK hasn’t reached A. D reads at A. Does D read 0 or 5?",
+            look: "A still considers 5 dirty, so it asks the tail. If it had returned its last clean version, D would \
+                   have read 0 after the write had completed.",
             ..late_ack(plan()).shows(8..14, ENDS)
         },
         BuiltinScenario {
             id: "answer-dirty",
-            title: "Answering with the newest value",
-            headline: "D has read 5 at A, while the write is stuck behind B. F reads at C: what does it get?",
-            look: "0, after D has read 5: time seems to go back. With the rule on, A asks the tail first, and D reads 0 too.",
+            title: "Returning a dirty value",
+            headline: "In this run, a server returns its newest version even if it is dirty. D reads 5 at A before \
+                   the write reaches C. What does F then read at C?",
+            look: "The later read returns an older value than the earlier one. Normally A would send a version query \
+                   to the tail, and D would read 0 too.",
             ..stuck(plan().processes(6).set("clients", 3).variant("answer-dirty")).shows(6..15, TWO_COPIES)
         },
         BuiltinScenario {
             id: "answer-last-clean",
-            title: "Answering with the last clean value",
-            headline: "E's write of 5 has ended. A does not know that yet, and answers D without asking: with what?",
-            look: "With 0, although the write had ended before D asked. With the rule on, A asks the tail, because it has \
-                   something newer.",
+            title: "Returning the last clean value",
+            headline: "In this run, a server returns its last clean version without asking the tail. E’s write of 5 \
+                   has completed, but A doesn’t know that. What does D read at A?",
+            look: "A’s last clean version is out of date because the ACK is late. Normally its dirty version would \
+                   make it send a version query to the tail.",
             ..late_ack(plan().variant("answer-last-clean")).shows(8..12, TWO_COPIES)
         },
         BuiltinScenario {
             id: "keep-newest-only",
-            title: "Only the newest version is kept",
-            headline: "A has thrown 0 away when 5 came. The tail says that 0 counts: what does A tell D?",
-            look: "Nothing, because it does not have that value any more. With the rule on, A keeps 0 until it knows that 5 is clean.",
+            title: "Keeping only the newest version",
+            headline: "In this run, a server keeps only its newest version. A has replaced 0 with 5, but the tail \
+                   still has 0. D reads at A. What does D read?",
+            look: "The tail reports that version 0 is the committed one, but A no longer has it. Normally A keeps \
+                   each version until a newer one is clean.",
             ..plan()
                 .variant("keep-newest-only")
                 .at(0)

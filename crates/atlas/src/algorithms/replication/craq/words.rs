@@ -1,72 +1,114 @@
-//! Steps of CRAQ in words, for somebody who watches a run.
+//! The narration of CRAQ’s steps.
 
 use super::*;
+use crate::algorithms::replication::client_view::reply_narration;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Craq>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match (step.after, step.before?) {
-        (Craq::Server(after), Craq::Server(before)) => tell_server(step, from, before, after),
-        (Craq::Client(_), Craq::Client(before)) => tell_client(step, from, before),
-        _ => None,
+pub const PROPAGATING: &str = "Propagate (dirty)";
+pub const COMMITTING: &str = "Commit at tail";
+pub const ACKNOWLEDGING: &str = "Acknowledge (clean)";
+pub const READING: &str = "Read at any server";
+pub const QUERYING: &str = "Query the tail if dirty";
+pub const REPLYING: &str = "Reply";
+
+type Step<'a> = StepView<'a, Craq>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, from) = (step.me, step.sender().unwrap_or(step.me));
+    match (step.before, step.after) {
+        (Some(Craq::Server(_)), Craq::Server(after)) => server(step, from, after),
+        (Some(Craq::Client(before)), _) => client(step, from, before),
+        _ => Some(Narration::new(
+            format!("{me} starts."),
+            "CRAQ is chain replication with apportioned queries. Writes pass from the head to the tail, but every server can answer reads.",
+        )),
     }
 }
 
-fn tell_server(step: &StepView<'_, Craq>, from: ProcessId, before: &Server, after: &Server) -> Option<String> {
-    let me = step.me;
-    let StepCause::Message { message, .. } = &step.cause else {
-        return step.ignore_reason().map(|_| format!("{me} is a server: only clients read and write."));
-    };
+fn server(step: &Step<'_>, from: ProcessId, after: &Server) -> Option<Narration> {
+    let (me, newest) = (step.me, after.newest());
+    let StepCause::Message { message, .. } = step.cause else { return None };
     let reply = step.sent().find_map(|(to, message)| match message {
         Message::Reply(answer) => Some((to, answer.value)),
         _ => None,
     });
-    let was_dirty = before.newest() != before.clean;
     Some(match (message, reply) {
-        _ if step.ignore_reason().is_some() => {
-            format!("{from} names a version that {me} has thrown away: {me} has no answer for its client.")
+        (Message::Update { .. }, Some((client, value))) => Narration::new(
+            format!("{me}, the tail, commits {value} and sends REPLY to {client}."),
+            format!("Every server now has version {newest}, so it is clean at the tail. An ACK carries that fact back up the chain."),
+        )
+        .phase(COMMITTING)
+        .key(format!("v{newest} committed"))
+        .caption("committed"),
+        (Message::Update { .. } | Message::Request(Command { what: Request::Write(_), .. }), None) => {
+            let (value, (to, _)) = (after.versions.last()?.value, step.sent().next()?);
+            let old = match after.versions.len() {
+                1 => format!("In this run, {me} discards the previous version right away."),
+                _ => format!("{me} keeps the last clean version too, because reads may still need it."),
+            };
+            Narration::new(
+                format!("{me} stores {value} as dirty version {newest} and sends UPDATE to {to}."),
+                format!("The version stays dirty until {me} learns that the tail has it. {old}"),
+            )
+            .caption("dirty")
         }
-        (Message::Update { .. }, Some((client, value))) => {
-            format!("{me} is the tail, so now all servers have {value}: it is clean, and {me} answers {client}.")
-        }
-        (Message::Update { .. }, None) => format!("{me} passes the write on. Until the tail has it, it is dirty here."),
-        (Message::Request(_), None) if step.ran_line(label::HEAD) => {
-            format!("{from}’s write enters at the head: {me} passes it on. It is dirty for now.")
-        }
-        (Message::Request(_), None) => {
-            format!("{me}’s newest value is dirty: {me} asks the tail which one counts, before it answers {from}.")
-        }
-        (Message::Request(_), Some((_, value))) if was_dirty => {
-            format!("{me}’s newest value is dirty, but {me} asks nobody and answers {from}: {value}.")
-        }
-        (Message::Request(_), Some((_, value))) => {
-            format!("{me}’s value is clean: {me} answers {from} at once: {value}.")
-        }
-        (Message::Which(_), _) => format!("{me} is the tail: what {me} has counts, and {me} tells {from} its number."),
-        (Message::Version { .. }, Some((client, value))) => {
-            format!("Now {me} knows which value counts, and answers {client}: {value}.")
-        }
-        (Message::Ack { .. }, _) if after.newest() == after.clean => {
-            format!("The tail has the write: it is clean at {me} too, and anybody may read it here.")
-        }
-        (Message::Ack { .. }, _) => format!("The tail has this write, but {me} has a newer one, which is still dirty."),
+        (Message::Request(_), None) if step.ran_line(label::ASK_TAIL) => Narration::new(
+            format!("{me}’s newest version is dirty, so it sends VERSION-QUERY to the tail."),
+            format!("{me} can’t tell whether version {newest} has committed, so it asks the tail before it answers {from}’s read."),
+        )
+        .key("Version query"),
+        (Message::Request(_), Some((_, value))) => Narration::new(
+            format!("{me} answers {from}’s read locally by sending REPLY with {value}."),
+            match newest == after.clean {
+                true => format!("{me}’s newest version is clean. Every write passes through {me} before it commits, so there can’t be a newer committed version."),
+                false => format!("{me}’s newest version is dirty, but in this run it skips the version query, so the value may not be the committed one."),
+            },
+        )
+        .phase(REPLYING),
+        (Message::Which(_), _) => Narration::new(
+            format!("{me} answers {from}’s VERSION-QUERY with version {}.", after.clean),
+            "The tail sends only the number of its latest committed version, which is cheaper than sending the value.",
+        ),
+        (Message::Version { version, .. }, Some((client, value))) => Narration::new(
+            format!("{me} receives VERSION and sends {client} a REPLY with {value}."),
+            format!("The tail had committed version {version} when it was asked, so the value that {me} returns was current during the read."),
+        )
+        .phase(REPLYING),
+        (Message::Version { command, .. } | Message::Request(command), None) => Narration::new(
+            format!("{me} can’t answer {} because it has discarded the committed version.", command.client),
+            format!("In this run, {me} keeps only its newest version, which is still dirty."),
+        )
+        .key("Version missing"),
+        (Message::Ack { version }, _) => Narration::new(
+            format!("{me} receives ACK and marks version {version} clean."),
+            match newest == after.clean {
+                true => format!("{me} drops any older versions and can answer reads on its own again."),
+                false => format!("{me} drops any older versions, but its newest one, version {newest}, is still dirty."),
+            },
+        )
+        .caption("clean"),
         _ => return None,
     })
 }
 
-fn tell_client(step: &StepView<'_, Craq>, from: ProcessId, before: &Client) -> Option<String> {
-    let me = step.me;
-    let to = step.sent().next().map(|(to, _)| to);
-    Some(match &step.cause {
-        _ if step.ignore_reason() == Some(BUSY) => format!("{me} waits for an answer, and does one thing at a time."),
-        StepCause::Request(Request::Write(value)) => {
-            format!("{me} wants to write {value}: {me} asks {}, the head of the chain.", to?)
+fn client(step: &Step<'_>, from: ProcessId, before: &Client) -> Option<Narration> {
+    let (me, to) = (step.me, step.sent().next().map(|(to, _)| to));
+    Some(match step.cause {
+        StepCause::Request(Request::Write(value)) => Narration::new(
+            format!("{me} sends {} a REQUEST to write {value}.", to?),
+            "As in chain replication, every write enters at the head and commits at the tail.",
+        )
+        .phase(PROPAGATING),
+        StepCause::Request(Request::Read) => Narration::new(
+            format!("{me} sends {} a REQUEST to read.", to?),
+            "With apportioned queries, each client reads from its nearest server, which spreads the load over the whole chain.",
+        )
+        .phase(READING),
+        StepCause::Message { .. } if step.ignore_reason().is_some() => Narration::routine(format!("{me} ignores a duplicate REPLY from {from}.")),
+        StepCause::Message { message: Message::Reply(answer), .. } => {
+            let (request, version) = (before.open?, format!("This is the value of version {}.", answer.place));
+            let reasons = ["The write has committed, even though some servers may still consider it dirty.", &version];
+            reply_narration((me, from), request, answer, reasons).phase(if request == Request::Read { REPLYING } else { COMMITTING })
         }
-        StepCause::Request(Request::Read) => format!("{me} wants to read: {me} asks {}, the nearest server.", to?),
-        StepCause::Message { message: Message::Reply(answer), .. } => match before.open? {
-            Request::Write(value) => format!("{from} has answered: {me} knows that {value} is written."),
-            Request::Read => format!("{from} has answered: {me} reads {}.", answer.value),
-        },
         _ => return None,
     })
 }
