@@ -3,8 +3,35 @@
 use super::*;
 
 impl Appearance for Abd {
-    const TAKEAWAY: &'static str = "Any two majorities share a server: so a read always meets the last finished write.";
+    const TAKEAWAY: &'static str = "Any two majorities overlap, so a read always finds the last completed write.";
     const NEXT: &'static str = "dynamo-quorum";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("val").note("value"),
+            StateColumn::new("ts").note("timestamp"),
+            StateColumn::new("replies").shown_as("Replies").note("phase 1").counts(&["VALUE"]),
+            StateColumn::new("acks").shown_as("Acks").note("phase 2").counts(&["ACK"]),
+            StateColumn::new("rid").note("request ID").optional(),
+        ])
+        .messages(&[
+            MessageLabel::new("READ", "rid {rid}").phase(words::QUERYING),
+            MessageLabel::new("VALUE", "{val} · ts {ts} · rid {rid}").phase(words::QUERYING).reply(),
+            MessageLabel::new("WRITE", "{val} · ts {ts}").phase(words::WRITING),
+            MessageLabel::new("ACK", "rid {rid}").phase(words::WRITING).reply(),
+        ])
+        .phases(&[&[words::QUERYING, words::WRITING]])
+        .meanings(&[
+            ("val", "the register’s value"),
+            ("ts", "the timestamp: a number and the writer"),
+            ("rid", "the request ID, which replies repeat"),
+            ("replies", "the replicas that have sent VALUE"),
+            ("acks", "the replicas that have sent ACK"),
+        ])
+        .scenarios(&[
+            ScenarioView::of(&["any-reply"]).columns(&["val", "ts", "rid", "replies"]),
+            ScenarioView::of(&["read-one-write-all", "quorums-apart"])
+                .parameters(&[("read-quorum", "R"), ("write-quorum", "W")]),
+        ]);
     const CHARTED: &'static [&'static str] = &["version"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
@@ -18,22 +45,34 @@ impl Appearance for Abd {
         Role { name: phase_name(&self.operation), style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
+        let Some(Operation { request, phase, quorum_size }) = &self.operation else {
+            return StateRow::new("replica").cell("replies", None).cell("acks", None);
+        };
+        let size = (*quorum_size, env.process_count);
+        let (replies, acks) = match phase {
+            Phase::Ask { replies } => (Some(StateCell::quorum(replies.keys(), size, "")), None),
+            Phase::Spread { acks, .. } => (None, Some(StateCell::quorum(acks, size, ""))),
+        };
+        let role = if *request == Request::Read { "reader" } else { "writer" };
+        StateRow::new(role).note("and replica").cell("replies", replies).cell("acks", acks)
+    }
+
+    fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
+        let count = settings.processes();
+        Some(match read_quorum(settings) + write_quorum(settings) > count {
+            true => format!("R + W > N = {count}, so the quorums overlap."),
+            false => format!("R + W ≤ N = {count}, so a read can miss a write."),
+        })
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn badge(&self) -> Option<Badge> {
         let number = self.stable.pair.tag.number;
         (number > 0).then_some(Badge { letter: 'V', number })
-    }
-
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let TaggedValue { tag, value } = &self.stable.pair;
-        let name = if tag.number == 0 { String::new() } else { format!("{}{}", tag.number, tag.writer) };
-        Some(
-            Holdings::cells([HeldCell::new(name, value)])
-                .with_count(HeldCount::from_summary(&self.summary(env.process_count))),
-        )
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

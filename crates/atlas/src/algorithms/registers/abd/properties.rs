@@ -70,18 +70,21 @@ pub fn all() -> &'static [Property<Abd>] {
                 "regularity",
                 "A read returns a value that was not overwritten before it began.",
                 regularity,
-            ).with_label("no read gives a replaced value"),
+            )
+            .with_label("no read returns a stale value"),
             Property::always(
                 "atomicity",
-                "An operation that begins after another has ended has no smaller tag, and a write has a greater one: so \
-                 the order of tags is one in which all could have happened at an instant.",
+                "An operation that begins after another has completed has a timestamp that is at least as high, and \
+                 higher if it is a write. The timestamps therefore give a linearization order.",
                 atomicity,
-            ).with_label("as if there were only one copy"),
+            )
+            .with_label("operations are linearizable"),
             Property::eventually(
                 "every operation ends",
-                "Whoever reads or writes gets an answer, while as many processes are up as quorums need.",
+                "Every read and write finishes, as long as enough processes are up to form a quorum.",
                 every_operation_ends,
-            ).with_label("everybody gets an answer")
+            )
+            .with_label("every operation finishes")
             .within(|view, delay| 2 * (view.options().resend + 2 * delay)),
         ]
     }
@@ -92,14 +95,15 @@ type Global<'a> = GlobalState<'a, Abd>;
 fn regularity(view: &Global<'_>) -> Option<Violation> {
     let (process, TaggedValue { tag, value }, later) = view.ghost().stale_read?;
     let [tag, later] = [tag, later].map(|tag| tag.to_value());
-    let sentence = format!("{process} read {value} with tag {tag}, which was overwritten with tag {later} before");
+    let sentence = format!("{process} read {value} with timestamp {tag}, but the write with {later} had replaced it");
     Some(Violation { process: Some(process), variable: "val", sentence })
 }
 
 fn atomicity(view: &Global<'_>) -> Option<Violation> {
     let (process, tag, prior_tag) = view.ghost().inversion?;
     let [tag, prior_tag] = [tag, prior_tag].map(|tag| tag.to_value());
-    let sentence = format!("{process}'s operation has tag {tag}, and one that ended before it began has {prior_tag}");
+    let sentence =
+        format!("{process}'s operation has timestamp {tag}, but an earlier operation already had {prior_tag}");
     Some(Violation { process: Some(process), variable: "ts", sentence })
 }
 
@@ -112,5 +116,5 @@ fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
         let up = if up == 1 { "1 process is".to_owned() } else { format!("{up} processes are") };
         return LivenessProgress::Blocked(format!("{up} up, and a quorum needs {needed}"));
     }
-    LivenessProgress::NotYet(format!("{id}'s operation has not ended"))
+    LivenessProgress::NotYet(format!("{id}'s operation is still in progress"))
 }

@@ -1,7 +1,7 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const BUSY: &str = "its last operation has not ended";
-pub const ENOUGH_ANSWERS: &str = "enough have answered";
-pub const NOTHING_IN_PROGRESS: &str = "nothing is under way";
-pub const OLD_QUESTION: &str = "it answers an earlier question";
+pub const BUSY: &str = "its previous operation is still in progress";
+pub const ENOUGH_ANSWERS: &str = "it no longer needs replies";
+pub const NOTHING_IN_PROGRESS: &str = "no operation is in progress";
+pub const OLD_QUESTION: &str = "the reply belongs to an earlier phase";
 pub const ONLY_A_WRITES: &str = "only A writes";

@@ -16,110 +16,116 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "read-beside-write",
-            title: "A read during a write",
-            headline: "B writes 5 while E reads: may E still return what was there before?",
-            look: "Yes: the two overlap, so either value is right. E takes the greatest tag among three replies, and has \
-                   three replicas store it before it returns. A second read, which begins after the write has ended, must \
-                   return 5.",
+            title: "Reading during a write",
+            headline: "The value is 0. E reads while B is writing 5, and D reads after the write has completed. Which \
+                   reader is still allowed to see 0?",
+            look: "E’s read is concurrent with the write, so either value is linearizable. E takes the highest \
+                   timestamp among three replies and writes that value back before it returns. D’s read begins after \
+                   the write has completed, so it must return 5.",
             ..read(read(write(Plan::new(&CARD).processes(5), 0, B, 5), 5, E), 60, D).shows(12..52, ENDS)
         },
         BuiltinScenario {
             id: "new-then-new",
-            title: "Two reads during a write",
-            headline: "A's write has reached nobody else when B reads it, and then C reads without A: what will C get?",
-            look: "The new value. B wrote it back before it returned, so a majority had it by then, and C's majority meets \
-                   that one. Without the write-back C would get the old value after B got the new one: see “Reading \
-                   without writing back”.",
+            title: "The write-back phase",
+            headline: "Only A has the new value 5 when B reads it. Then C reads, and A’s reply is delayed. What does \
+                   C read?",
+            look: "B’s write-back puts 5 on a majority, and C’s majority overlaps it. Without the write-back, C would \
+                   read the old value after B had read the new one, as in “Reading without the write-back.”",
             ..inversion(Plan::new(&CARD)).shows(8..27, ENDS)
         },
         BuiltinScenario {
             id: "same-number",
-            title: "Two writers at once",
-            headline: "A and C write at the same time and both make tag number 1: which value will last?",
-            look: "C's: of two tags with one number, that of the later process is greater, and every replica compares them \
-                   alike. So the order in which the two arrive makes no difference.",
+            title: "Two concurrent writers",
+            headline: "A writes 1 while C writes 2, and both pick the timestamp number 1. Which value wins?",
+            look: "The writer’s name breaks ties between equal numbers. Every replica compares timestamps the same \
+                   way, so the order in which the writes arrive doesn’t matter.",
             ..read(write(write(Plan::new(&CARD), 0, A, 1), 0, C, 2), 60, B).shows(9..28, ENDS)
         },
         BuiltinScenario {
             id: "minority-down",
-            title: "A minority crashes",
-            headline: "Two of five replicas crash in the middle of a write: what does the writer have to do about it?",
-            look: "Nothing: it never knew whom it waits for, only how many. Three answers are enough, and the next read \
-                   finds one of those three in any majority.",
+            title: "Minority crash",
+            headline: "Two of the five replicas crash while A is writing 3. Does A have to wait for them?",
+            look: "A waits for a majority, and not for particular replicas. The next read’s majority includes at \
+                   least one of the three replicas that stored the write.",
             ..minority_down().shows(8..31, ENDS)
         },
         BuiltinScenario {
             id: "majority-down",
-            title: "A majority crashes",
-            headline: "Two of three replicas are down, and a client reads at the third: what is it told?",
-            look: "It could be old, and A cannot tell. A asks again and again until one of them returns. Safety is never \
-                   given up, so progress is.",
+            title: "Majority crash",
+            headline: "Two of the three replicas are down when A starts a read. What does the read return?",
+            look: "A keeps resending READ until another replica recovers. Without a majority, ABD gives up \
+                   availability rather than return a value that might be stale.",
             ..majority_down().shows(4..12, ExpectedOutcome::Blocks("every operation ends"))
         },
         BuiltinScenario {
             id: "replica-returns",
-            title: "A replica crashes and recovers",
-            headline: "A and B hold 4; B crashes and returns, A crashes for good: what will C, which was cut off, read?",
-            look: "4, from B's disk: a replica stores what it is given before it acknowledges. C's own copy is older, as \
-                   its tag says.",
+            title: "Recovering from disk",
+            headline: "A and B store 4 while C is cut off. Then B restarts, A crashes, and C reads. What does C read?",
+            look: "B is the only replica in both quorums, and its disk survived the crash. C’s own value has a lower \
+                   timestamp, so it returns B’s.",
             ..replica_returns(Plan::new(&CARD)).shows(12..18, ENDS)
         },
         BuiltinScenario {
             id: "lossy-links",
             title: "Reads and writes over lossy links",
-            headline: "Four messages in ten are lost: what happens to an operation whose answers do not come?",
-            look: "Its question is put again to those who have not answered. Asked twice, a replica answers twice and does \
-                   nothing twice: a tag that is not greater changes nothing, and answers are sets.",
+            headline: "The network loses 40% of the messages while A, B, and C read and write. Does every operation \
+                   finish?",
+            look: "Requests are resent to the replicas that haven’t replied. Duplicates are harmless, because a \
+                   replica ignores a timestamp that isn’t higher than its own, and each replica is counted only once.",
             ..lossy().shows(20..90, ENDS)
         },
         BuiltinScenario {
             id: "read-one-write-all",
             title: "Read one, write all",
-            headline: "Reads that need one replica and writes that need all three: what does each cost?",
-            look: "R + W = 4 > 3, so the one replica that a read asks, its own, has every write that has ended. But a read \
-                   writes back too, to all three; and one crash would stop every operation.",
+            headline: "The read quorum is one replica, and the write quorum is all three. B writes 5, and then C \
+                   reads. What does C read?",
+            look: "R + W = 4 > 3, so the reader’s own replica has every completed write. But the write-back also \
+                   needs all three replicas, so a single crash would block every operation.",
             ..read(write(quorums(1, 3), 0, B, 5), 60, C).shows(5..19, ENDS)
         },
         BuiltinScenario {
             id: "quorums-apart",
-            title: "Quorums of two among four",
-            headline: "Two of four replicas are enough to write, and two to read: what does D read after the write has \
-                       ended?",
-            look: "The value at the start. A and B have the new one, C and D have not heard of it: R + W = 4 is not more \
-                   than 4, so no replica has to be in both quorums. No rule is broken, only the dials are set too low.",
+            title: "Quorums that don’t overlap",
+            headline: "Two of the four replicas count as a quorum. The network is partitioned in half. A writes 8, \
+                   and then D reads. What does D read?",
+            look: "R + W = 4 isn’t greater than N = 4, so the two quorums can be disjoint. Every process follows the \
+                   algorithm, but the quorums are too small.",
             ..quorums_apart().shows(8..12, ExpectedOutcome::Unpromised("regularity"))
         },
         BuiltinScenario {
             id: "no-write-back",
-            title: "Reading without writing back",
-            headline: "B has read the new value and told nobody: what does C read after it, without A?",
-            look: "The old value: B heard the new one from A and did not keep it, so C's majority of B and itself has not \
-                   heard of it. First new, then old: each read alone is right, both together cannot be. With the rule on, C \
-                   gets the new one.",
+            title: "Reading without the write-back",
+            headline: "In this run, reads skip the write-back. Only A has the new value 5. B reads, and then C reads. \
+                   Do B and C read the same value?",
+            look: "B gets 5 from A but doesn’t store it, so C’s majority of B and C still has 0. Either read would be \
+                   valid alone, but an atomic register can’t return the new value and then the old one.",
             ..inversion(Plan::new(&CARD).variant("no-write-back")).shows(8..16, ExpectedOutcome::Violates("atomicity"))
         },
         BuiltinScenario {
             id: "write-without-query",
-            title: "Writing without asking first",
-            headline: "A has written twice without C; C, which knows nothing of it, writes 9: what is read then?",
-            look: "A's second value, because C made tag (1, C), which is smaller than (2, A). C's write has ended and is \
-                   lost. With the rule on, C would have asked first and made (3, C).",
+            title: "Writing without the query",
+            headline: "In this run, writers skip the query phase. A writes 1 and 2 while C is cut off, and then C \
+                   writes 9. What does B read afterward?",
+            look: "C picks the timestamp (1, C), which is lower than (2, A), so its completed write is lost. Normally \
+                   C would query a majority first and pick (3, C).",
             ..write_without_query().shows(13..23, STALE)
         },
         BuiltinScenario {
             id: "any-reply",
-            title: "A late answer to an earlier read",
-            headline: "C's answer to A's first read comes when A reads again: what does it say of B's write in between?",
-            look: "Nothing, it is older; but A counts it, and has its majority. With the rule on, the question's number \
-                   gives it away, and A waits for answers to the second question.",
+            title: "Counting a reply to an earlier read",
+            headline: "In this run, replies count regardless of their request ID. B writes 6, and then A reads while \
+                   an old VALUE from C is still in flight. What does A read?",
+            look: "C sent that reply before B’s write, but A counts it toward its majority. Normally the request ID \
+                   would show that it is old, and A would wait for a current reply.",
             ..any_reply().shows(19..31, STALE)
         },
         BuiltinScenario {
             id: "volatile-replica",
-            title: "A replica without a disk",
-            headline: "B acknowledged 4, crashed and came back with nothing on its disk: what will C read?",
-            look: "The value at the start. A, which remembers, is down; B has forgotten, and C never knew. With the rule on, \
-                   B's disk has the 4.",
+            title: "Replicas without a disk",
+            headline: "In this run, replicas keep their values only in memory. A and B store 4. Then B restarts, A \
+                   crashes, and C reads. What does C read?",
+            look: "B is the only replica in both quorums, and it has forgotten the write that it acknowledged. \
+                   Normally B would reload 4 from its disk.",
             ..replica_returns(Plan::new(&CARD).variant("volatile-replica")).shows(12..18, STALE)
         },
     ]

@@ -1,104 +1,196 @@
-//! Steps of the register in words, for somebody who watches a run.
+//! The narration of the ABD register’s steps.
 
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
-    let (me, after, process_count) = (step.me, step.after, step.process_count);
-    let from = step.sender().unwrap_or(me);
-    match step.ignore_reason() {
-        Some(reason::OLD_QUESTION) => {
-            return Some(format!("{from}’s answer comes late: {me} has gone on already."));
-        }
-        Some(reason::ENOUGH_ANSWERS) => {
-            return Some(format!("{from}’s answer comes late: enough have answered already."));
-        }
-        Some(_) => return None,
-        None => {}
-    }
-    let final_value = step.indications().find_map(|indication| match indication {
-        Indication::Returns(pair) | Indication::Written(pair) => Some(pair.value),
-        Indication::Begins(_) => None,
-    });
-    // What is read or written, as soon as the process knows it.
-    let value = final_value.or(match after.operation.as_ref().map(|operation| &operation.phase) {
-        Some(Phase::Spread { pair, .. }) => Some(pair.value),
-        _ => None,
-    });
-    Some(match &step.cause {
-        StepCause::Recovery => format!("{me} is back with what was on its disk."),
-        StepCause::Request(request) => match (request, value) {
-            (Request::Write(value), _) if step.ran_line(label::END) => {
-                format!("{me} needs only its own copy: {me} writes {value} at once.")
-            }
-            (Request::Write(value), _) if step.ran_line(label::WRITE_ALONE) => {
-                format!("{me} wants to write {value} and asks nobody what is the newest: {me} sends {value} to all.")
-            }
-            (Request::Write(value), Some(_)) => {
-                format!("{me} wants to write {value} and needs only its own copy: {me} sends {value} to all.")
-            }
-            (Request::Write(value), None) => {
-                format!("{me} wants to write {value}: {me} first asks all which value is the newest.")
-            }
-            (Request::Read, Some(value)) if step.ran_line(label::END) => {
-                format!("{me} needs only its own copy: {me} reads {value} at once.")
-            }
-            (Request::Read, Some(value)) => {
-                format!("{me} wants to read and needs only its own copy: {me} makes sure that all have {value}.")
-            }
-            (Request::Read, None) => format!("{me} wants to read: {me} asks all for their values."),
-        },
+pub const QUERYING: &str = "Phase 1: Query";
+pub const WRITING: &str = "Phase 2: Write or write-back";
+
+type Step<'a> = StepView<'a, Abd>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, own) = (step.me, step.after.stable.pair);
+    let (value, ts) = (own.value, own.tag.to_value());
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            format!("{me} starts with the value 0."),
+            "ABD implements an atomic register. Every process is a replica, and any of them can read or write by contacting a quorum, normally a majority.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers with the value {value} and the timestamp {ts}."),
+            match own.tag.number {
+                0 => format!("No write was saved on {me}’s disk, so it starts again from the initial value."),
+                _ => "The value survived the crash because a replica saves it to disk before it sends ACK.".to_owned(),
+            },
+        ),
+        StepCause::Request(_) if step.ignore_reason().is_some() => return None,
+        StepCause::Request(request) => in_operation(step, request, begin(step, request)?),
         StepCause::Timer { .. } => {
-            format!("No answer from {} yet: {me} asks again.", names(step.sent().map(|(to, _)| to)))
+            let Operation { request, phase, .. } = step.after.operation.as_ref()?;
+            let name = if matches!(phase, Phase::Ask { .. }) { "READ" } else { "WRITE" };
+            let narration = Narration::new(
+                format!("{me} times out and resends {name} to {}.", names(step.sent().map(|(to, _)| to))),
+                format!(
+                    "{me} can’t finish this phase without a quorum, so it keeps retrying. Duplicates are harmless because each replica is counted only once."
+                ),
+            );
+            in_operation(step, *request, narration)
         }
-        StepCause::Message { message: Message::Read { .. }, .. } => {
-            format!("{me} has {} and tells {from} so.", after.stable.pair.value)
+        StepCause::Message { from, message: Message::Read { .. } } => Narration::new(
+            format!("{me} replies to {from}’s READ with VALUE {value} and the timestamp {ts}."),
+            "Each replica reports its own copy. It doesn’t know whether another replica has a newer one.",
+        ),
+        StepCause::Message { from, message: Message::Write { pair, .. } } => {
+            let (new, old) = (pair.tag.to_value(), step.before?.stable.pair.tag.to_value());
+            let narration = match step.ran_line(label::ADOPT) {
+                true => Narration::new(
+                    format!("{me} stores {value} from {from}’s WRITE and replies with ACK."),
+                    format!(
+                        "The timestamp {new} is higher than {me}’s previous one, {old}. Timestamps are compared by number first, and then by writer."
+                    ),
+                ),
+                false => Narration::new(
+                    format!("{me} keeps its value but still replies to {from}’s WRITE with ACK."),
+                    format!(
+                        "The timestamp {new} isn’t higher than {me}’s own, {old}. An ACK only means that the replica has this write or a newer one."
+                    ),
+                ),
+            };
+            narration.compares(me, "ts", None)
         }
-        StepCause::Message { message: Message::Write { pair, .. }, .. } => match step.ran_line(label::ADOPT) {
-            true => format!("{from} sends {}, which is newer: {me} stores it and confirms.", pair.value),
-            false => format!("{from} sends nothing newer than {me} has: {me} only confirms."),
-        },
-        StepCause::Message { .. } => tell_answer(step, from, value, process_count)?,
-        StepCause::Start => return None,
+        StepCause::Message { from, message } => {
+            let name = if matches!(message, Message::Value { .. }) { "VALUE" } else { "ACK" };
+            match step.ignore_reason() {
+                Some(reason::OLD_QUESTION) => {
+                    Narration::routine(format!("{me} ignores {from}’s {name} because it belongs to an earlier phase."))
+                }
+                Some(_) => Narration::routine(format!("{me} ignores {from}’s {name} because it no longer needs it.")),
+                None => {
+                    let operation = step.before?.operation.as_ref()?;
+                    in_operation(step, operation.request, count_reply(step, from, name, operation)?)
+                }
+            }
+        }
     })
 }
 
-/// Sentence for a replica's answer to the process that reads or writes.
-fn tell_answer(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, process_count: u16) -> Option<String> {
+/// What the operation returned or wrote, if it ends in this step.
+fn outcome(step: &Step<'_>) -> Option<TaggedValue> {
+    step.indications().find_map(|indication| match indication {
+        Indication::Returns(pair) | Indication::Written(pair) => Some(*pair),
+        Indication::Begins(_) => None,
+    })
+}
+
+/// Gives a step of the reader or writer its scope and phase, and marks the end of the operation.
+fn in_operation(step: &Step<'_>, request: Request, narration: Narration) -> Narration {
     let me = step.me;
-    let Operation { request, phase, quorum_size } = step.before?.operation.as_ref()?;
-    let answer_count = match phase {
-        Phase::Ask { replies } => replies.len() + usize::from(!replies.contains_key(&from)),
-        Phase::Spread { acks, .. } => acks.len() + usize::from(!acks.contains(&from)),
+    let narration = narration.scope(format!("{me}’s {}", if request == Request::Read { "read" } else { "write" }));
+    match (outcome(step), request) {
+        (Some(TaggedValue { value, .. }), Request::Read) => {
+            narration.key(format!("{me} reads {value}")).caption(format!("reads {value}"))
+        }
+        (Some(TaggedValue { value, .. }), _) => narration.key(format!("{value} written")).caption("written"),
+        (None, _) if step.ran_line(label::SPREAD) => narration.phase(WRITING),
+        (None, _) => narration,
+    }
+}
+
+/// The value that the process is writing or writing back.
+fn spread_pair(step: &Step<'_>) -> Option<TaggedValue> {
+    match step.after.operation.as_ref()?.phase {
+        Phase::Spread { pair, .. } => Some(pair),
+        Phase::Ask { .. } => None,
+    }
+}
+
+fn begin(step: &Step<'_>, request: Request) -> Option<Narration> {
+    let me = step.me;
+    if let Some(TaggedValue { value, .. }) = outcome(step) {
+        let verb = if request == Request::Read { "reads" } else { "writes" };
+        let reason = "Its own replica is enough for a quorum, so it doesn’t wait for any replies.";
+        return Some(Narration::new(format!("{me} {verb} {value} immediately."), reason));
+    }
+    Some(match (request, spread_pair(step)) {
+        (Request::Read, None) => Narration::new(
+            format!("{me} starts a read and sends READ to the other replicas."),
+            "The reader first asks a quorum for their values and timestamps. Its own replica counts as one reply.",
+        ),
+        (Request::Write(value), None) => Narration::new(
+            format!("{me} wants to write {value}, so it first sends READ to the other replicas."),
+            "The writer needs the highest timestamp in a quorum, so that it can give its own write a higher one.",
+        ),
+        (Request::Read, Some(pair)) => Narration::new(
+            format!("{me} finds {} in its own replica and writes it back with WRITE.", pair.value),
+            "With R = 1, the query needs no other replica. The write-back still has to reach a write quorum before the read returns.",
+        ),
+        (Request::Write(value), Some(pair)) => Narration::new(
+            format!("{me} sends WRITE with {value} and the timestamp {}.", pair.tag.to_value()),
+            match step.ran_line(label::WRITE_ALONE) {
+                true => format!(
+                    "{me} skips the query and increments its own timestamp. That is safe only if there is a single writer."
+                ),
+                false => "With R = 1, the writer’s own replica is enough to find the highest timestamp.".to_owned(),
+            },
+        ),
+    })
+}
+
+fn count_reply(step: &Step<'_>, from: ProcessId, name: &str, operation: &Operation) -> Option<Narration> {
+    let (me, needed) = (step.me, operation.quorum_size);
+    let StepCause::Message { message: Message::Value { rid, .. } | Message::Ack { rid }, .. } = step.cause else {
+        return None;
     };
-    Some(match (phase, value) {
-        (Phase::Ask { .. }, Some(value)) if step.ran_line(label::NEXT_TAG) => {
+    let quorum = format!("{from}’s {name} completes the quorum");
+    let (headline, reason) = match (&operation.phase, spread_pair(step), outcome(step)) {
+        (Phase::Ask { .. }, Some(pair), _) if operation.request == Request::Read => (
+            format!("{quorum}, so {me} writes back {} with WRITE.", pair.value),
             format!(
-                "{answer_count} of {process_count} have answered: {me} marks {value} as newer than all these and sends it."
+                "The highest timestamp in the replies is {}. The write-back puts that value on a write quorum before {me} returns it.",
+                pair.tag.to_value()
+            ),
+        ),
+        (Phase::Ask { .. }, Some(pair), _) => (
+            format!("{quorum}, so {me} sends WRITE with {}.", pair.value),
+            format!(
+                "{me} adds 1 to the highest number in the replies and attaches its own name, which gives the timestamp {}.",
+                pair.tag.to_value()
+            ),
+        ),
+        (Phase::Ask { .. }, _, Some(pair)) if !step.ran_line(label::SPREAD) => (
+            format!("{quorum}, so {me} reads {}.", pair.value),
+            format!(
+                "{me} returns the value with the highest timestamp. The write-back is disabled, so the read doesn’t store that value anywhere."
+            ),
+        ),
+        (_, _, Some(pair)) => (
+            match operation.request {
+                Request::Read => format!("{quorum}, so {me} reads {}.", pair.value),
+                Request::Write(value) => format!("{quorum}, so {me}’s write of {value} is done."),
+            },
+            format!(
+                "The write quorum has acknowledged the timestamp {}. Any later query that overlaps this quorum will find it or a higher one.",
+                pair.tag.to_value()
+            ),
+        ),
+        (phase, ..) => {
+            let count = match phase {
+                Phase::Ask { replies } => replies.len() + usize::from(!replies.contains_key(&from)),
+                Phase::Spread { acks, .. } => acks.len() + usize::from(!acks.contains(&from)),
+            };
+            (
+                format!("{me} receives {from}’s {name} and has {count} of the {needed} replies it needs."),
+                format!("Any {needed} replicas form a quorum, so {me} never depends on one particular replica."),
             )
         }
-        (Phase::Ask { .. }, Some(value)) if step.ran_line(label::READ_BACK) => {
+    };
+    Some(match *rid == step.before?.stable.rid {
+        true => Narration::new(headline, reason),
+        false => Narration::new(
+            headline,
             format!(
-                "{answer_count} of {process_count} have answered. The newest value is {value}: {me} first sends it to all."
-            )
-        }
-        (Phase::Ask { .. }, Some(value)) => {
-            format!(
-                "{answer_count} of {process_count} have answered: {me} reads the newest value, {value}, and tells nobody."
-            )
-        }
-        (Phase::Ask { .. }, None) => {
-            format!("{from} has answered: {me} has {answer_count} of the {quorum_size} answers that {me} needs.")
-        }
-        (Phase::Spread { .. }, Some(value)) if step.ran_line(label::END) => match request {
-            Request::Write(_) => {
-                format!("{answer_count} of {process_count} have confirmed, enough: {me}’s write of {value} is done.")
-            }
-            Request::Read => format!("{answer_count} of {process_count} have confirmed, enough: {me} reads {value}."),
-        },
-        (Phase::Spread { .. }, _) => {
-            format!("{from} has confirmed: {me} has {answer_count} of the {quorum_size} answers that {me} needs.")
-        }
+                "This {name} answers an earlier request, so it may be out of date. In this run, {me} doesn’t check the request ID and counts it anyway."
+            ),
+        ),
     })
 }
