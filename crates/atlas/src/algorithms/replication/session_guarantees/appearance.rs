@@ -3,8 +3,29 @@
 use super::*;
 
 impl Appearance for SessionGuarantees {
-    const TAKEAWAY: &'static str = "Who remembers what it has seen can change the server, and never goes back in time.";
+    const TAKEAWAY: &'static str =
+        "With version vectors, a client can switch servers without losing what it wrote or saw.";
     const NEXT: &'static str = "crdt-or-set";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("writes").shown_as("version vector").short("vector").note("writes per server").slots(),
+            StateColumn::new("waiting").note("requests"),
+        ])
+        .messages(&[
+            MessageLabel::new("READ", "needs {needs}").phase(words::REQUESTING),
+            MessageLabel::new("VALUE", "{writes}").phase(words::REPLYING).reply().like("READ"),
+            MessageLabel::new("WRITE", "needs {needs}").phase(words::REQUESTING),
+            MessageLabel::new("DONE", "write #{number}").phase(words::REPLYING).reply().like("WRITE"),
+            MessageLabel::new("SYNC", "{writes}"),
+        ])
+        .phases(&[&[words::REQUESTING, words::WAITING, words::REPLYING], &[words::SYNCING]])
+        .meanings(&[
+            ("writes", "how many writes from each server it has"),
+            ("needs", "the writes that the server must have first"),
+            ("read", "the writes that this session has seen"),
+            ("written", "the writes that this session has made"),
+            ("number", "the write’s sequence number at its server"),
+        ]);
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
     fn role(&self) -> Role {
@@ -16,21 +37,22 @@ impl Appearance for SessionGuarantees {
         Role { name, style }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        match self {
+            Self::Server(server) => {
+                let request =
+                    |waiting: &WaitingOperation| format!("{}’s {}", waiting.client, waiting.operation.label());
+                StateRow::new("server").cell("waiting", StateCell::list(server.waiting.iter().map(request)))
+            }
+            Self::Client(client) => StateRow::new("client")
+                .note(format!("using {}", client.server))
+                .pair("read set", StateCell::value(client.read.to_value()))
+                .pair("write set", StateCell::value(client.written.to_value())),
+        }
     }
 
-    /// One cell for each server: how many of the writes accepted there this server has, or this client knows of.
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let known = match self {
-            Self::Server(server) => server.has.clone(),
-            Self::Client(client) => client.known_writes(),
-        };
-        let cell = |(server, number): (u16, &u32)| HeldCell {
-            settled: *number > 0,
-            ..HeldCell::new(ProcessId(server), number)
-        };
-        Some(Holdings::cells((0..).zip(&known.0).map(cell)))
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -50,15 +72,6 @@ impl Appearance for SessionGuarantees {
             }
         }
         summary
-    }
-}
-
-impl Client {
-    /// All writes that it has made or read.
-    pub(super) fn known_writes(&self) -> Writes {
-        let mut known = self.read.clone();
-        known.merge(&self.written);
-        known
     }
 }
 

@@ -48,30 +48,30 @@ pub fn all() -> &'static [Property<SessionGuarantees>] {
         &[
             Property::<SessionGuarantees>::always(
                 "read your writes",
-                "A client that reads finds all that it has written.",
+                "Every read reflects all earlier writes of the same session.",
                 |view| violation_of(view, Guarantee::ReadYourWrites),
             )
-            .with_label("you find what you wrote"),
+            .with_label("a client sees its own writes"),
             Property::<SessionGuarantees>::always(
                 "monotonic reads",
-                "A client that reads finds all that it has found before.",
+                "Every read reflects all writes that earlier reads of the same session saw.",
                 |view| violation_of(view, Guarantee::MonotonicReads),
             )
-            .with_label("you find what you found before"),
+            .with_label("reads never go back in time"),
             Property::<SessionGuarantees>::always(
                 "writes follow reads",
-                "Where a client's write is, there is all that the client had read before.",
+                "A server applies a write only after all writes that the session had read.",
                 |view| violation_of(view, Guarantee::WritesFollowReads),
             )
-            .with_label("no answer without its question"),
+            .with_label("writes follow what was read"),
             Property::<SessionGuarantees>::always(
                 "monotonic writes",
-                "Where a client's write is, there are its earlier writes.",
+                "A server applies a write only after the session's earlier writes.",
                 |view| violation_of(view, Guarantee::MonotonicWrites),
             )
-            .with_label("first writes come first"),
-            Property::eventually("every operation ends", "Each client gets an answer.", every_operation_ends)
-                .with_label("everybody gets an answer")
+            .with_label("writes apply in session order"),
+            Property::eventually("every operation ends", "Each client gets a reply.", every_operation_ends)
+                .with_label("every operation finishes")
                 .within(|view, delay| view.options().sync + 4 * delay),
         ]
     }
@@ -82,12 +82,12 @@ type Global<'a> = GlobalState<'a, SessionGuarantees>;
 fn violation_of(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
     let &(client, server) = view.ghost().violations.get(&guarantee)?;
     let sentence = match guarantee {
-        Guarantee::ReadYourWrites => format!("{client} reads at {server}, and does not find what it wrote itself"),
-        Guarantee::MonotonicReads => format!("{client} reads at {server}, and does not find what it found before"),
+        Guarantee::ReadYourWrites => format!("{client} reads at {server} and doesn't see its own write"),
+        Guarantee::MonotonicReads => format!("{client} reads at {server} and doesn't see a write that it saw before"),
         Guarantee::WritesFollowReads => {
-            format!("{server} takes {client}'s write, but lacks what {client} had read before it")
+            format!("{server} applies {client}'s write without a write that {client} had read")
         }
-        Guarantee::MonotonicWrites => format!("{server} takes {client}'s write, but lacks an earlier one of {client}"),
+        Guarantee::MonotonicWrites => format!("{server} applies {client}'s write without {client}'s earlier write"),
     };
     Some(Violation { process: Some(server), variable: "writes", sentence })
 }
@@ -96,7 +96,7 @@ fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let is_waiting = |process: &SessionGuarantees| matches!(process, SessionGuarantees::Client(client) if client.pending_operation.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.options().servers).find(|server| !view.is_up(*server)) {
-        Some(server) => LivenessProgress::Blocked(format!("{id} waits for an answer, and {server} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still waits for an answer")),
+        Some(server) => LivenessProgress::Blocked(format!("{id} is waiting for a reply, but {server} is down")),
+        None => LivenessProgress::NotYet(format!("{id} is still waiting for a reply")),
     }
 }

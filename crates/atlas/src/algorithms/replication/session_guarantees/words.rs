@@ -1,82 +1,118 @@
-//! Steps of session guarantees in words, for somebody who watches a run.
+//! The narration of the steps of session guarantees.
 
 use super::*;
 use crate::algorithms::words::names;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, SessionGuarantees>) -> Option<String> {
-    let from = step.sender().unwrap_or(step.me);
-    match (step.after, step.before?) {
-        (SessionGuarantees::Server(after), SessionGuarantees::Server(before)) => tell_server(step, from, before, after),
-        (SessionGuarantees::Client(after), SessionGuarantees::Client(before)) => tell_client(step, from, before, after),
-        _ => None,
+pub const REQUESTING: &str = "Request";
+pub const WAITING: &str = "Wait until up to date";
+pub const REPLYING: &str = "Reply";
+pub const SYNCING: &str = "Anti-entropy";
+
+type Step<'a> = StepView<'a, SessionGuarantees>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    match (step.before, step.after) {
+        _ if step.ignore_reason().is_some() => None,
+        (Some(SessionGuarantees::Server(before)), SessionGuarantees::Server(after)) => server(step, before, after),
+        (Some(SessionGuarantees::Client(before)), SessionGuarantees::Client(after)) => client(step, before, after),
+        _ => Some(Narration::new(
+            format!("{} starts with empty version vectors.", step.me),
+            "The servers provide only eventual consistency. Each client’s session tracks the writes that it has made and seen, so that it can switch servers safely.",
+        )),
     }
 }
 
-fn tell_server(
-    step: &StepView<'_, SessionGuarantees>,
-    from: ProcessId,
-    before: &Server,
-    after: &Server,
-) -> Option<String> {
-    let me = step.me;
-    let served: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
-    Some(match &step.cause {
-        StepCause::Timer { .. } => format!("It is time to compare: {me} tells the other servers which writes it has."),
-        StepCause::Message { message: Message::Sync { has }, .. } if covers(&before.has, has) => {
-            format!("{me} has all that {from} has already.")
+fn server(step: &Step<'_>, before: &Server, after: &Server) -> Option<Narration> {
+    let (me, to) = (step.me, names(step.sent().map(|(to, _)| to)));
+    let (had, has) = (before.has.to_value(), after.has.to_value());
+    let StepCause::Message { from, message } = step.cause else {
+        return Some(Narration::routine(format!("{me} sends its periodic SYNC with the writes {has} to {to}.")));
+    };
+    let name = if matches!(message, Message::Read { .. }) { "READ" } else { "WRITE" };
+    let narration = match message {
+        Message::Sync { .. } if before.has == after.has => {
+            return Some(Narration::routine(format!("{from}’s SYNC contains no writes that are new to {me}.")));
         }
-        StepCause::Message { message: Message::Sync { .. }, .. } if !served.is_empty() => {
-            format!("{me} gets what it lacked from {from}, and can now answer {}.", names(&served))
-        }
-        StepCause::Message { message: Message::Sync { .. }, .. } => format!("{me} gets what it lacked from {from}."),
-        StepCause::Message { message: Message::Read { .. }, .. } if step.ran_line(label::WAIT) => {
-            format!("{from} knows of writes that {me} does not have yet: {from} must wait for its answer.")
-        }
-        StepCause::Message { message: Message::Write { .. }, .. } if step.ran_line(label::WAIT) => {
-            format!("{from} knows of writes that {me} does not have yet: {from}’s write must wait for them.")
-        }
-        StepCause::Message { message: Message::Read { .. }, .. } => {
-            let count = after.has.total();
-            let writes = if count == 1 { "1 write".to_owned() } else { format!("{count} writes") };
-            format!("{me} has all that {from} asks for, and sends what it has: {writes}.")
-        }
-        StepCause::Message { message: Message::Write { .. }, .. } => {
-            format!("{me} takes {from}’s write at once. The other servers will hear of it later.")
-        }
-        StepCause::Request(_) => format!("{me} is a server: only clients read and write."),
-        _ => return None,
-    })
+        Message::Sync { .. } if to.is_empty() => Narration::new(
+            format!("{me} merges the new writes in {from}’s SYNC."),
+            "The servers exchange writes in the background, so each write eventually reaches all of them.",
+        )
+        .phase(SYNCING),
+        Message::Sync { .. } => Narration::new(
+            format!("{me} catches up from {from}’s SYNC and can now reply to {to}."),
+            format!("{me}’s version vector now covers every write that the waiting request needs."),
+        )
+        .phase(REPLYING)
+        .key(format!("{me} catches up"))
+        .caption("caught up"),
+        Message::Read { needs } | Message::Write { needs } if step.ran_line(label::WAIT) => Narration::new(
+            format!("{me} holds back {from}’s {name} because it is missing a write."),
+            format!("The request needs {}, but {me}’s version vector is only {had}. It has to wait for anti-entropy to bring the missing writes.", needs.to_value()),
+        )
+        .phase(WAITING)
+        .key(format!("{from} must wait"))
+        .caption("waits"),
+        Message::Read { needs } => Narration::new(
+            format!("{me} replies to {from}’s READ with VALUE {has}."),
+            format!("{me}’s version vector covers the {} that the request needs, so it answers without contacting another server.", needs.to_value()),
+        )
+        .phase(REPLYING),
+        Message::Write { needs } => Narration::new(
+            format!("{me} applies {from}’s WRITE and replies with DONE."),
+            format!("{me}’s version vector covers the {} that the request needs, so it increments its own entry. Other servers will get the write later.", needs.to_value()),
+        )
+        .phase(REPLYING),
+        Message::Value { .. } | Message::Done { .. } => return None,
+    };
+    Some(narration.compares(me, "writes", None))
 }
 
-fn tell_client(
-    step: &StepView<'_, SessionGuarantees>,
-    from: ProcessId,
-    before: &Client,
-    after: &Client,
-) -> Option<String> {
+fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration> {
     let (me, server) = (step.me, after.server);
-    let tell_read = |has: &Writes| match covers(has, &before.known_writes()) {
-        true => format!("{me} has read at {from}, and finds all that it knew of."),
-        false => format!("{me} does not find all that it knew of at {from}."),
-    };
-    Some(match &step.cause {
-        StepCause::Request(_) if step.ignore_reason().is_some() => {
-            format!("{me} waits for an answer, and does one thing at a time.")
+    Some(match step.cause {
+        StepCause::Request(Request::Move) => Narration::new(
+            format!("{me} switches from server {} to server {server}.", before.server),
+            "The session keeps its read set and its write set, but the new server may not have all of those writes yet.",
+        ),
+        StepCause::Request(_) => {
+            let (name, needs, own, seen) = match step.sent().next()?.1 {
+                Message::Read { needs } => ("READ", needs, "read your writes", "monotonic reads"),
+                Message::Write { needs } => ("WRITE", needs, "monotonic writes", "writes follow reads"),
+                _ => return None,
+            };
+            let reason = if !covers(needs, &after.written) {
+                format!(
+                    "In this run, the request omits the session’s write set, so the guarantee “{own}” can be violated."
+                )
+            } else if !covers(needs, &after.read) {
+                format!(
+                    "In this run, the request omits the session’s read set, so the guarantee “{seen}” can be violated."
+                )
+            } else {
+                format!(
+                    "The server must already have the session’s write set, for “{own},” and its read set, for “{seen}.”"
+                )
+            };
+            Narration::new(format!("{me} sends {server} a {name} that needs the writes {}.", needs.to_value()), reason)
         }
-        StepCause::Request(Request::Read) => {
-            format!("{me} wants to read at {server}, and says which writes it knows of.")
+        StepCause::Message { from, message: Message::Value { has } } => {
+            let reason = if !covers(has, &before.written) {
+                format!("The result is missing a write that {me} made itself, which violates “read your writes.”")
+            } else if !covers(has, &before.read) {
+                format!("The result is missing a write that {me} has already seen, which violates “monotonic reads.”")
+            } else {
+                format!(
+                    "The result includes everything that {me} has written or read before. {me} merges it into its read set."
+                )
+            };
+            Narration::new(format!("{me} receives {from}’s VALUE and sees the writes {}.", has.to_value()), reason)
+                .key(format!("{me} has read"))
         }
-        StepCause::Request(Request::Write) => {
-            format!("{me} wants to write at {server}, and says which writes it knows of.")
-        }
-        StepCause::Request(Request::Move) => {
-            format!("{me} goes from {} to {server}, and takes along what it knows.", before.server)
-        }
-        StepCause::Message { message: Message::Value { has }, .. } => tell_read(has),
-        StepCause::Message { message: Message::Done { .. }, .. } => {
-            format!("{from} has {me}’s write, and {me} remembers that.")
-        }
+        StepCause::Message { from, .. } => Narration::new(
+            format!("{me} receives {from}’s DONE and adds the write to its write set."),
+            format!("The write set, {}, is a version vector with one entry per server.", after.written.to_value()),
+        )
+        .caption("written"),
         _ => return None,
     })
 }
