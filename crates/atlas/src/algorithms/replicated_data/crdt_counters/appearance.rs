@@ -3,8 +3,26 @@
 use super::*;
 
 impl Appearance for CrdtCounters {
-    const TAKEAWAY: &'static str = "If each replica counts in its own cell, merging in any order gives the same sum.";
+    const TAKEAWAY: &'static str =
+        "If merging is commutative, associative, and idempotent, the replicas always converge.";
     const NEXT: &'static str = "crdt-or-set";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("P").shown_as("increments").short("P").note("P, per replica").slots(),
+            StateColumn::new("M").shown_as("decrements").short("M").note("M, per replica").slots(),
+            StateColumn::new("value"),
+            StateColumn::new("t").shown_as("timestamp").short("t").note("ms, writer"),
+        ])
+        .messages(&[MessageLabel::new("STATE", "P {P} · M {M} · value {x} · at {t}")])
+        .phases(&[&[words::UPDATING, words::SENDING, words::MERGING]])
+        .meanings(&[
+            ("P", "the increments made by each replica"),
+            ("M", "the decrements made by each replica"),
+            ("value", "what a read returns"),
+            ("x", "the register’s value"),
+            ("t", "the timestamp of the last write"),
+            ("news of", "the replicas whose updates the last merge added"),
+        ]);
     const CHARTED: &'static [&'static str] = &["updates"];
 
     fn role(&self) -> Role {
@@ -15,18 +33,19 @@ impl Appearance for CrdtCounters {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let row = StateRow::new("replica").cell("value", StateCell::or_none(self.state.crdt.value()));
+        match self.state.crdt {
+            Crdt::GCounter { .. } => row.note("G-Counter"),
+            Crdt::PnCounter { .. } => row.note("PN-Counter"),
+            Crdt::LwwRegister { x, t } => {
+                row.note("LWW register").cell("t", StateCell::or_none(x.map(|_| t.to_value())))
+            }
+        }
     }
 
-    /// The replica's value, with the entries of a counter as columns. Those that the last merge raised are tinted.
-    fn holdings(&self, env: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let value = self.state.crdt.value().to_value();
-        Some(Holdings {
-            label: "reads".to_owned(),
-            result: value.to_string(),
-            ..Holdings::from_summary(&self.summary(env.process_count))
-        })
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -39,6 +39,9 @@ pub struct CrdtCounters {
     new_updates_from: Set<ProcessId>,
     #[variable(skip)]
     receivers: RoundRobin,
+    /// A copy of the options for the narration, which can't read them.
+    #[variable(skip)]
+    options: Unhashed<Options>,
 }
 
 /// State that is sent, and that survives a crash.
@@ -87,7 +90,7 @@ pub enum Indication {
     Merge { value: i64 },
 }
 
-#[derive(Clone, Copy, Debug, Options)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Options)]
 pub struct Options {
     /// Which CRDT is replicated: 0 for the G-Counter, 1 for the PN-Counter, 2 for the LWW-Register.
     object: u8,
@@ -194,7 +197,12 @@ impl CrdtCounters {
     fn start_with(state: State, ctx: &mut Ctx<'_>) -> Self {
         ctx.store(state.clone());
         ctx.set_timer(Timer::SendDue, ctx.options().period);
-        CrdtCounters { state, new_updates_from: Set::new(), receivers: RoundRobin::default() }
+        CrdtCounters {
+            state,
+            new_updates_from: Set::new(),
+            receivers: RoundRobin::default(),
+            options: Unhashed(*ctx.options()),
+        }
     }
 
     fn upon_increment(&mut self, ctx: &mut Ctx<'_>) {

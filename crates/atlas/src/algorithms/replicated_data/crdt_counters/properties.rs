@@ -36,16 +36,17 @@ pub fn all() -> &'static [Property<CrdtCounters>] {
             same_updates_same_state(),
             Property::always(
                 "every update counts once",
-                "A counter reads the increments that have reached it, less the decrements.",
+                "A counter's value is the number of increments that have reached it, minus the number of decrements.",
                 every_update_counts_once,
             )
-            .with_label("each change counts once"),
+            .with_label("each update is counted once"),
             Property::always(
                 "what was replaced stays replaced",
-                "A register does not read a value that a later writer knew and replaced, once it has heard of that.",
+                "Once a register has seen a write, it never returns a value that this write's author had seen and \
+                 overwritten.",
                 replaced_for_good,
             )
-            .with_label("replaced values do not come back"),
+            .with_label("overwritten values don't return"),
             replicas_agree(),
         ]
     }
@@ -65,7 +66,7 @@ fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
         Indication::Assign { .. } | Indication::Merge { .. } => 0,
     };
     let (value, expected) = (crdt.value()?, view.ghost().updates_up_to(replica.updates()).map(delta).sum::<i64>());
-    let sentence = || format!("{id} reads {value}, and the updates that have reached it make {expected}");
+    let sentence = || format!("{id} reads {value}, but the updates that have reached it add up to {expected}");
     (value != expected).then(|| Violation { process: Some(id), variable: "value", sentence: sentence() })
 }
 
@@ -80,6 +81,6 @@ fn replaced_for_good(view: &Global<'_>) -> Option<Violation> {
     };
     let (process, _, update) = assignments().find(replaces_it)?;
     let Indication::Assign { value, .. } = update.operation else { return None };
-    let sentence = format!("{id} reads {x}, which {process} knew when it assigned {value}");
+    let sentence = format!("{id} reads {x}, even though {process} had overwritten it with {value}");
     Some(Violation { process: Some(id), variable: "x", sentence })
 }

@@ -2,6 +2,6 @@
 
 pub const IS_COUNTER: &str = "it is a counter";
 pub const IS_REGISTER: &str = "it is a register";
-pub const NO_LATER_ASSIGNMENT: &str = "no later assignment has arrived";
+pub const NO_LATER_ASSIGNMENT: &str = "the state has no higher timestamp";
 pub const ONLY_GROWS: &str = "a G-Counter only grows";
-pub const WRONG_TYPE: &str = "it is the state of another type";
+pub const WRONG_TYPE: &str = "the state belongs to a different type of CRDT";

@@ -11,34 +11,38 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "two-halves",
-            title: "Counting in two halves",
-            headline: "A is cut off, and both sides go on counting: what is left when the network is whole again?",
-            look: "Every increment. Each replica counts in an entry of its own, so the two sides never change the same \
-                   number, and the greater of two entries is always the newer one.",
+            title: "G-Counter across a partition",
+            headline: "A is cut off from B and C, and all three keep incrementing. Then the partition heals. What \
+                   value do the replicas converge to?",
+            look: "In a G-Counter, each replica increments only its own entry. The two sides never change the same \
+                   entry, so the higher of two counts is always the newer one.",
             ..two_halves().shows(8..32, AGREE)
         },
         BuiltinScenario {
             id: "late-and-twice",
-            title: "A state that comes late and twice",
-            headline: "A's first state reaches B after a newer one, and then a second time: will B count anything again?",
-            look: "No. The old state has no entry that is greater than B's, so merging it changes nothing, however often it \
-                   arrives. That is why no replica has to ask for an answer.",
+            title: "Late and duplicated states",
+            headline: "A counts to 2. An old STATE from when it had counted to 1 reaches B late, and then again. What \
+                   does B read afterward?",
+            look: "Merging is commutative and idempotent, so the order and the number of deliveries don’t matter. \
+                   That is why the replicas need no acknowledgments.",
             ..late_and_twice().shows(8..34, AGREE)
         },
         BuiltinScenario {
             id: "up-and-down",
-            title: "A counter that goes down",
-            headline: "A counts one up and, when B has heard of that, one down: how does B learn that the number fell?",
-            look: "By another number that grew. The decrement stands in M, and the value is ΣP − ΣM, so every entry only \
-                   goes up although the value goes both ways.",
+            title: "PN-Counter: counting down",
+            headline: "A and C each increment the counter. Then A decrements it. How does the decrement survive a \
+                   merge by maximum?",
+            look: "The PN-Counter keeps increments in P and decrements in M, and its value is ΣP − ΣM. Every entry \
+                   only grows, even though the value can go down.",
             ..up_and_down(Plan::new(&CARD)).shows(9..30, AGREE)
         },
         BuiltinScenario {
             id: "two-writers",
-            title: "Two concurrent assignments",
-            headline: "A assigns 3 and C assigns 1, one millisecond later: what does B make of the two?",
-            look: "The register with the greater timestamp stays: (3, C) is greater than (2, A). B decides alone and decides \
-                   like all others, because everybody compares the same two timestamps.",
+            title: "LWW register: concurrent writes",
+            headline: "A writes 3, and C writes 1 a millisecond later. Neither has seen the other’s write. Which \
+                   value wins?",
+            look: "In a last-writer-wins register, (3, C) beats (2, A). Every replica compares the same two \
+                   timestamps, so they all pick the same value without coordinating.",
             ..register(Plan::new(&CARD))
                 .at(ms(2))
                 .request(A, Assign(3))
@@ -48,42 +52,46 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "fast-clock",
-            title: "Last writer and fast clock",
-            headline: "A's clock is 300 ms ahead. A assigns 1; then C, which has not heard of it, assigns 2: which value \
-                       remains?",
-            look: "1, although 2 was assigned later. The last writer is the one with the greatest timestamp, and timestamps \
-                   are made by clocks. C's assignment is lost without a word to anybody.",
+            title: "LWW register with clock skew",
+            headline: "A’s clock is 300 ms ahead. A writes 1, and later C writes 2 without having seen it. Which \
+                   value wins?",
+            look: "The “last” writer is simply the one with the highest timestamp, and timestamps come from clocks. \
+                   C’s later write is silently lost.",
             ..fast_clock(Plan::new(&CARD)).at(ms(30)).request(C, Assign(2)).shows(4..18, AGREE)
         },
         BuiltinScenario {
             id: "known-value",
-            title: "Replacing a value from the future",
-            headline: "A's clock is 300 ms ahead. B reads A's 1 and assigns 2: will the 2 stay?",
-            look: "Yes. B knows the timestamp that it replaces, and makes a greater one whatever its own clock shows. So an \
-                   assignment never loses against one that its writer knew.",
+            title: "Overwriting a timestamp from the future",
+            headline: "A’s clock is 300 ms ahead. A writes 1. B receives it and then writes 2. Which value wins?",
+            look: "B knows the timestamp that it is overwriting and picks a higher one, whatever its own clock says. \
+                   So a write never loses to one that its writer had already seen.",
             ..known_value(Plan::new(&CARD)).shows(7..22, AGREE)
         },
         BuiltinScenario {
             id: "back-from-disk",
-            title: "A counter after a crash",
-            headline: "A has counted to 2 and crashes: from where does it go on when it is back?",
-            look: "From 2. Its entry is on its disk, written before anybody hears of it. If A began again at 0, its next two \
-                   increments would vanish in every merge.",
+            title: "G-Counter after a crash",
+            headline: "A counts to 2 and crashes. After it recovers, it increments once more. What value do the \
+                   replicas converge to?",
+            look: "A saves its entry before any other replica sees it. If it restarted from 0, merging would swallow \
+                   its next two increments.",
             ..back_from_disk().shows(5..30, AGREE)
         },
         BuiltinScenario {
             id: "sum-merge",
-            title: "Merging by adding up",
-            headline: "A has counted to 1, and B sends it A's own entry back: what will A read?",
-            look: "2, and more with every state that arrives, because each of them brings the same increment again. With the \
-                   rule on, the greater entry is taken, and 1 stays 1.",
+            title: "Merging by addition",
+            headline: "In this run, merging adds the vectors. A increments once, and that increment later comes back \
+                   to it in another replica’s STATE. What does A read then?",
+            look: "Every STATE carries the same increment again, so the value keeps growing. With the element-wise \
+                   maximum, it would stay at 1.",
             ..Plan::new(&CARD).variant("sum-merge").at(ms(5)).request(A, Increment).shows(10..20, MISCOUNT)
         },
         BuiltinScenario {
             id: "one-entry",
             title: "One entry for all replicas",
-            headline: "A and B each count to 1, in the same entry: what is the greater of 1 and 1?",
-            look: "1, so one increment is lost. With the rule on, they stand in two entries and make 2.",
+            headline: "In this run, all replicas count in the same entry. A and B each increment it once. What do \
+                   they read after merging?",
+            look: "The merge can’t distinguish two concurrent increments from a single one. With one entry per \
+                   replica, the value would be 2.",
             ..Plan::new(&CARD)
                 .variant("one-entry")
                 .at(ms(5))
@@ -94,17 +102,20 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "one-vector",
-            title: "Taking one off an entry",
-            headline: "A's entry is 1, and B knows that. Then A takes one off it: what does merge make of 1 and 0?",
-            look: "1, the greater of the two, and the decrement is lost. With the rule on, it is counted up in M.",
+            title: "Decrementing without a second vector",
+            headline: "In this run, a decrement lowers the replica’s entry in P. A increments, the others merge that, \
+                   and then A decrements. Does the decrement survive?",
+            look: "The maximum of 1 and 0 is 1, so the decrement is lost. The PN-Counter avoids this by counting \
+                   decrements in a separate vector.",
             ..up_and_down(Plan::new(&CARD).variant("one-vector")).shows(9..30, MISCOUNT)
         },
         BuiltinScenario {
             id: "no-tie-break",
-            title: "Equal timestamps",
-            headline: "A assigns 1 and B assigns 2 in the same millisecond: which of the two is the last writer?",
-            look: "For each replica the one that it heard of first, and so they differ for ever. With the rule on, the name \
-                   decides between equal times, and everywhere in the same way.",
+            title: "LWW register without a tiebreaker",
+            headline: "In this run, nothing breaks ties between equal times. A writes 1 and B writes 2 in the same \
+                   millisecond. Which value wins?",
+            look: "Each replica keeps the value that it saw first, so merging isn’t commutative. Normally the \
+                   writer’s name breaks the tie in the same way everywhere.",
             ..register(Plan::new(&CARD).variant("no-tie-break"))
                 .at(ms(5))
                 .request(A, Assign(1))
@@ -114,10 +125,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "clock-only",
-            title: "Timestamps by the clock alone",
-            headline: "B reads A's 1 and assigns 2, and B's clock is 300 ms behind A's: what will A read?",
-            look: "1. B's timestamp is smaller than the one that it replaces, so A takes the 2 for old, and the 1 comes back \
-                   to B. With the rule on, B's timestamp is greater whatever its clock shows.",
+            title: "Timestamps from the clock alone",
+            headline: "In this run, timestamps come only from the local clock, and A’s is 300 ms ahead. B receives \
+                   A’s 1 and overwrites it with 2. Which value wins?",
+            look: "B’s timestamp is lower than the one that it overwrote, so the next merge brings 1 back. Normally B \
+                   would pick a higher timestamp, whatever its clock says.",
             ..known_value(Plan::new(&CARD).variant("clock-only"))
                 .shows(7..22, ExpectedOutcome::Violates("what was replaced stays replaced"))
         },

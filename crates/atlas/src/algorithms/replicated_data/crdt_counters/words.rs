@@ -1,133 +1,141 @@
-//! Steps of the counters and the register in words, for somebody who watches a run.
+//! The narration of the steps of the counters and the register.
 
 use super::*;
-use crate::algorithms::words::timer_duration;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, CrdtCounters>) -> Option<String> {
-    let (me, after) = (step.me, &step.after.state.crdt);
-    let before = &step.before.unwrap_or(step.after).state.crdt;
-    let value_text = step.after.reads();
-    let own_entry = |cells: &PerProcess| cells.get(me.index()).copied();
-    if let Some(reason) = step.ignore_reason() {
-        return tell_ignored(step, reason);
-    }
-    Some(match (&step.cause, before, after) {
-        (StepCause::Recovery, _, Crdt::LwwRegister { x: None, .. }) => {
-            format!("{me} is back, and has no value on its disk.")
-        }
-        (StepCause::Recovery, ..) if step.ran_line(label::RECOVER) => {
-            format!("{me} is back and finds on its disk what it knew: {me} reads {value_text}.")
-        }
-        (StepCause::Request(Request::Increment), Crdt::GCounter { p }, Crdt::GCounter { p: new_p })
-        | (StepCause::Request(Request::Increment), Crdt::PnCounter { p, .. }, Crdt::PnCounter { p: new_p, .. }) => {
-            match own_entry(p) == own_entry(new_p) {
-                true => format!("{me} counts one up in the first cell, as all do here: {me} reads {value_text}."),
-                false => format!("{me} counts one up in its own cell and asks nobody: {me} reads {value_text}."),
+pub const UPDATING: &str = "Update locally";
+pub const SENDING: &str = "Send state";
+pub const MERGING: &str = "Merge";
+
+type Step<'a> = StepView<'a, CrdtCounters>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            format!("{me} starts with no updates."),
+            "In a state-based CRDT, each replica applies updates locally and periodically sends its whole state to another replica, which merges it.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and reloads its state from disk."),
+            "Each update is saved before any other replica hears about it, so the replica continues from where it stopped.",
+        ),
+        StepCause::Request(_) if step.ignore_reason().is_some() => return None,
+        StepCause::Request(request) => update(step, request)?.phase(UPDATING),
+        StepCause::Timer { .. } => {
+            let headline = format!("{me} sends its whole state to {} in a STATE message.", step.sent().next()?.0);
+            match step.after.state.update_counts.iter().all(|count| *count == 0) {
+                true => Narration::routine(headline),
+                false => Narration::new(headline, "Each replica periodically sends its state to the others in turn. It needs no ACK, because a later STATE makes up for a lost one.").phase(SENDING),
             }
         }
-        (StepCause::Request(Request::Decrement), Crdt::PnCounter { p, m }, Crdt::PnCounter { p: new_p, m: new_m }) => {
-            match (own_entry(p) == own_entry(new_p), own_entry(m) == own_entry(new_m)) {
-                _ if (p, m) == (new_p, new_m) => {
-                    format!("{me}’s cell is 0 and cannot go down: {me} still reads {value_text}.")
-                }
-                (true, true) => {
-                    format!("{me} counts one down in the first cell, as all do here: {me} reads {value_text}.")
-                }
-                (false, _) => format!("{me} counts its own cell down by one: {me} reads {value_text}."),
-                (true, false) => {
-                    format!(
-                        "{me} counts one down in its second cell, which holds only the downs: {me} reads {value_text}."
-                    )
-                }
-            }
-        }
-        (StepCause::Request(Request::Assign(value)), _, Crdt::LwwRegister { t, .. }) => {
-            format!("{me} sets the value to {value} and asks nobody. The change gets the timestamp {}.", t.to_value())
-        }
-        (StepCause::Timer { is_early: early, .. }, ..) => {
-            let to = step.sent().next()?.0;
-            let period = timer_duration(step);
-            match (after, early) {
-                (Crdt::LwwRegister { x: None, .. }, _) => {
-                    format!("{me} shares what it has. It has no value yet, and tells {to} so.")
-                }
-                (_, true) => format!("{me} sends all that it knows to one other, now to {to}."),
-                (Crdt::LwwRegister { .. }, false) => {
-                    format!("Every {period} {me} sends its value and its timestamp to one other, now to {to}.")
-                }
-                (_, false) => format!("Every {period} {me} sends all counts that it knows to one other, now to {to}."),
-            }
-        }
-        (StepCause::Message { from, .. }, Crdt::LwwRegister { x, .. }, _) => match x {
-            None => format!("{me} has no value yet: {me} takes over {from}’s and reads {value_text}."),
-            Some(_) => {
-                format!(
-                    "{from}’s value has a greater timestamp than {me}’s: {me} takes it over and reads {value_text}."
-                )
-            }
+        StepCause::Message { from, message } => match &message.state.crdt {
+            Crdt::LwwRegister { x, t } => merge_register(step, from, *x, *t)?,
+            theirs => merge_counter(step, from, theirs)?,
         },
-        (StepCause::Message { from, message }, ..) => tell_merge(step, *from, &message.state.crdt)?,
-        _ => return None,
     })
 }
 
-/// What a counter has learnt from another one.
-fn tell_merge(step: &StepView<'_, CrdtCounters>, from: ProcessId, theirs: &Crdt) -> Option<String> {
-    let (me, after) = (step.me, &step.after.state);
-    let state_before = &step.before?.state;
-    let value_text = step.after.reads();
-    let cells = |object: &Crdt| match object {
-        Crdt::GCounter { p } => p.to_vec(),
-        Crdt::PnCounter { p, m } => [p.to_vec(), m.to_vec()].concat(),
-        Crdt::LwwRegister { .. } => Vec::new(),
-    };
-    let (before, theirs, merged) = (cells(&state_before.crdt), cells(theirs), cells(&after.crdt));
-    let was_summed =
-        before.iter().zip(&theirs).zip(&merged).any(|((before, theirs), merged)| merged > before.max(theirs));
-    // The variant `one-entry` is on if some replica has made updates while its own entries are 0.
-    let process_count = usize::from(step.process_count);
-    let is_empty = |replica: usize| merged.iter().skip(replica).step_by(process_count).all(|cell| *cell == 0);
-    let shares_one_entry = (1..process_count)
-        .any(|replica| after.update_counts.get(replica).is_some_and(|own| *own > 0) && is_empty(replica));
-    Some(match after.crdt.value().cmp(&state_before.crdt.value()) {
-        _ if was_summed => format!("{me} adds {from}’s counts to its own, old ones too: {me} reads {value_text}."),
-        std::cmp::Ordering::Less => {
-            format!("{from} knows of more downs than {me}: {me} takes them over and reads {value_text}.")
-        }
-        std::cmp::Ordering::Greater if shares_one_entry => {
-            format!("{from}’s count is higher than {me}’s: {me} takes over this count and reads {value_text}.")
-        }
-        std::cmp::Ordering::Greater => {
-            format!("{me} hears from {from} and keeps the higher count of each replica: {me} reads {value_text}.")
-        }
-        std::cmp::Ordering::Equal if before != merged => {
-            format!("{me} learns new counts from {from}, as many up as down: {me} still reads {value_text}.")
-        }
-        std::cmp::Ordering::Equal => format!("{from} has no higher count than {me}: {me} still reads {value_text}."),
+fn update(step: &Step<'_>, request: Request) -> Option<Narration> {
+    let (me, value, options) = (step.me, step.after.reads(), *step.after.options);
+    let entry = if options.one_entry { "the shared entry" } else { "its own entry" };
+    Some(match (request, &step.after.state.crdt) {
+        (Request::Assign(_), Crdt::LwwRegister { t, .. }) => Narration::new(
+            format!("{me} writes {value} with the timestamp {}.", t.to_value()),
+            match options.clock_only {
+                true => {
+                    "In this run, the timestamp comes from the local clock alone, even if it is lower than the timestamp being overwritten."
+                }
+                false => {
+                    "In a last-writer-wins (LWW) register, the timestamp comes from the local clock, but it is always higher than the one being overwritten."
+                }
+            },
+        ),
+        (Request::Increment, _) => Narration::new(
+            format!("{me} increments {entry} in P, so it reads {value}."),
+            match options.one_entry {
+                true => {
+                    "In this run, all replicas count in the same entry, so a merge can’t distinguish their increments."
+                        .to_owned()
+                }
+                false => format!(
+                    "P has one entry per replica, and the value adds them up. Only {me} increments {me}’s entry, so it needs no coordination."
+                ),
+            },
+        ),
+        _ if options.one_vector => Narration::new(
+            format!("{me} applies a decrement directly to {entry} in P and reads {value}."),
+            "In this run, decrements aren’t counted separately. Merging takes the maximum, so an older, higher entry can undo this update.",
+        ),
+        _ => Narration::new(
+            format!("{me} decrements by adding 1 to {entry} in M, so it reads {value}."),
+            "The PN-Counter counts decrements in a second vector, so its entries only ever grow. Its value is the sum of P minus the sum of M.",
+        ),
     })
 }
 
-fn tell_ignored(step: &StepView<'_, CrdtCounters>, reason: &str) -> Option<String> {
-    let (me, value_text) = (step.me, step.after.reads());
-    if reason == reason::ONLY_GROWS {
-        return Some(format!("{me} cannot count down: this counter only grows."));
+impl Crdt {
+    /// A counter’s vectors, with the names of their columns.
+    fn vectors(&self) -> Vec<(&'static str, &PerProcess)> {
+        match self {
+            Crdt::GCounter { p } => vec![("P", p)],
+            Crdt::PnCounter { p, m } => vec![("P", p), ("M", m)],
+            Crdt::LwwRegister { .. } => Vec::new(),
+        }
     }
-    let StepCause::Message { from, message } = &step.cause else { return None };
-    let (Crdt::LwwRegister { t, .. }, Crdt::LwwRegister { x, t: theirs }) =
-        (&step.after.state.crdt, &message.state.crdt)
-    else {
-        return None;
+}
+
+fn merge_counter(step: &Step<'_>, from: ProcessId, theirs: &Crdt) -> Option<Narration> {
+    let (me, before, after) = (step.me, &step.before?.state.crdt, &step.after.state.crdt);
+    let value = step.after.reads();
+    if before == after {
+        let headline = format!("{me} merges {from}’s STATE, but no entry is higher, so it still reads {value}.");
+        return Some(match theirs == before || step.after.options.sum_merge {
+            true => Narration::routine(headline),
+            false => Narration::new(headline, "Merging takes the element-wise maximum, which is idempotent and commutative. Old or duplicated states therefore change nothing.").phase(MERGING),
+        });
+    }
+    let reason = match step.after.options.sum_merge {
+        true => {
+            "In this run, merging adds the vectors. Addition isn’t idempotent, so an increment is counted again whenever it comes back."
+        }
+        false => {
+            "Merging takes the element-wise maximum of the two states, so it keeps the highest count that either replica has seen for each entry."
+        }
     };
-    Some(match x {
-        None => format!("{from} has no value yet: nothing changes at {me}."),
-        Some(_) if theirs == t => {
-            format!("{from} has the same value with the same timestamp: {me} keeps {value_text}.")
+    let mut narration = Narration::new(format!("{me} merges {from}’s STATE and now reads {value}."), reason);
+    for ((column, old), (_, new)) in before.vectors().into_iter().zip(after.vectors()) {
+        for (index, _) in (1..).zip(old.iter().zip(new.iter())).filter(|(_, (old, new))| old != new) {
+            narration = narration.compares(me, column, index);
         }
-        Some(_) if theirs > t => {
-            let clock = t.clock;
-            format!("Both values are of time {clock}, and nothing decides between them: {me} keeps {value_text}.")
-        }
-        Some(_) => format!("{from}’s value has a smaller timestamp than {me}’s: {me} keeps {value_text}."),
-    })
+    }
+    Some(narration.phase(MERGING).key(format!("{me} reads {value}")))
+}
+
+fn merge_register(step: &Step<'_>, from: ProcessId, x: Option<u32>, t: LamportTimestamp) -> Option<Narration> {
+    let (me, value) = (step.me, step.after.reads());
+    let Crdt::LwwRegister { x: own_x, t: own_t } = step.before?.state.crdt else { return None };
+    if x.is_none() || t == own_t {
+        return Some(Narration::routine(format!("{from}’s STATE has nothing new for {me}.")));
+    }
+    let (theirs, own) = (t.to_value(), own_t.to_value());
+    let narration = if step.ran_line(label::LATER) {
+        let reason = match own_x {
+            None => format!("{me} had no value yet, so any write is newer than its state."),
+            Some(_) => format!(
+                "The last writer wins, and {theirs} is higher than {me}’s timestamp, {own}. The old value is silently discarded."
+            ),
+        };
+        Narration::new(format!("{me} merges {from}’s STATE and adopts the value {value}."), reason)
+            .key(format!("{me} reads {value}"))
+    } else {
+        let reason = match t.clock == own_t.clock && step.after.options.no_tie_break {
+            true => format!(
+                "Both writes have the time {}. In this run, nothing breaks the tie, so each replica keeps the value that it saw first.",
+                t.clock
+            ),
+            false => format!("The last writer wins, and {me}’s timestamp, {own}, is higher than {theirs}."),
+        };
+        Narration::new(format!("{me} merges {from}’s STATE and keeps the value {value}."), reason)
+    };
+    Some(narration.phase(MERGING).compares(me, "t", None))
 }
