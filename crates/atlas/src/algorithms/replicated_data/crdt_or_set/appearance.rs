@@ -3,23 +3,47 @@
 use super::*;
 
 impl Appearance for CrdtOrSet {
-    const TAKEAWAY: &'static str = "If every add has its own tag, a remove takes only the adds that it has seen.";
+    const TAKEAWAY: &'static str =
+        "In an OR-Set, a remove affects only the adds it has observed, so a concurrent add wins.";
     const NEXT: &'static str = "crdt-rga";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("S").shown_as("added").note("S, with tags"),
+            StateColumn::new("T").shown_as("tombstones").short("removed").note("T, removed tags"),
+            StateColumn::new("value"),
+            StateColumn::new("n").note("last tag").optional(),
+        ])
+        .messages(&[MessageLabel::new("STATE", "S {S} · T {T}")])
+        .phases(&[&[words::UPDATING, words::SENDING, words::MERGING]])
+        .meanings(&[
+            ("S", "the elements, each with the unique tag of its add"),
+            ("T", "the tombstones of removed tags"),
+            ("value", "the set that a read returns"),
+            ("n", "the number of this replica’s last tag"),
+        ])
+        .scenarios(&[ScenarioView::of(&["tags-after-crash", "tag-reuse"]).columns(&["S", "T", "n", "value"])]);
     const CHARTED: &'static [&'static str] = &["elements", "removed"];
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let OrSet { present, removed } = &self.state.crdt;
+        StateRow::new("replica").cell("S", tagged_cell(present, false)).cell("T", tagged_cell(removed, true))
     }
 
-    /// The elements with their tags. The colour tells which replica added them.
-    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
-        let cell = |pair: &Tagged| HeldCell::new(format!("{}{}", pair.tag.0, pair.tag.1), pair.element);
-        let present = &self.state.crdt.present;
-        Some(if present.is_empty() { Holdings::state("nothing") } else { Holdings::cells(present.iter().map(cell)) })
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let text = |pairs: &Set<Tagged>| {
+            let pairs: Vec<String> =
+                pairs.iter().map(|pair| format!("{}:{}", pair.element, words::tag_name(pair.tag))).collect();
+            Value::text(format!("{{{}}}", pairs.join(", ")))
+        };
+        vec![("S", text(&message.state.crdt.present)), ("T", text(&message.state.crdt.removed))]
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -50,6 +74,12 @@ impl State {
     pub(super) fn fields(&self) -> Vec<(&'static str, Value)> {
         vec![("S", pairs_value(&self.crdt.present)), ("T", pairs_value(&self.crdt.removed))]
     }
+}
+
+fn tagged_cell(pairs: &Set<Tagged>, is_struck: bool) -> StateCell {
+    StateCell::queue(
+        pairs.iter().map(|pair| CellItem::new(pair.element).note(words::tag_name(pair.tag)).struck(is_struck)),
+    )
 }
 
 fn pairs_value(pairs: &Set<Tagged>) -> Value {

@@ -30,10 +30,10 @@ pub fn all() -> &'static [Property<CrdtOrSet>] {
             same_updates_same_state(),
             Property::always(
                 "add wins",
-                "An element is in the set exactly if some add of it was seen by no remove.",
+                "An element is in the set if and only if it has an add that no remove has observed.",
                 add_wins,
             )
-            .with_label("only what was seen is removed"),
+            .with_label("a concurrent add wins"),
             replicas_agree(),
         ]
     }
@@ -50,9 +50,9 @@ fn add_wins(view: &GlobalState<'_, CrdtOrSet>) -> Option<Violation> {
             adds.find(|((adder, number), _)| removes().all(|(_, remove)| remove.causal_past[adder.index()] < *number));
         let sentence = match (surviving_add, replica.object().lookup(element)) {
             (Some(((adder, _), _)), false) => {
-                format!("{id} lacks {element}, which {adder} added and nobody removed since")
+                format!("{id} is missing {element}, even though no remove observed {adder}'s add")
             }
-            (None, true) => format!("{id} has {element}, although all adds of it that have arrived were removed"),
+            (None, true) => format!("{id} has {element}, even though every add of it has been removed"),
             _ => continue,
         };
         return Some(Violation { process: Some(id), variable: "S", sentence });

@@ -1,3 +1,3 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const NOT_IN_SET: &str = "it is not in the set";
+pub const NOT_IN_SET: &str = "the element isn't in its set";

@@ -11,57 +11,63 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "add-and-remove",
-            title: "A concurrent add and remove",
-            headline: "A and B both add 1, and A removes it before it has heard of B: is 1 in the set?",
-            look: "Yes, with B's tag. A removes the tags that it has seen, and that is only its own. When the states meet, the \
-                   tag of B is in no list of removed ones.",
+            title: "Add wins over a concurrent remove",
+            headline: "A and B both add 1. A removes 1 before it has seen B’s add. Is 1 in the set after the replicas \
+                   converge?",
+            look: "A creates a tombstone only for the tag that it has observed. B’s concurrent add has a different \
+                   tag, so it survives every merge.",
             ..add_and_remove(Plan::new(&CARD)).shows(6..22, AGREE)
         },
         BuiltinScenario {
             id: "old-state",
-            title: "An old cart comes back",
-            headline: "B has taken over 1 from A's cart. A removes it, and B, which has not heard, sends its old cart: \
-                       will 1 return?",
-            look: "No. B's cart has 1 with the tag that A has removed, and merge leaves it out. A removed tag never comes \
-                   back, however late the state is that still has it.",
+            title: "Tombstones block an old state",
+            headline: "B has received 1 from A. A removes 1, and then B’s older state arrives, which still contains \
+                   it. Does 1 come back?",
+            look: "B’s state has 1 with the tag that A has removed, so the merge drops it. The tombstone works no \
+                   matter how late the old state arrives.",
             ..old_state(Plan::new(&CARD)).shows(12..34, AGREE)
         },
         BuiltinScenario {
             id: "add-again",
-            title: "Adding what was removed",
-            headline: "A adds 1, removes it and adds it once more: how do the others know that the last word is an add?",
-            look: "They need not know which came last. The second add has a new tag, which is in no list of removed ones.",
+            title: "Adding an element again",
+            headline: "A adds 1, removes it, and adds it again. Is 1 in the set after the replicas converge?",
+            look: "The replicas don’t need to know which operation came last. The tombstone covers only the first \
+                   tag, and the second add has a new one.",
             ..add_again(Plan::new(&CARD)).shows(9..30, AGREE)
         },
         BuiltinScenario {
             id: "tags-after-crash",
-            title: "A new tag after a crash",
-            headline: "A has removed its first tag and crashes: which tag does its next add get?",
-            look: "The second. The number is on A's disk, so the new add cannot be taken for the one that was removed.",
+            title: "Unique tags after a crash",
+            headline: "A adds 1 and removes it. Then it crashes, recovers, and adds 1 again. Is 1 in the set after \
+                   the replicas converge?",
+            look: "The tag counter is on A’s disk, so the new add can’t be confused with the removed one.",
             ..tags_after_crash(Plan::new(&CARD)).shows(5..30, AGREE)
         },
         BuiltinScenario {
             id: "remove-by-name",
-            title: "The 2P-Set",
-            headline: "An element is removed by its name and not by its tags: can A add it once more?",
-            look: "At A it is there until the next state arrives, and then it is gone for good. With the rule on, only the tag \
-                   of the first add was removed.",
+            title: "The 2P-Set: removal is permanent",
+            headline: "In this run, a tombstone covers the element itself instead of one tag. A adds 1, removes it, \
+                   and adds it again. Is 1 in the set after the replicas converge?",
+            look: "A has 1 only until its next merge. In an OR-Set, the tombstone would cover just the first add’s \
+                   tag.",
             ..add_again(Plan::new(&CARD).variant("remove-by-name")).shows(9..30, LOSES)
         },
         BuiltinScenario {
             id: "union-only",
-            title: "Merging by union alone",
-            headline: "A has removed 1 from the cart, and B's old cart arrives: what is in the union of the two?",
-            look: "1 again. A union cannot tell an element that A has removed from one that A has never seen. With the rule \
-                   on, the removed tag says it.",
+            title: "Merging without tombstones",
+            headline: "In this run, merging ignores tombstones. A removes 1, and then B’s older state arrives, which \
+                   still contains it. Does 1 come back?",
+            look: "The union can’t distinguish an element that A has removed from one that it has never seen. That is \
+                   what the tombstones are for.",
             ..old_state(Plan::new(&CARD).variant("union-only")).shows(12..24, LOSES)
         },
         BuiltinScenario {
             id: "tag-reuse",
-            title: "A tag that is used twice",
-            headline: "A forgets in a crash how many tags it has made, and adds 1 with its first tag again: who will see it?",
-            look: "Nobody for long. The others know this tag as removed, so the new add dies with the old one. With the rule \
-                   on, A goes on with its second tag.",
+            title: "Reusing a tag after a crash",
+            headline: "In this run, the tag counter isn’t saved to disk. A adds and removes 1, crashes, and then adds \
+                   1 again. Is 1 in the set after the replicas converge?",
+            look: "The old tombstone also covers the new add, so the next merge drops it. Normally A would continue \
+                   with its second tag.",
             ..tags_after_crash(Plan::new(&CARD).variant("tag-reuse")).shows(5..30, LOSES)
         },
     ]

@@ -1,107 +1,113 @@
-//! Steps of the observed-remove set in words, for somebody who watches a run.
+//! The narration of the observed-remove set’s steps.
 
 use super::*;
-use crate::algorithms::words::{join_with_and, timer_duration};
+use crate::algorithms::words::join_with_and;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
-    let me = step.me;
-    let before = &step.before.unwrap_or(step.after).state.crdt;
-    Some(match &step.cause {
-        StepCause::Recovery if step.ran_line(label::RECOVER) => format!("{me} is back and finds its set on its disk."),
-        StepCause::Request(Request::Remove(element)) if step.ignore_reason().is_some() => {
-            format!("{element} is not in the set of {me}: there is nothing to remove.")
-        }
+pub const UPDATING: &str = "Update locally";
+pub const SENDING: &str = "Send state";
+pub const MERGING: &str = "Merge";
+
+type Step<'a> = StepView<'a, CrdtOrSet>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, before) = (step.me, &step.before.unwrap_or(step.after).state.crdt);
+    Some(match step.cause {
+        StepCause::Start => Narration::new(
+            format!("{me} starts with an empty set."),
+            "In an observed-remove set (OR-Set), every add gets a unique tag, and a remove affects only the tags that its replica has observed.",
+        ),
+        StepCause::Recovery => Narration::new(
+            format!("{me} recovers and reloads its set from disk."),
+            match step.after.n {
+                0 => format!("Its tag counter is 0, so its next add will get the tag {me}1."),
+                n => format!("The tag counter was on disk too, so its next add will get the unused tag {me}{}.", n + 1),
+            },
+        ),
+        StepCause::Request(_) if step.ignore_reason().is_some() => return None,
         StepCause::Request(Request::Add(element)) => {
             let tag = (me, step.after.n);
-            let is_reused_tag = before.present.iter().chain(before.removed.iter()).any(|pair| pair.tag == tag);
-            let tag = tag_name(tag);
-            match is_reused_tag {
-                true => format!("{me} has forgotten its tags: {me} adds {element} with the old tag {tag} once more."),
-                false => format!("Every add gets a tag of its own: {me} adds {element} with the tag {tag}."),
-            }
+            let reason = match before.present.iter().chain(before.removed.iter()).any(|pair| pair.tag == tag) {
+                true => format!("{me} lost its tag counter in the crash, so it reuses a tag. The new add can’t be distinguished from the old one."),
+                false => "Every add gets a unique tag, made of the replica’s name and a counter, so two adds of the same element can be distinguished.".to_owned(),
+            };
+            Narration::new(format!("{me} adds {element} with the tag {}.", tag_name(tag)), reason).phase(UPDATING)
         }
         StepCause::Request(Request::Remove(element)) => {
-            let tags = before.present.iter().filter(|pair| pair.element == *element).map(|pair| tag_name(pair.tag));
-            match &tags.collect::<Vec<_>>()[..] {
-                [tag] => {
-                    format!("{me} sees {element} with the tag {tag}: {me} removes {element} by crossing out this tag.")
-                }
-                tags => {
-                    let tags = join_with_and(tags);
-                    format!("{me} sees {element} with the tags {tags}: {me} removes {element} by crossing them out.")
+            let tags: Vec<String> =
+                before.present.iter().filter(|pair| pair.element == element).map(|pair| tag_name(pair.tag)).collect();
+            let tags = if tags.len() > 3 { format!("its {} tags", tags.len()) } else { join_with_and(&tags) };
+            Narration::new(
+                format!("{me} removes {element} by moving {tags} to its tombstones."),
+                format!("{me} records a tombstone for each tag of {element} that it has observed. It doesn’t know about concurrent adds at other replicas."),
+            )
+            .phase(UPDATING)
+        }
+        StepCause::Timer { .. } => {
+            let headline =
+                format!("{me} sends its tags and tombstones to {} in a STATE message.", step.sent().next()?.0);
+            match *before == OrSet::default() {
+                true => Narration::routine(headline),
+                false => Narration::new(headline, "Each replica periodically sends its whole state to the others in turn, so the replicas converge even if some messages are lost.").phase(SENDING),
+            }
+        }
+        StepCause::Message { from, message } => {
+            match merge_reason(me, before, &message.state.crdt, &step.after.state.crdt) {
+                None => Narration::routine(format!("{from}’s STATE has nothing new for {me}.")),
+                Some(reason) => {
+                    let (set, has_changed) =
+                        (step.after.reads(), before.elements() != step.after.state.crdt.elements());
+                    let headline = format!(
+                        "{me} merges {from}’s STATE, and its set is {} {set}.",
+                        if has_changed { "now" } else { "still" }
+                    );
+                    let narration = Narration::new(headline, reason).phase(MERGING);
+                    if has_changed { narration.key(format!("{me}’s set changes")) } else { narration }
                 }
             }
         }
-        StepCause::Timer { is_early: early, .. } => {
-            let to = step.sent().next()?.0;
-            match early {
-                true => format!("{me} sends its set to one other replica, now to {to}."),
-                false => {
-                    format!("Every {} {me} sends its set to one other replica, now to {to}.", timer_duration(step))
-                }
-            }
-        }
-        StepCause::Message { from, message } => tell_merge(step, *from, before, &message.state.crdt),
-        _ => return None,
     })
 }
 
-/// Short text of a tag: “A2” is the second tag of A.
-fn tag_name((replica, number): (ProcessId, u32)) -> String {
+/// “A2” is the second tag of A.
+pub(super) fn tag_name((replica, number): (ProcessId, u32)) -> String {
     format!("{replica}{number}")
 }
 
-/// Sentence for what a merge has changed.
-fn tell_merge(step: &StepView<'_, CrdtOrSet>, from: ProcessId, before: &OrSet, theirs: &OrSet) -> String {
-    let (me, after) = (step.me, &step.after.state.crdt);
-    let difference = |one: &OrSet, other: &OrSet| -> Vec<Tagged> {
-        one.present.iter().filter(|pair| !other.lookup(pair.element)).copied().collect()
-    };
-    let elements = |pairs: &[Tagged]| {
-        let elements: Set<u32> = pairs.iter().map(|pair| pair.element).collect();
-        join_with_and(&elements.iter().map(u32::to_string).collect::<Vec<_>>())
-    };
-    let (lost, gained) = (difference(before, after), difference(after, before));
-    let (lost_text, gained_text) = (elements(&lost), elements(&gained));
-    let stale_add = theirs.present.iter().find(|pair| before.removed.contains(*pair) && !after.present.contains(*pair));
-    let newly_removed = before.present.iter().find(|pair| !after.present.contains(*pair));
-    match (&lost[..], &gained[..]) {
-        ([pair, ..], _) if !after.removed.contains(pair) => {
-            format!("{lost_text} was removed once, and here that counts for ever: {me} loses {lost_text}.")
-        }
-        ([_, ..], [_, ..]) => {
-            format!("{me} takes over what {from} has added and removed: {me} has {} now.", step.after.reads())
-        }
-        ([pair], []) => {
-            let tag = tag_name(pair.tag);
-            format!("{from} has crossed out {tag}, the tag of {lost_text}: {me} removes {lost_text} too.")
-        }
-        ([_, ..], []) => format!("{from} has crossed out all tags of {lost_text}: {me} removes that too."),
-        ([], [pair, ..]) if after.removed.contains(pair) => {
-            format!(
-                "{from} still has {gained_text}, and nobody looks at removed tags here: {gained_text} is back at {me}."
-            )
-        }
-        ([], [pair]) => {
-            let tag = tag_name(pair.tag);
-            format!("{from} has {gained_text} with the tag {tag}, which is new to {me}: {me} takes over {gained_text}.")
-        }
-        ([], [_, ..]) => format!("{from} has {gained_text}, with tags that are new to {me}: {me} takes them over."),
-        ([], []) => match (stale_add, newly_removed) {
-            (Some(Tagged { element, tag }), _) => {
-                let tag = tag_name(*tag);
-                format!("{from} still has {element} as {tag}. {me} knows that {tag} is crossed out, and leaves it out.")
+/// Explains the most notable effect of a merge, if it has any.
+fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) -> Option<String> {
+    let name = |pair: &Tagged| (pair.element, tag_name(pair.tag));
+    let mut dropped = before.present.iter().chain(theirs.present.iter()).filter(|pair| !after.present.contains(*pair));
+    let mut gained = after.present.iter().filter(|pair| !before.present.contains(*pair));
+    if let Some((element, tag)) = dropped.clone().find(|pair| !after.removed.contains(*pair)).map(name) {
+        return Some(format!(
+            "In this run, a tombstone for {element} removes every add of {element}, as in a 2P-Set. So {me} drops {tag}, even though that tag was never removed."
+        ));
+    }
+    if let Some((element, tag)) = gained.clone().find(|pair| after.removed.contains(*pair)).map(name) {
+        return Some(format!(
+            "In this run, merging takes the union and ignores tombstones, so {element} comes back with the removed tag {tag}."
+        ));
+    }
+    if let Some(pair) = dropped.next() {
+        let (element, tag) = name(pair);
+        return Some(match after.present.iter().find(|other| other.element == element) {
+            Some(other) => format!(
+                "There is a tombstone for {tag}, but {element} also has the tag {}, which no remove has observed. So the add wins.",
+                tag_name(other.tag)
+            ),
+            None if before.present.contains(pair) => {
+                format!("There is a tombstone for {tag}, and {element} has no other tag, so {me} drops it.")
             }
-            (None, Some(Tagged { element, tag })) => {
-                let other = after.present.iter().find(|pair| pair.element == *element);
-                let (tag, other) = (tag_name(*tag), other.map_or(String::new(), |pair| tag_name(pair.tag)));
-                format!("{tag} is crossed out, but {element} also has the tag {other}: {element} stays at {me}.")
-            }
-            (None, None) if before == after => {
-                format!("{from} knows nothing that {me} does not know: nothing changes.")
-            }
-            (None, None) => format!("{me} learns new tags from {from}, but the elements stay the same."),
-        },
+            None => format!(
+                "The state still contains {element} with the tag {tag}, but {me} has a tombstone for that tag, so {element} doesn’t come back."
+            ),
+        });
+    }
+    match gained.next().map(name) {
+        Some((element, tag)) => Some(format!(
+            "Merging takes the union of the tags and then drops those with tombstones. {tag} has no tombstone, so {element} is in the set."
+        )),
+        None => (before != after)
+            .then(|| format!("{me} keeps the new tombstones, in case an older state with those tags arrives later.")),
     }
 }
