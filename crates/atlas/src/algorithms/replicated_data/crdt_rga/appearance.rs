@@ -6,29 +6,62 @@ use super::*;
 
 impl Appearance for CrdtRga {
     const TAKEAWAY: &'static str =
-        "If edits name letters and not positions, all get the same text in any order of arrival.";
+        "When edits refer to unique IDs instead of positions, all replicas reach the same text.";
     const NEXT: &'static str = "dynamo-quorum";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("list").note("characters with IDs"),
+            StateColumn::new("text"),
+            StateColumn::new("waiting").note("held back"),
+            StateColumn::new("clock").note("Lamport"),
+        ])
+        .messages(&[
+            MessageLabel::new("INSERT", "{letter} · ID {id} · after {anchor}"),
+            MessageLabel::new("DELETE", "ID {id}"),
+        ])
+        .phases(&[&[words::EDITING, words::INTEGRATING]])
+        .meanings(&[
+            ("list", "the characters and tombstones, in order"),
+            ("text", "what the user sees"),
+            ("clock", "the Lamport clock for new IDs"),
+            ("waiting", "edits that refer to a missing character"),
+            ("letter", "the character to insert"),
+            ("id", "the character’s unique ID"),
+            ("anchor", "the ID of the character that it was typed after"),
+        ]);
     const CHARTED: &'static [&'static str] = &["letters", "tombstones"];
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let item = |element: &Element| {
+            let item = CellItem::new(char::from(element.letter.0)).note(stamp_text(element.id));
+            item.tint(u32::from(element.id.process.0) + 1).struck(element.deleted)
+        };
+        let edit = |edit: &Edit| match *edit {
+            Edit::Insert { letter, .. } => format!("insert {letter}"),
+            Edit::Delete { id } => format!("delete {}", stamp_text(id)),
+        };
+        StateRow::new("replica")
+            .cell("list", StateCell::queue(self.list.iter().map(item)))
+            .cell("waiting", (!self.waiting.is_empty()).then(|| StateCell::list(self.waiting.iter().map(edit))))
     }
 
-    /// The letters with their timestamps; tombstones are dashed.
-    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
-        let cell = |element: &Element| HeldCell {
-            settled: !element.deleted,
-            ..HeldCell::new(stamp_text(element.id), element.label())
-        };
-        Some(if self.list.is_empty() {
-            Holdings::state("no text")
-        } else {
-            Holdings::cells(self.list.iter().map(cell))
-        })
+    fn shown_fields(edit: &Edit) -> Vec<(&'static str, Value)> {
+        match *edit {
+            Edit::Insert { letter, id, anchor } => vec![
+                ("letter", letter.to_value()),
+                ("id", Value::text(stamp_text(id))),
+                ("anchor", Value::text(anchor.map_or("start".to_owned(), stamp_text))),
+            ],
+            Edit::Delete { id } => vec![("id", Value::text(stamp_text(id)))],
+        }
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

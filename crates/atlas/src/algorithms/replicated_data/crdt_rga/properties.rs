@@ -26,23 +26,23 @@ pub fn all() -> &'static [Property<CrdtRga>] {
         &[
             Property::always(
                 "same edits, same text",
-                "Replicas that have applied the same edits have the same letters and tombstones in the same order.",
+                "Replicas that have applied the same edits have the same characters and tombstones in the same order.",
                 strong_convergence,
             )
-            .with_label("the same edits, the same text")
+            .with_label("same edits give the same text")
             .with_evidence(divergence_evidence),
             Property::always(
                 "inserted where typed",
-                "A letter appears at the position at which it is typed.",
+                "A character appears at the position where it is typed.",
                 inserted_where_typed,
             )
-            .with_label("a letter goes where it is typed"),
+            .with_label("text appears where it is typed"),
             Property::eventually(
                 "replicas agree",
-                "When nobody edits for a while, all replicas come to the same text, if nobody crashes.",
+                "Once the edits stop, all replicas converge to the same text, provided that none crashes.",
                 agreement,
             )
-            .with_label("in the end all have the same")
+            .with_label("the replicas converge")
             .within(|_, delay| 2 * delay),
         ]
     }
@@ -54,13 +54,13 @@ fn divergence_evidence(view: &Global<'_>) -> Evidence {
 
 fn strong_convergence(view: &Global<'_>) -> Option<Violation> {
     let (id, other) = divergence_evidence(view).conflict?;
-    let sentence = format!("{id} and {other} have the same letters in different orders");
+    let sentence = format!("{id} and {other} have the same characters in different orders");
     Some(Violation { process: Some(id), variable: "list", sentence })
 }
 
 fn inserted_where_typed(view: &Global<'_>) -> Option<Violation> {
     let (id, letter, position) = view.ghost().misplaced?;
-    let sentence = format!("{id} typed {letter} at position {position}, and it appears further right");
+    let sentence = format!("{id} typed {letter} at position {position}, but it appears farther to the right");
     Some(Violation { process: Some(id), variable: "text", sentence })
 }
 
@@ -74,7 +74,7 @@ fn agreement(view: &Global<'_>) -> LivenessProgress {
     };
     let difference = format!("{first} has {} and {other} has {}", ours.quoted_text(), theirs.quoted_text());
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{difference}, and {down} is crashed")),
+        Some(down) => LivenessProgress::Blocked(format!("{difference}, and {down} is down")),
         None => LivenessProgress::NotYet(difference),
     }
 }

@@ -21,61 +21,74 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "two-editors",
-            title: "Two edit one text",
-            headline: "A types “a” at position 2 while B types “d” in front of everything: where does B put the “a”?",
-            look: "At position 3. The message names no position: it says “after the letter 1A”, wherever that stands by now.",
+            title: "Two users edit one text",
+            headline: "Both replicas have “c”. B types “d” before it, while A types “a” after it, at position 2. \
+                   Where does B put the “a”?",
+            look: "B puts the “a” at position 3. The message says “after character 1A,” and that stays correct \
+                   wherever the character has moved.",
             ..with_requests(two(), SHIFTED).shows(4..7, AGREE)
         },
         BuiltinScenario {
             id: "same-place",
-            title: "Two letters for one place",
-            headline: "A and B both type at the start, and each hears of the other later: whose letter comes first?",
-            look: "B's, at both. The clocks are equal, so the names decide: 1B is greater than 1A, and “c” skips “d”.",
+            title: "Concurrent inserts at the same place",
+            headline: "A types “c” and B concurrently types “d”, both at the start of the text. Which character comes \
+                   first?",
+            look: "The higher ID comes first. The clocks are equal, so the replica names break the tie, and “c” skips \
+                   over “d”.",
             ..with_requests(two(), SAME_PLACE).shows(2..5, AGREE)
         },
         BuiltinScenario {
             id: "two-words",
-            title: "Two words for one place",
-            headline: "A types “cat” and B types “dog” before either hears of the other: do the letters mix?",
-            look: "No. Only the first letters compete, and each of the others hangs on the one before it. Words that are typed \
-                   backwards can mix, because all their letters have the same anchor.",
+            title: "Concurrent words don’t interleave",
+            headline: "A types “cat” while B concurrently types “dog” at the same place. Do the two words interleave?",
+            look: "Only the first characters compete for the same place, and each later one is anchored to the one \
+                   before it. Words that are typed backward can interleave, because all their characters share an \
+                   anchor.",
             ..with_requests(two(), TWO_WORDS).shows(6..13, AGREE)
         },
         BuiltinScenario {
             id: "deleted-anchor",
-            title: "Typing after a deleted letter",
-            headline: "A deletes “c” while B types “d” after it: where does A put the “d”?",
-            look: "After the tombstone of “c”, which is no part of the text and still marks the place.",
+            title: "Inserting after a tombstone",
+            headline: "A deletes “c” while B concurrently types “d” after it. Where does A put the “d”?",
+            look: "The “d” goes after the tombstone of “c”. The tombstone isn’t part of the visible text, but its ID \
+                   still works as an anchor.",
             ..with_requests(two(), DELETED_ANCHOR).shows(4..7, AGREE)
         },
         BuiltinScenario {
             id: "late-anchor",
-            title: "A letter arrives before its anchor",
-            headline: "B types “d” after A's “c”, and C gets the “d” first: what does C do with it?",
-            look: "C holds it back until “c” arrives, and then applies both.",
+            title: "An insert arrives before its anchor",
+            headline: "B types “d” after A’s “c”. The “c” is delayed, so C receives the “d” first. What does C do \
+                   with the “d”?",
+            look: "An insert can’t be placed without its anchor. C holds it back and then applies both edits in \
+                   causal order.",
             ..late_anchor().shows(4..8, AGREE)
         },
         BuiltinScenario {
             id: "no-skip",
-            title: "Letters in the order of arrival",
-            headline: "A and B both type at the start, and nobody compares timestamps: do they get the same text?",
-            look: "No: each puts first what it got last. With the rule on, “c” skips “d” at B.",
+            title: "Ordering inserts by arrival",
+            headline: "In this run, replicas don’t compare IDs. A types “c” and B concurrently types “d”, both at the \
+                   start. Do they end up with the same text?",
+            look: "The result depends on the order of arrival, so the replicas diverge. Normally “c” would skip over \
+                   “d” at B.",
             ..with_requests(two().variant("no-skip"), SAME_PLACE)
                 .shows(2..5, ExpectedOutcome::Violates("same edits, same text"))
         },
         BuiltinScenario {
             id: "no-tombstone",
-            title: "Deleting a letter without a trace",
-            headline: "A has taken “c” out of its list, and B's “d” belongs after it: where does it go?",
-            look: "Nowhere: it waits for a letter that never comes. With the rule on, a tombstone marks the place.",
+            title: "Deleting without a tombstone",
+            headline: "In this run, a deleted character leaves no tombstone. A deletes “c” while B concurrently types \
+                   “d” after it. Where does A put the “d”?",
+            look: "The insert waits forever for a character that A has already deleted. Normally a tombstone would \
+                   mark the place.",
             ..with_requests(two().variant("no-tombstone"), DELETED_ANCHOR)
                 .shows(4..7, ExpectedOutcome::Violates("replicas agree"))
         },
         BuiltinScenario {
             id: "own-counter",
-            title: "Counting only one's own letters",
-            headline: "A types “c” in front of B's “d”, with a clock that has not moved: where does it appear?",
-            look: "Behind “d”, because 1A is less than 1B. With the rule on, A's clock follows what it receives, and “c” gets 2A.",
+            title: "IDs without a Lamport clock",
+            headline: "In this run, each replica counts only its own inserts. A receives B’s “d” and then types “c” \
+                   in front of it. Where does the “c” appear?",
+            look: "The ID 1A is lower than 1B, so “c” skips over “d”. With a Lamport clock, “c” would get the ID 2A.",
             ..with_requests(two().variant("own-counter"), &[(0, B, Insert(1)), (15, A, Insert(1))])
                 .shows(2..5, ExpectedOutcome::Violates("inserted where typed"))
         },

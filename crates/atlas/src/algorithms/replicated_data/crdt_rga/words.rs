@@ -1,90 +1,118 @@
-//! Steps of the replicated growable array in words, for somebody who watches a run.
+//! The narration of the replicated growable array’s steps.
 
 use super::appearance::stamp_text;
 use super::*;
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, CrdtRga>) -> Option<String> {
-    let (me, before) = (step.me, step.before?);
-    Some(match (&step.cause, step.ignore_reason()) {
-        (StepCause::Request(_), Some(_)) => format!("The text of {me} is empty: there is nothing to delete."),
-        (_, Some(_)) => format!("{me} has this edit already: nothing changes."),
-        (StepCause::Message { from, message }, None) => tell_remote_edit(step, before, *from, **message),
+pub const EDITING: &str = "Edit locally and broadcast";
+pub const INTEGRATING: &str = "Integrate";
+
+type Step<'a> = StepView<'a, CrdtRga>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    let Some(before) = step.before else {
+        return Some(Narration::new(
+            format!("{me} starts with an empty text."),
+            "In RGA, every character has a unique ID. Edits refer to IDs instead of positions, because positions shift while other users type.",
+        ));
+    };
+    Some(match step.cause {
+        StepCause::Message { from, .. } if step.ignore_reason().is_some() => Narration::routine(format!("{me} ignores a duplicate edit from {from}.")),
+        StepCause::Message { from, message } => integrate(step, before, from, *message).phase(INTEGRATING),
         _ => match *step.sent().next()?.1 {
-            Edit::Insert { letter, id, anchor } => {
-                format!(
-                    "{me} types {letter} {}, and sends it with the new timestamp {}.",
-                    anchor_text(before, anchor),
-                    stamp_text(id)
-                )
-            }
-            Edit::Delete { id } => format!("{me} deletes {}, and {}.", letter_name(before, id), tombstone_clause(step)),
-        },
+            Edit::Insert { letter, id, anchor } => Narration::new(
+                format!("{me} types {letter} {} and broadcasts INSERT.", anchor_text(before, anchor)),
+                match step.ran_line(label::SKIP) {
+                    true => format!("In this run, {me}’s clock ignores remote edits. The new ID, {}, is lower than the next character’s, so {letter} lands too far to the right.", stamp_text(id)),
+                    false => format!("The character gets the unique ID {}, made of {me}’s clock and name. INSERT identifies the place by the preceding character, called its anchor.", stamp_text(id)),
+                },
+            ),
+            Edit::Delete { id } => Narration::new(format!("{me} deletes {} and broadcasts DELETE.", character_name(before, id)), deletion_rule(step)),
+        }
+        .phase(EDITING),
     })
 }
 
-/// What a replica does about the edit of another one.
-fn tell_remote_edit(step: &StepView<'_, CrdtRga>, before: &CrdtRga, from: ProcessId, edit: Edit) -> String {
-    let (me, after) = (step.me, step.after);
-    let (letter, id, anchor) = match edit {
-        Edit::Insert { letter, id, anchor } => (letter, id, anchor),
-        Edit::Delete { id } if step.ran_line(label::WAIT) => {
-            return format!(
-                "{from} has deleted {}, which {me} does not have: the deletion waits.",
-                letter_name(before, id)
-            );
-        }
-        Edit::Delete { id } => {
-            return format!(
-                "{from} has deleted {}: {me} deletes it too, and {}.",
-                letter_name(before, id),
-                tombstone_clause(step)
-            );
-        }
-    };
-    let (position_text, new_stamp) = (anchor_text(before, anchor), stamp_text(id));
+fn integrate(step: &Step<'_>, before: &CrdtRga, from: ProcessId, edit: Edit) -> Narration {
+    let me = step.me;
     if step.ran_line(label::WAIT) {
-        return format!("{letter} belongs {position_text}, which {me} does not have: {letter} must wait.");
+        let (name, missing) = match edit {
+            Edit::Insert { id, anchor, .. } => ("INSERT", anchor.unwrap_or(id)),
+            Edit::Delete { id } => ("DELETE", id),
+        };
+        let reason = match before.applied.contains(&Edit::Delete { id: missing }) {
+            true => format!("{me} deleted that character without leaving a tombstone, so the edit will wait forever."),
+            false => "An edit can only be applied after the insertion that it refers to. Holding it back enforces that causal order.".to_owned(),
+        };
+        let headline =
+            format!("{me} holds back {from}’s {name} because it doesn’t have character {}.", stamp_text(missing));
+        return Narration::new(headline, reason).key("Edit held back").caption("held back");
     }
-    if after.waiting.len() < before.waiting.len() {
-        return format!("{letter} was missing: {me} puts it {position_text}, and applies what has waited for it.");
-    }
+    let narration = match edit {
+        Edit::Delete { id } => Narration::new(
+            format!("{me} applies {from}’s DELETE to {}.", character_name(before, id)),
+            deletion_rule(step),
+        ),
+        Edit::Insert { letter, .. } if step.after.waiting.len() < before.waiting.len() => Narration::new(
+            format!("{me} applies {from}’s INSERT of {letter} and the edits that were waiting for it."),
+            "The missing character has arrived, so the edits that refer to it can now be applied in causal order.",
+        ),
+        Edit::Insert { letter, id, anchor } => Narration::new(
+            format!("{me} applies {from}’s INSERT of {letter}, which was typed {}.", anchor_text(before, anchor)),
+            placement_rule(step, before, (letter, id), anchor),
+        ),
+    };
+    narration.key(format!("{me} applies edit"))
+}
+
+fn placement_rule(
+    step: &Step<'_>,
+    before: &CrdtRga,
+    (letter, id): (Letter, LamportTimestamp),
+    anchor: Option<LamportTimestamp>,
+) -> String {
     let index = anchor.and_then(|id| before.index_of(id)).map_or(0, |index| index + 1);
     let Some(next) = before.list.get(index) else {
-        return format!("{letter} from {from} belongs {position_text}, and nothing else is there: {me} adds it.");
+        return format!(
+            "{} finds the place by ID, whatever its position is now. No other character follows it, so {letter} goes right there.",
+            step.me
+        );
     };
-    let next_name = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
-    let next_stamp = stamp_text(next.id);
+    let name = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
+    let (new_id, next_id) = (stamp_text(id), stamp_text(next.id));
     match (next.id > id, step.ran_line(label::SKIP)) {
         (true, true) => format!(
-            "{letter} belongs {position_text}, but {next_stamp} is greater than {new_stamp}: {next_name} stays ahead."
+            "Concurrent inserts at the same place are ordered by descending ID. {next_id} is higher than {new_id}, so {name} stays ahead of {letter}."
         ),
-        (true, false) => {
-            format!(
-                "{me} compares no timestamps: {letter} goes before {next_name}, although {next_stamp} is greater than {new_stamp}."
-            )
-        }
+        (true, false) => format!(
+            "In this run, IDs aren’t compared, so {letter} goes before {name} even though {next_id} is higher than {new_id}."
+        ),
         (false, _) => format!(
-            "{letter} belongs {position_text}, and {new_stamp} is greater than {next_stamp}: it goes before {next_name}."
+            "Inserts at the same place are ordered by descending ID. {new_id} is higher than {next_id}, so {letter} goes before {name}."
         ),
     }
 }
 
-/// Position that an anchor stands for: “at the start”, or after a letter.
+/// The place that an anchor identifies: “at the start,” or after a character.
 fn anchor_text(replica: &CrdtRga, anchor: Option<LamportTimestamp>) -> String {
-    anchor.map_or("at the start".to_owned(), |id| format!("after {}", letter_name(replica, id)))
+    anchor.map_or("at the start".to_owned(), |id| format!("after {}", character_name(replica, id)))
 }
 
-/// Name of a letter, as far as the replica knows it.
-fn letter_name(replica: &CrdtRga, id: LamportTimestamp) -> String {
+fn character_name(replica: &CrdtRga, id: LamportTimestamp) -> String {
     match replica.index_of(id).map(|index| replica.list[index]) {
-        Some(element) if element.deleted => format!("tombstone {}", stamp_text(id)),
+        Some(element) if element.deleted => format!("the deleted {}", element.letter),
         Some(element) => element.letter.to_string(),
-        None => format!("letter {}", stamp_text(id)),
+        None => format!("character {}", stamp_text(id)),
     }
 }
 
-/// What is left of a letter that the step deletes.
-fn tombstone_clause(step: &StepView<'_, CrdtRga>) -> &'static str {
-    if step.ran_line(label::TOMBSTONE) { "keeps a tombstone to mark its place" } else { "forgets where it stood" }
+fn deletion_rule(step: &Step<'_>) -> &'static str {
+    match step.ran_line(label::TOMBSTONE) {
+        true => {
+            "The character stays in the list as a tombstone, because a concurrent insert may still use it as its anchor."
+        }
+        false => {
+            "In this run, the character is removed from the list without a tombstone, so its ID no longer marks a place."
+        }
+    }
 }
