@@ -123,10 +123,10 @@ pub fn all() -> &'static [Property<EPaxos>] {
         &[
             Property::<EPaxos>::always(
                 "agreement",
-                "All replicas commit an instance with the same command, dependencies and sequence number.",
+                "All replicas commit an instance with the same command, dependencies, and sequence number.",
                 |view| to_violation(view.ghost().agreement_violation.as_ref(), "cmds"),
             )
-            .with_label("all commit the same")
+            .with_label("replicas commit the same")
             .under(Synchrony::Asynchronous, FailureModel::CrashRecovery)
             .with_evidence(agreement_evidence),
             Property::<EPaxos>::always(
@@ -134,7 +134,7 @@ pub fn all() -> &'static [Property<EPaxos>] {
                 "A committed command was proposed in that instance, or is a no-op.",
                 |view| to_violation(view.ghost().validity_violation.as_ref(), "cmds"),
             )
-            .with_label("nothing is made up")
+            .with_label("only proposed commands commit")
             .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::<EPaxos>::always(
                 "visibility",
@@ -148,7 +148,7 @@ pub fn all() -> &'static [Property<EPaxos>] {
                 "All replicas execute conflicting commands in the same order.",
                 |view| to_violation(view.ghost().consistency_violation.as_ref(), "executed"),
             )
-            .with_label("one order for each key")
+            .with_label("one execution order per key")
             .under(Synchrony::Asynchronous, FailureModel::CrashRecovery)
             .with_evidence(|view| to_evidence(view.ghost().consistency_violation.as_ref())),
             Property::<EPaxos>::always(
@@ -194,7 +194,7 @@ fn commands_are_executed(view: &GlobalState<'_, EPaxos>) -> LivenessProgress {
 
 /// Evidence against agreement: the dependencies with which each replica has committed.
 fn agreement_evidence(view: &GlobalState<'_, EPaxos>) -> Evidence {
-    let heading = "what each has committed".to_owned();
+    let heading = "committed dependencies".to_owned();
     Evidence { heading, ..to_evidence(view.ghost().agreement_violation.as_ref()) }.with_values(view, |_, replica| {
         let cell = |&instance| {
             Some(HeldCell::new(instance, format!("after {}", dependencies_text(replica.committed_proposal(instance)?))))

@@ -14,67 +14,74 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "two-keys",
-            title: "Two writes, and no leader",
-            headline: "A writes x while C writes y: does one have to wait for the other?",
-            look: "No. Both commit on the fast path, after one round trip. A and C execute them in different orders, and end with \
-                   the same values.",
+            title: "The fast path",
+            headline: "A writes x while C writes y. Does either have to wait for the other?",
+            look: "No. The commands don’t interfere, so both commit on the fast path after one round trip. A and C \
+                   execute them in different orders but end up with the same state.",
             ..plan().at(0).request(A, WriteX(1)).at(ms(4)).request(C, WriteY(2)).shows(2..15, EXECUTED)
         },
         BuiltinScenario {
             id: "conflict",
-            title: "A conflict costs a round trip",
-            headline: "A and C both write x, and B hears from A first: who takes the slow path?",
-            look: "C. B has nothing to add to A.1, but C learns that its write depends on A.1. A majority has to accept that before \
-                   C commits. Its COMMIT to B is lost, so B asks what has become of C.1.",
+            title: "The slow path",
+            headline: "A and C both write x, and B hears from A first. Which one takes the slow path?",
+            look: "C does. B has nothing to add to A.1, but C learns that its write depends on A.1, and a majority has \
+                   to accept that before C commits. C’s COMMIT to B is lost, so B later runs recovery for C.1.",
             ..two_writes(plan().set("patience", 40), C).at(ms(48)).drop(nth_message(C, B, 2)).shows(2..26, EXECUTED)
         },
         BuiltinScenario {
             id: "cycle",
-            title: "Each write depends on the other",
-            headline: "A and B both write x, and each reports its own write to the other: which is executed first?",
-            look: "A.1, everywhere. The two form a strongly connected component, which is executed once both are committed. Their \
-                   sequence numbers are equal, so their names decide.",
+            title: "Dependency cycle",
+            headline: "A and B both write x, and each write ends up depending on the other. Which is executed first?",
+            look: "A.1 is executed first on every replica. The two instances form a strongly connected component, \
+                   which is executed once both are committed. Their sequence numbers are equal, so the instance names \
+                   break the tie.",
             ..two_writes(plan(), B).shows(2..23, EXECUTED)
         },
         BuiltinScenario {
             id: "leader-crashes",
-            title: "Committed, and nobody was told",
-            headline: "A commits x=1 on the fast path and crashes before anybody hears of that: is the write lost?",
-            look: "No. B has pre-accepted it unchanged, so A may have committed it. B has the same proposal accepted in a higher \
-                   ballot.",
+            title: "Recovering a fast path commit",
+            headline: "A commits x=1 on the fast path and crashes before its COMMIT arrives anywhere. Is the write \
+                       lost?",
+            look: "No. B pre-accepted the command unchanged, so it has to assume that A might have committed it. B \
+                   gets the same proposal accepted in a higher ballot.",
             ..commits_unheard(plan()).shows(7..17, EXECUTED)
         },
         BuiltinScenario {
             id: "execute-at-commit",
-            title: "Executed too soon",
-            headline: "A and B both write x, and execute whatever is committed at once: do they end with the same x?",
-            look: "No: each commits its own write first. With the rule on, each waits for the other's commit, and both order the \
-                   cycle alike.",
+            title: "Executing without waiting for dependencies",
+            headline: "A and B both write x and execute each command as soon as it commits. Do they end up with the \
+                       same x?",
+            look: "No, because each commits its own write first. They should wait until the dependencies are committed \
+                   too, and then sort the cycle in the same way.",
             ..two_writes(plan().variant("execute-at-commit"), B)
                 .shows(2..23, ExpectedOutcome::Violates("execution consistency"))
         },
         BuiltinScenario {
             id: "always-fast",
-            title: "The fast path despite a conflict",
-            headline: "B commits the dependency that C reports, and is cut off: does A's recovery find it?",
-            look: "No. A and C have given different answers, and cannot tell which one B has used. With the rule on, B commits \
-                   nothing that was changed before a majority has accepted it.",
+            title: "Taking the fast path despite a conflict",
+            headline: "B commits with a dependency that only C reported, and is then isolated. Does A’s recovery find \
+                       it?",
+            look: "No. A and C gave different replies and can’t tell which one B used. That is why a changed proposal \
+                   must be accepted by a majority before it is committed.",
             ..answers_differ(plan().variant("always-fast")).at(ms(165)).heal_all().shows(8..24, SPLIT)
         },
         BuiltinScenario {
             id: "one-ballot",
-            title: "An old vote that looks new",
-            headline: "A has committed B.1. B has an older vote for it, and has since begun a higher ballot: which counts?",
-            look: "B's, because its promise has overwritten the ballot of its vote. Sutra found this bug in the specification and the \
-                   code of EPaxos. With two ballots C's newer vote counts.",
+            title: "Keeping only one ballot number",
+            headline: "A has committed B.1. B has an older vote for it, but has since promised a higher ballot. Which \
+                       vote wins?",
+            look: "B’s does, because its promise overwrote the ballot of its vote. Sutra found this bug in both the \
+                   specification and the code of EPaxos. When the two ballots are stored separately, C’s newer vote \
+                   wins.",
             ..recovers_twice(plan().variant("one-ballot")).shows(8..25, SPLIT)
         },
         BuiltinScenario {
             id: "cycle-by-name",
-            title: "A cycle without sequence numbers",
-            headline: "C's write is committed before A's begins, and B's slow write ties both into a cycle: which comes first?",
-            look: "A's, by its name, and the older write overwrites it. With the rule on, A.1 has a higher sequence number than C.1, \
-                   and follows it.",
+            title: "Sorting a cycle without sequence numbers",
+            headline: "C’s write commits before A’s begins, but B’s slow write ties them into a cycle. Which is \
+                       executed first?",
+            look: "A’s is, because of its name, so the older write overwrites the newer one. With sequence numbers, \
+                   A.1 would come after C.1.",
             ..cycle_of_three(plan().variant("cycle-by-name"))
                 .shows(5..31, ExpectedOutcome::Violates("execution linearizability"))
         },

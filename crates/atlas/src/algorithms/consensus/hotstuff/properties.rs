@@ -24,7 +24,7 @@ pub fn all() -> &'static [Property<HotStuff>] {
     const {
         &[
             Property::always("agreement", "Of any two committed blocks, one extends the other.", agreement)
-                .with_label("all must commit the same chain")
+                .with_label("replicas commit the same chain")
                 .with_evidence(agreement_evidence)
                 .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::always("one certificate per view", "No two blocks of one view are certified.", one_certificate)
@@ -56,8 +56,11 @@ fn conflict<'a>(global: &Global<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
 
 fn agreement(global: &Global<'_>) -> Option<Violation> {
     let [(id, own_block), (other, rival)] = conflict(global)?;
-    let sentence =
-        format!("{id} commits {}, and {other} {} of another branch", own_block.description(), rival.description());
+    let sentence = format!(
+        "{id} commits {}, but {other} committed {} on another branch",
+        own_block.description(),
+        rival.description()
+    );
     Some(Violation { process: Some(id), variable: "committed", sentence })
 }
 
@@ -65,7 +68,7 @@ fn agreement_evidence(global: &Global<'_>) -> Evidence {
     let pair = conflict(global).map(|[(id, _), (other, _)]| (id, other)).filter(|(id, other)| id != other);
     let committed_chains =
         global.live().map(|(id, replica)| (id, Holdings::cells(replica.cells(&replica.committed)))).collect();
-    Evidence { heading: "what each has committed".to_owned(), values_read: committed_chains, ..Evidence::between(pair) }
+    Evidence { heading: "committed chains".to_owned(), values_read: committed_chains, ..Evidence::between(pair) }
 }
 
 fn one_certificate(global: &Global<'_>) -> Option<Violation> {
@@ -84,7 +87,9 @@ fn every_command_executed(global: &Global<'_>) -> LivenessProgress {
     };
     let (correct_count, needed_count) = (correct().count(), quorum_size(global.count()));
     if correct_count < usize::from(needed_count) {
-        return LivenessProgress::Blocked(format!("{correct_count} replicas are correct, and it takes {needed_count}"));
+        return LivenessProgress::Blocked(format!(
+            "{correct_count} replicas are correct, but a quorum is {needed_count}"
+        ));
     }
     let has_correct_leader = |view| is_correct(global, global.options().leader(view, global.count()));
     let views_per_rotation = u32::from(global.count()) * global.options().views_per_leader;

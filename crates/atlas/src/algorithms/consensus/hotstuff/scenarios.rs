@@ -16,63 +16,68 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "pipeline",
-            title: "Three certificates in a row",
-            headline: "A proposes x=5 in block 1, and x=6 in block 2: when are they committed?",
-            look: "Block 1 when blocks 1, 2 and 3 are certified, and block 2 only one view later. Each round of votes certifies one \
-                   block, locks its parent and commits its grandparent.",
+            title: "Committing with a three-chain",
+            headline: "A proposes x=5 in block 1 and x=6 in block 2. When is each committed?",
+            look: "Block 1 is committed when blocks 1, 2, and 3 all have QCs, and block 2 follows only one view later. \
+                   The phases are pipelined, so each round of votes certifies one block, locks its parent, and commits \
+                   its grandparent.",
             ..two_commands(plan()).shows(2..39, EXECUTED)
         },
         BuiltinScenario {
             id: "leader-crashes",
             title: "The next leader crashes",
-            headline: "Block 1 is certified, and B crashes before it has three votes for block 2: is x=5 lost?",
-            look: "No. The others show C their highest certificates, in one message each, and C builds on block 1. After the gap it \
-                   takes three new certificates in a row.",
+            headline: "Block 1 has a QC, and B crashes before it can form one for block 2. Is x=5 lost?",
+            look: "No. The pacemaker moves the replicas to C’s view, and each sends C its highest QC. C extends block \
+                   1. Because of the gap in the views, it takes three new consecutive QCs to commit.",
             ..one_command(plan()).at(ms(35)).crash(B).shows(14..43, EXECUTED)
         },
         BuiltinScenario {
             id: "two-blocks",
-            title: "Two blocks for one view",
-            headline: "A shows B a block with x=5, and C and D an empty one: can both be certified?",
-            look: "No. Two groups of three share a correct replica, which votes once in a view. Here each block gets two votes, and B \
-                   takes over.",
+            title: "An equivocating leader",
+            headline: "A sends B a block with x=5, but sends C and D an empty one. Can both blocks get a QC?",
+            look: "No. Any two quorums of three share a correct replica, which votes only once per view. In this run, \
+                   each block gets two votes, and B takes over.",
             ..one_command(lies(plan().at(0), A, &[C, D], ByzantineStrategy::Forge(EMPTY_BLOCK))).shows(2..43, EXECUTED)
         },
         BuiltinScenario {
             id: "locked",
-            title: "A leader tries to undo a commit",
-            headline: "All have committed x=5. C lies, and proposes a block on a branch without it: who votes for that?",
-            look: "No correct replica. They are locked on block 2, and C shows no later certificate. D takes over, on the old branch.",
+            title: "The lock protects a commit",
+            headline: "Every replica has committed x=5, and C proposes a branch without it. Who votes for that?",
+            look: "No correct replica does. They are locked on block 2, and C’s proposal doesn’t carry a newer QC. D \
+                   takes over and extends the original branch.",
             ..fork_after_commit(plan()).shows(30..69, EXECUTED)
         },
         BuiltinScenario {
             id: "left-out",
-            title: "A leader leaves one replica out",
-            headline: "B sends its blocks to all but D, and they commit x=5: how does D learn of it?",
-            look: "D times out and turns to C, which answers with the certificates. Nobody can forge them, so one answer is enough.",
+            title: "The leader excludes a replica",
+            headline: "B sends its blocks to every replica except D, and they commit x=5. How does D find out?",
+            look: "D times out and sends NEW-VIEW to C, which replies with the QCs that prove the commit. QCs can’t be \
+                   forged, so one reply is enough.",
             ..lies(one_command(plan()).at(ms(35)), B, &[D], ByzantineStrategy::Silent).shows(16..29, EXECUTED)
         },
         BuiltinScenario {
             id: "ignore-lock",
-            title: "Nobody minds the lock",
-            headline: "All have committed x=5, and vote for C's branch without it: what does D commit?",
-            look: "The new branch, with x=6 in the place of x=5. With the rule on, no correct replica votes for C's block.",
+            title: "Ignoring the lock",
+            headline: "Every replica has committed x=5, but they vote for C’s branch without it. What does D commit?",
+            look: "It commits the new branch, with x=6 in place of x=5. With the locking rule, no correct replica \
+                   would have voted for C’s block.",
             ..fork_after_commit(plan().variant("ignore-lock")).shows(30..52, DISAGREE)
         },
         BuiltinScenario {
             id: "commit-locked",
-            title: "Committed after two certificates",
-            headline: "C commits x=5 as soon as it locks it, and its next block is slow: what binds the others?",
-            look: "Nothing: only C is locked, so they follow the liar D to another branch. With the rule on, C waits for a third \
-                   certificate, which shows that a quorum is locked.",
+            title: "Committing with a two-chain",
+            headline: "C commits x=5 as soon as it locks on it, and its next proposal is delayed. What stops the \
+                       others from forking?",
+            look: "Nothing does. Only C is locked, so the others follow the Byzantine leader D onto another branch. \
+                   The third QC is what proves that a quorum is locked.",
             ..locked_alone(plan().variant("commit-locked")).shows(20..44, DISAGREE)
         },
         BuiltinScenario {
             id: "allow-gaps",
-            title: "A rival hides in the gap",
-            headline: "C commits block 1, because blocks 1, 2 and 6 are certified: what may have happened in between?",
-            look: "Block 4 was certified, on another branch. Its certificate is later than the locks on block 1, and opens them. With \
-                   the rule on, there is no view in between for such a rival.",
+            title: "Committing across a gap in the views",
+            headline: "C commits block 1 because blocks 1, 2, and 6 have QCs. What could have happened in between?",
+            look: "Block 4 got a QC on another branch. That QC is newer than the locks on block 1, so it overrides \
+                   them. Requiring consecutive views leaves no room for such a block.",
             ..rival_in_the_gap(plan().variant("allow-gaps")).shows(40..75, DISAGREE)
         },
     ]

@@ -15,7 +15,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 "It has forgotten its votes and its lock, so it counts as faulty from now on.",
             ),
             _ => Narration::new(
-                format!("Every replica starts from the genesis block, and {A} leads view 1."),
+                format!("Every replica starts from the genesis block, and {A} is the first leader."),
                 "Chained HotStuff is pipelined. Each round of votes certifies one block, locks its parent, and \
                  commits its grandparent.",
             ),
@@ -39,7 +39,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         _ => Narration::new(
             match step.sent().next() {
                 Some((leader, _)) => format!("{me} times out and sends NEW-VIEW for view {view} to {leader}."),
-                None => format!("{me} times out and moves to view {view}, which it leads."),
+                None => format!("{me} times out and moves to view {view}, where it is the leader."),
             },
             "The pacemaker abandons a view that makes no progress. Each replica sends its highest QC to the next \
              leader only, so a view change takes linearly many messages.",
@@ -157,7 +157,7 @@ fn proposes(step: &Step<'_>) -> Narration {
         )
         .key(format!("{me} takes over")),
         _ => Narration::new(
-            format!("{me} leads view {} and sends PROPOSE for {block}.", after.voted.view()),
+            format!("{me} is the leader of view {} and sends PROPOSE for {block}.", after.voted.view()),
             format!(
                 "If the leader is correct, it sends every replica the same block, which extends its highest QC. For \
                  {me}, that is {parent}."
@@ -169,6 +169,11 @@ fn proposes(step: &Step<'_>) -> Narration {
 
 fn proposal(step: &Step<'_>, before: &HotStuff, from: ProcessId, block: &Block) -> Narration {
     let (me, view, parent, lock) = (step.me, block.view(), block.parent(), before.locked.name());
+    if view == before.voted.view() {
+        return Narration::routine(format!(
+            "{me} ignores {from}’s PROPOSE because it has already voted in view {view}."
+        ));
+    }
     if view < before.view {
         return Narration::routine(format!(
             "{me} doesn’t vote for {from}’s PROPOSE because it has already left view {view}."

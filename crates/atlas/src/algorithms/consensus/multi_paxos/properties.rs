@@ -42,18 +42,22 @@ const fn safety_property(
 pub fn all() -> &'static [Property<MultiPaxos>] {
     const {
         &[
-            safety_property("agreement", "No two processes take different commands for chosen at the same place.", agreement).with_label("one command for each place"),
-            safety_property("executed once", "No process executes a command twice.", executed_once).with_label("no command is done twice"),
+            safety_property("agreement", "No two processes learn different commands for the same slot.", agreement)
+                .with_label("one command per slot"),
+            safety_property("executed once", "No process executes a command twice.", executed_once)
+                .with_label("no command is executed twice"),
             safety_property(
                 "atomicity",
-                "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
+                "The operations appear to run one at a time, in an order that is consistent with real time.",
                 |view| view.ghost().clients.violation(),
-            ).with_label("as if there were only one copy"),
+            )
+            .with_label("operations are linearizable"),
             Property::eventually(
                 "every command is executed",
-                "Each client gets an answer, if a majority is up and one leader lasts.",
+                "Every client gets a reply, as long as a majority is up and the leader is stable.",
                 every_command_executed,
-            ).with_label("every client gets an answer")
+            )
+            .with_label("every client gets a reply")
             .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().spread + 6 * delay)),
         ]
     }
@@ -66,7 +70,7 @@ type Global<'a> = GlobalState<'a, MultiPaxos>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (id, place) = view.ghost().conflict?;
-    let sentence = format!("{id} takes another command for chosen at place {place} than somebody before");
+    let sentence = format!("{id} learns a command for slot {place}, but a different one was already chosen");
     Some(Violation { process: Some(id), variable: "log", sentence })
 }
 
@@ -83,5 +87,5 @@ fn every_command_executed(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     blocked_without_majority(view)
-        .unwrap_or_else(|| LivenessProgress::NotYet(format!("{id}'s client waits for an answer")))
+        .unwrap_or_else(|| LivenessProgress::NotYet(format!("{id}'s client is waiting for a reply")))
 }

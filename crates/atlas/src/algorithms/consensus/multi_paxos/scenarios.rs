@@ -13,80 +13,85 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "three-at-once",
             title: "Three commands at once",
-            headline: "The clients of A, B and C write at the same time: does one have to wait for another?",
-            look: "No. The leader gives each command a place of its own, and asks for votes on all of them at the same time. It does not \
-                   ask for promises again.",
+            headline: "Three clients write at the same time. Does any of them have to wait for another?",
+            look: "No. The leader assigns each command its own slot and runs phase 2 for all of them in parallel. It \
+                   doesn’t repeat phase 1.",
             ..write(write(write(Plan::new(&CARD), 50, A, 1), 50, B, 2), 50, C, 3).shows(9..30, EXECUTED)
         },
         BuiltinScenario {
             id: "leader-crashes",
             title: "The leader crashes",
-            headline: "A leads, and B's write is done. Then A crashes: who gives the next write its place?",
-            look: "B hears nothing of a leader, and asks for promises with a higher ballot. A majority answers and says what it has \
-                   accepted, so B knows that place 1 is taken and goes on with place 2.",
+            headline: "B’s write is chosen, and then the leader crashes. Who assigns the next slot?",
+            look: "B times out and runs phase 1 with a higher ballot. The promises cover every slot that B doesn’t \
+                   know to be chosen, so it can safely continue with slot 2.",
             ..write(write(Plan::new(&CARD), 50, B, 5).at(ms(100)).crash(A), 420, C, 6).shows(14..30, EXECUTED)
         },
         BuiltinScenario {
             id: "a-gap",
-            title: "A gap in the log",
-            headline: "The leader has crashed. B and C have accepted a command for place 2, and none for place 1: what now?",
-            look: "The new leader fills place 1 with nothing. It may do so, because a majority has accepted nothing there, and nothing can \
-                   have been chosen. Without that, place 2 could never be executed.",
+            title: "Filling a gap with a no-op",
+            headline: "The leader crashes after B and C accept a command for slot 2 but none for slot 1. What happens \
+                       to slot 1?",
+            look: "The new leader fills it with a no-op. That is safe because a majority reports nothing for slot 1, \
+                   so no command can have been chosen there. Without the no-op, slot 2 could never be executed.",
             ..gap(Plan::new(&CARD)).shows(15..60, EXECUTED)
         },
         BuiltinScenario {
             id: "a-leader-alone",
-            title: "A leader in a minority",
-            headline: "A and E are cut off, and A goes on as leader. B leads the others: what becomes of A's command?",
-            look: "Nothing, until the links are back. Then A learns of the higher ballot, takes over what was chosen without it, and its \
-                   client's command gets a later place.",
+            title: "The leader is in a minority",
+            headline: "A is partitioned away with E, and B takes over the majority. What happens to A’s command?",
+            look: "It can’t be chosen during the partition. Afterward, A learns of the higher ballot and catches up on \
+                   what was chosen without it. Its client’s command is then assigned a later slot.",
             ..parted(Plan::new(&CARD)).shows(50..86, EXECUTED)
         },
         BuiltinScenario {
             id: "second-without-first",
             title: "The second command without the first",
-            headline: "A had proposed two commands, one after the other. Another one was chosen in place of the first: what of the second?",
-            look: "It is chosen all the same. The next leader finds it at place 2 and completes it, although it came after one that is gone. \
-                   Paxos allows that. Where the second depends on the first, one needs more, as Zab gives.",
+            headline: "A proposed two commands, but a different one was chosen for slot 1. What happens to the second?",
+            look: "It is still chosen, because the next leader finds it in slot 2 and completes it. Paxos decides each \
+                   slot independently. If a command depends on the previous one, you need the primary order that Zab \
+                   provides.",
             ..second_without_first(Plan::new(&CARD)).shows(47..96, EXECUTED)
         },
         BuiltinScenario {
             id: "asked-twice",
-            title: "The same command twice",
-            headline: "C has not heard that its command is chosen, and sends it again: will it be executed twice?",
-            look: "No. It had been chosen long ago, and only the news was slow. The leader knows the command by its client and number, and \
-                   gives it no second place.",
+            title: "Detecting a duplicate request",
+            headline: "C doesn’t know that its command is chosen, so it sends it again. Is it executed twice?",
+            look: "No. The command was chosen long ago, and only the messages to C were slow. The leader recognizes \
+                   the client and request number, so it doesn’t assign a second slot.",
             ..slow_news(Plan::new(&CARD)).shows(28..36, EXECUTED)
         },
         BuiltinScenario {
             id: "skip-prepare",
-            title: "A new leader that does not ask",
-            headline: "A and B have chosen 1, and C knows nothing of it and takes over: what will stand at place 1?",
-            look: "C's own command. B accepts it, because the ballot is higher, and now 1 is gone from the log, although a client was told \
-                   that it is written. With the rule on, B tells C of it first.",
+            title: "Skipping phase 1",
+            headline: "A and B have chosen a write of 1, and C takes over without phase 1. What ends up in slot 1?",
+            look: "C’s own command does. B accepts it because the ballot is higher, which overwrites a write that a \
+                   client was told had succeeded. In phase 1, B would have reported that write to C.",
             ..takes_over(Plan::new(&CARD).variant("skip-prepare")).shows(8..14, DISAGREE)
         },
         BuiltinScenario {
             id: "no-fill",
-            title: "A gap that stays",
-            headline: "Place 2 is chosen and place 1 is empty: when will B's command be executed?",
-            look: "Never, and no later one either. With the rule on, the new leader has nothing chosen for place 1.",
+            title: "Leaving a gap in the log",
+            headline: "Slot 2 is chosen, but slot 1 is empty. When will B’s command be executed?",
+            look: "Never, and neither will any later command, because replicas execute slots in order. The new leader \
+                   should have filled slot 1 with a no-op.",
             ..gap(Plan::new(&CARD).variant("no-fill"))
                 .shows(22..360, ExpectedOutcome::Violates("every command is executed"))
         },
         BuiltinScenario {
             id: "commit-by-index",
-            title: "Chosen up to place 1",
-            headline: "E has A's old command at place 1, and hears from B that place 1 is chosen: what does E execute?",
-            look: "The old one. But B's command was chosen there. With the rule on, E sees that its entry is from a lower ballot, and asks B \
-                   for the right one.",
+            title: "Committing by slot number alone",
+            headline: "A has its own old command in slot 1 when B announces that slot 1 is chosen. What does A \
+                       execute?",
+            look: "It executes the old command, although B’s command was chosen. A should have noticed that its entry \
+                   is from a lower ballot and asked B for the chosen one.",
             ..parted(Plan::new(&CARD).variant("commit-by-index")).shows(62..66, DISAGREE)
         },
         BuiltinScenario {
             id: "no-client-table",
-            title: "Executed as often as asked",
-            headline: "C's command is chosen, and C sends it once more, because it has not heard of it: what will the leader do?",
-            look: "Give it a second place, and everybody executes it twice. With the rule on, the leader recognises it.",
+            title: "Executing a duplicate request",
+            headline: "C sends a command again after it has been chosen. What does the leader do?",
+            look: "Duplicate detection is disabled, so the leader assigns it a second slot, and every replica executes \
+                   it twice.",
             ..slow_news(Plan::new(&CARD).variant("no-client-table"))
                 .shows(30..42, ExpectedOutcome::Violates("executed once"))
         },

@@ -11,33 +11,34 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "fast-paxos",
             title: "Fast Paxos",
-            headline: "A has opened a fast ballot, and B proposes 7: how long does it take until B learns?",
-            look: "Two message delays: the value goes straight to the acceptors, and their votes straight to the \
-                   learners. By way of a leader it would take three, and with a ballot of B's own four.",
+            headline: "A has opened a fast ballot, and B proposes 7. How soon does B learn the result?",
+            look: "It takes two message delays, because the value goes straight to the acceptors and their votes go \
+                   straight to the learners. Going through a leader would take three, and running both phases would \
+                   take four.",
             ..fast(4).at(ms(15)).request(B, Propose(7)).shows(4..20, DECIDES)
         },
         BuiltinScenario {
             id: "collision",
-            title: "A collision in the fast ballot",
-            headline: "A and B accept 1, C and D accept 2, and it takes three votes: who breaks the tie?",
-            look: "The coordinator A. It takes three votes that differ as promises for the next ballot, which is \
-                   classic, and asks for the value with the most votes among them. No PREPARE is needed.",
+            title: "Collision in a fast ballot",
+            headline: "A and B accept 1, C and D accept 2, and a fast quorum is three. Who breaks the tie?",
+            look: "The coordinator, A, does. It treats three of the fast votes as promises for the next ballot, which \
+                   is a classic one, and proposes the most common value among them. It doesn’t need to send PREPARE.",
             ..collision().shows(8..40, DECIDES)
         },
         BuiltinScenario {
             id: "forced-pick",
-            title: "A collision hides a chosen value",
-            headline: "A has its own vote for 2 and two votes for 1, and D's vote is lost: may A ask for its 2?",
-            look: "No. With D's vote 1 may have a fast quorum, and here it has; 2 cannot have one, whatever D did. Fast \
-                   quorums are so large that at most one value is left in doubt.",
+            title: "Recovering a value after a collision",
+            headline: "A has its own vote for 2 and two votes for 1, and D’s vote is lost. Can A propose 2?",
+            look: "No. Together with D’s vote, 1 might have a fast quorum, and in this run it does. The value 2 can’t \
+                   have one, however D voted. Fast quorums are large enough that at most one value is ever in doubt.",
             ..hidden_choice().shows(14..39, DECIDES)
         },
         BuiltinScenario {
             id: "no-fast-quorum",
-            title: "Too few for the fast ballot",
-            headline: "C is down, and both A and B accept 7 in the fast ballot: is 7 chosen?",
-            look: "Not yet: among three processes a fast quorum is all three. When its time is up, B begins a classic \
-                   ballot, for which two are enough.",
+            title: "Falling back to a classic ballot",
+            headline: "C is down, and A and B accept 7 in the fast ballot. Is 7 chosen?",
+            look: "Not yet, because with three acceptors, a fast quorum is all three. B times out and starts a classic \
+                   ballot, which needs only two.",
             ..fast(3)
                 .set("timeout", 45)
                 .set("backoff", 5)
@@ -49,18 +50,19 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "fast-majority",
-            title: "A majority in the fast ballot",
-            headline: "Two fast votes of three choose, and A hears one for 1 and one for 2: which may be chosen?",
-            look: "Either, depending on C's vote. A guesses 2, but B and C have chosen 1. With the rule on, it takes all \
-                   three votes, so two that differ prove that nothing is chosen.",
+            title: "Using a majority as a fast quorum",
+            headline: "Two of three fast votes choose a value, and A sees one vote for 1 and one for 2. Which might be \
+                       chosen?",
+            look: "Either might be, depending on C’s vote. A guesses 2, but B and C have chosen 1. With a proper fast \
+                   quorum of three, two different votes would prove that nothing is chosen.",
             ..rivals(3, A).variant("fast-majority").shows(5..23, CHANGES)
         },
         BuiltinScenario {
             id: "pick-any",
-            title: "Any value after a collision",
-            headline: "A has two votes for 1 and one for 2, all of the same ballot: does it matter which it takes?",
-            look: "It does: B, C and D have chosen 1, and A gets 2 chosen in the next ballot. With the rule on, A counts \
-                   the votes and asks for 1.",
+            title: "Picking any value after a collision",
+            headline: "A sees two votes for 1 and one for 2, all from the same ballot. Does it matter which it picks?",
+            look: "Yes. B, C, and D have already chosen 1, and A gets 2 chosen in the next ballot. The coordinator \
+                   must pick the value with the most votes.",
             ..hidden_choice().variant("pick-any").shows(14..39, CHANGES)
         },
     ]

@@ -11,49 +11,50 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "flexible-paxos",
             title: "Flexible Paxos",
-            headline: "A has three promises of four, and then C and D crash: can the two that are left choose a value?",
-            look: "Yes. Two votes are a quorum here, because any three promises include one of the two voters. With an \
-                   even number of processes that costs nothing: a majority of promises is three as well.",
+            headline: "A collects three of four promises, and then C and D crash. Can the other two choose a value?",
+            look: "Yes. Two acceptors are a phase 2 quorum here, because any three promises include at least one of \
+                   them. With four acceptors this costs nothing, since a majority in phase 1 is three anyway.",
             ..two_votes_of(4).at(0).request(A, Propose(7)).at(ms(25)).crash(C).at(ms(25)).crash(D).shows(7..19, DECIDES)
         },
         BuiltinScenario {
             id: "four-promises",
-            title: "Two votes, four promises",
-            headline: "A and B alone have chosen 1, and A is down: will E, which wants 2, hear of it?",
-            look: "The promises of C, D and E are a majority, and name nothing. But where two votes of five choose, it \
-                   takes four promises. The fourth is B's, and it names 1.",
+            title: "Two acceptances, four promises",
+            headline: "Only A and B have accepted 1, and A is down. Will E find out about 1?",
+            look: "Yes. The promises of C, D, and E form a majority and report nothing, but if two of five acceptors \
+                   can choose a value, phase 1 needs four. The fourth promise is B’s, and it reports 1.",
             ..chosen_by_two().shows(22..45, DECIDES)
         },
         BuiltinScenario {
             id: "too-few-promises",
-            title: "The price of a small quorum",
-            headline: "Two votes of five are enough, and three processes are up: can A get its value chosen?",
-            look: "No. For all that A knows, D and E have chosen a value between them, so it needs a fourth promise. \
-                   Classic Paxos would go on with three.",
+            title: "The cost of a small phase 2 quorum",
+            headline: "Two of five acceptors can choose a value, and three are up. Can A get its value chosen?",
+            look: "No. As far as A knows, D and E might have chosen a value on their own, so it needs a fourth \
+                   promise. Classic Paxos could continue with three.",
             ..too_few_promises().shows(6..16, ExpectedOutcome::Blocks("every proposer decides"))
         },
         BuiltinScenario {
             id: "one-promise",
-            title: "One promise, all votes",
-            headline: "It takes all three votes to choose: how many promises does A need?",
-            look: "Only its own: no value can have been chosen without A's vote. So A asks for votes at once, and all \
-                   learn after two message delays. But a single crash would stop everybody.",
+            title: "One promise, three acceptances",
+            headline: "All three acceptors must accept a value. How many promises does A need?",
+            look: "It needs only its own, because no value can have been chosen without A. It sends ACCEPT \
+                   immediately, and everyone learns the result after two message delays. However, a single crash would \
+                   block phase 2.",
             ..one_promise().at(0).request(A, Propose(7)).shows(1..14, DECIDES)
         },
         BuiltinScenario {
             id: "majority-of-promises",
-            title: "One vote, two promises",
-            headline: "A's vote alone has chosen 1, and C goes on with a majority of promises: is that enough?",
-            look: "No: 2 + 1 is not more than 3, and the two quorums have nobody in common. C gets 2 chosen as well. \
-                   With the rule on, C waits for A's promise, which names 1.",
+            title: "Too few promises for the phase 2 quorum",
+            headline: "A chooses 1 on its own, and C continues with a majority of promises. Is that enough?",
+            look: "No. The two quorum sizes must add up to more than the number of acceptors, and 2 + 1 isn’t more \
+                   than 3. C doesn’t wait for A’s promise, which reports 1, so 2 is chosen as well.",
             ..chosen_by_one().variant("majority-of-promises").shows(9..22, CHANGES)
         },
         BuiltinScenario {
             id: "majority-of-votes",
-            title: "One promise, two votes",
-            headline: "A and B have chosen 1 without C, and C needs no promise but its own: what will it ask for?",
-            look: "For its own 2, which is chosen as well: C's quorum of one does not meet A and B. With the rule on, 1 \
-                   is not chosen without C's vote, and 2 is the only value.",
+            title: "Too few acceptances for the phase 1 quorum",
+            headline: "A and B choose 1, and C needs only its own promise. What will it propose?",
+            look: "It proposes 2, which is chosen as well, because C’s quorum of one doesn’t overlap A and B. With a \
+                   phase 1 quorum of one, phase 2 needs all three acceptors.",
             ..accepted_without_c().variant("majority-of-votes").shows(9..22, CHANGES)
         },
     ]

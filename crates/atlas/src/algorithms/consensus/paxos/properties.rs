@@ -55,25 +55,25 @@ pub fn all() -> &'static [Property<Paxos>] {
         &[
             safety_property(
                 "agreement",
-                "No two processes learn different values, also counting those that crash afterwards.",
+                "No two processes learn different values, including those that crash later.",
                 agreement,
             )
-            .with_label("all learn of the same value")
+            .with_label("learners agree on the value")
             .with_evidence(agreement_evidence),
             safety_property("validity", "Only a value that was proposed is learned.", validity)
-                .with_label("only a wanted value is chosen"),
+                .with_label("only a proposed value is chosen"),
             safety_property(
                 "one value is chosen",
                 "Once a quorum has accepted a value in some ballot, no quorum ever accepts another in any ballot.",
                 one_value_is_chosen,
             )
-            .with_label("only one value may be chosen"),
+            .with_label("at most one value is chosen"),
             Property::eventually(
                 "every proposer decides",
-                "Whoever proposes learns a chosen value, if a quorum for each phase is up and proposers give way to one another.",
+                "Every proposer learns the chosen value, as long as a quorum for each phase is up and the proposers back off.",
                 every_proposer_decides,
             )
-            .with_label("whoever asks learns the value")
+            .with_label("every proposer learns the value")
             .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().backoff + 4 * delay)),
         ]
     }
@@ -87,14 +87,14 @@ type Global<'a> = GlobalState<'a, Paxos>;
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (process, value) = view.ghost().conflict?;
     let (first, first_value) = view.ghost().first_learned?;
-    let sentence = format!("{process} learned that {value} is chosen, after {first} had learned that {first_value} is");
+    let sentence = format!("{process} learned that {value} is chosen, but {first} had learned {first_value}");
     Some(Violation { process: Some(process), variable: "chosen", sentence })
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
     let learned = view.ghost().first_learned.into_iter().chain(view.ghost().conflict);
     let (process, value) = learned.into_iter().find(|(_, value)| !view.ghost().proposed.contains(value))?;
-    let sentence = format!("{process} learned that {value} is chosen, which nobody proposed");
+    let sentence = format!("{process} learned that {value} is chosen, but it was never proposed");
     Some(Violation { process: Some(process), variable: "chosen", sentence })
 }
 
@@ -107,7 +107,8 @@ fn one_value_is_chosen(view: &Global<'_>) -> Option<Violation> {
     let (first_ballot, value) = chosen.next()?;
     let (second_ballot, other_value) = chosen.find(|(_, other_value)| *other_value != value)?;
     let [first_ballot, second_ballot] = [first_ballot, second_ballot].map(|ballot| ballot.to_value());
-    let sentence = format!("{value} was chosen in ballot {first_ballot}, and {other_value} in ballot {second_ballot}");
+    let sentence =
+        format!("{value} was chosen in ballot {first_ballot}, but {other_value} was chosen in ballot {second_ballot}");
     Some(Violation { process: None, variable: "accepted", sentence })
 }
 
@@ -129,7 +130,7 @@ fn every_proposer_decides(view: &Global<'_>) -> LivenessProgress {
             "{live_count} of {process_count} processes are up, and {quorum_name} is {size}"
         ));
     }
-    LivenessProgress::NotYet(format!("{id} has proposed and does not know what is chosen"))
+    LivenessProgress::NotYet(format!("{id} has proposed but hasn’t learned the chosen value"))
 }
 
 fn agreement_evidence(view: &Global<'_>) -> Evidence {

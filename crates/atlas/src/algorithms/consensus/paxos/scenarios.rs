@@ -23,111 +23,114 @@ fn classic() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "one-proposer",
             title: "One proposer",
-            headline: "A proposes 7 to five acceptors, itself included: how many answers does it need each time?",
-            look: "Three of five are enough to promise, and three to choose; the rest come too late to matter. Everybody \
-                   tells everybody that it has accepted, so all learn at 40 ms: 32 messages, 20 of them for that.",
+            headline: "A proposes 7 to five acceptors, including itself. How many must reply in each phase?",
+            look: "Three of the five are enough in each phase, so the remaining replies don’t matter. Every acceptor \
+                   broadcasts ACCEPTED, so all the learners know the result after 40 ms. That accounts for 20 of the \
+                   32 messages.",
             ..propose(Plan::new(&CARD).processes(5), 0, A, 7).shows(6..34, DECIDES)
         },
         BuiltinScenario {
             id: "two-proposers",
             title: "Two proposers",
-            headline: "C asks for promises just before A's ACCEPT arrives: whose value will be chosen?",
-            look: "A's, in C's ballot. Whoever promised C's ballot refuses A's lower one, so A is overtaken. But A had \
-                   accepted its own 1 before it heard of C, and its promise says so: C has to ask for 1 instead of 2.",
+            headline: "C’s PREPARE arrives just before A’s ACCEPT. Whose value will be chosen?",
+            look: "A’s value is chosen, but in C’s ballot. The acceptors that promised C reject A’s lower ballot. \
+                   However, A had already accepted 1 and reports that in its PROMISE, so C has to propose 1 instead of \
+                   2.",
             ..propose(propose(Plan::new(&CARD), 0, A, 1), 15, C, 2).shows(10..25, DECIDES)
         },
         BuiltinScenario {
             id: "chosen-unknown",
-            title: "A proposer crashes after its requests",
-            headline: "B and C have accepted A's value, A is down and their messages are lost: can C still get its own \
+            title: "Chosen before anyone knows",
+            headline: "B and C accept A’s value, but A crashes and their ACCEPTED messages are lost. Can C get its own \
                        value chosen?",
-            look: "A majority has accepted 1, so it is chosen although no process knows. C's ballot needs two promises, \
-                   and any two of the three name 1. C has to ask for it.",
+            look: "No. The value 1 is chosen as soon as a majority accepts it, even if no learner knows. C needs two \
+                   promises, and any two acceptors will report 1, so C has to propose it.",
             ..chosen_unknown().shows(14..30, DECIDES)
         },
         BuiltinScenario {
             id: "one-vote-heard",
-            title: "One acceptance, and E hears of it",
-            headline: "A's proposer dies after one ACCEPT, to B; E's majority of promises includes B's: may E propose \
-                       its own value?",
-            look: "No. One vote of five chooses nothing, but E cannot know that it was the only one. It takes 1 over. \
-                   Compare “One acceptance, and E does not hear”.",
+            title: "Adopting a value that wasn’t chosen",
+            headline: "A crashes after its ACCEPT reaches only B. E’s quorum includes B. Can E propose its own value?",
+            look: "No. The value 1 hasn’t been chosen, but E can’t tell that from three promises, so it adopts 1. \
+                   Compare this with “Missing a value that wasn’t chosen.”",
             ..one_vote(false).shows(18..44, DECIDES)
         },
         BuiltinScenario {
             id: "one-vote-unheard",
-            title: "One acceptance, and E does not hear",
-            headline: "The same crash, but B's promise comes too late to E: may E propose its own value now?",
-            look: "Yes. Three promises that name nothing show that no majority has accepted anything below E's ballot, \
-                   nor ever will. B's vote for 1 is overruled by E's higher ballot. Either end is right; two ends at once \
-                   would not be.",
+            title: "Missing a value that wasn’t chosen",
+            headline: "A crashes after its ACCEPT reaches only B, and B’s PROMISE reaches E late. Can E propose its \
+                       own value?",
+            look: "Yes. Three empty promises prove that no lower ballot has chosen a value or ever will. E’s higher \
+                   ballot then replaces the value that B accepted. Either value would be a correct outcome, as long as \
+                   only one is chosen.",
             ..one_vote(true).shows(18..46, DECIDES)
         },
         BuiltinScenario {
             id: "acceptor-returns",
             title: "An acceptor crashes and recovers",
-            headline: "A and B choose 1 while C is cut off; B crashes and returns, A crashes for good: what will C hear?",
-            look: "B has forgotten that 1 is chosen, but not that it accepted 1: that is on its disk, written before it \
-                   said so. One process that remembers is enough to bind C.",
+            headline: "A and B choose 1 while C is isolated. B restarts, and A crashes. What will C find out?",
+            look: "B has forgotten that 1 is chosen, but it wrote its acceptance to disk before replying. Its PROMISE \
+                   reports 1, and one such report is enough to make C adopt the value.",
             ..acceptor_returns(Plan::new(&CARD)).shows(14..22, DECIDES)
         },
         BuiltinScenario {
             id: "bad-wifi",
             title: "Paxos over bad Wi-Fi",
-            headline: "One message in ten is lost and some arrive twice: which of the five proposals will win?",
-            look: "Any, but only one. Nothing is sent again except by a proposer whose time is up, with a higher ballot. \
-                   Doubled answers count once, because promises and votes are sets.",
+            headline: "One message in ten is lost, and some are duplicated. Which of five proposals will win?",
+            look: "Any of them could win, but only one does. Lost messages aren’t retransmitted, so a proposer times \
+                   out and retries with a higher ballot. Duplicates are harmless because each acceptor is counted only \
+                   once.",
             ..bad_wifi().shows(30..170, DECIDES)
         },
         BuiltinScenario {
             id: "no-backoff",
-            title: "Duelling proposers",
-            headline: "A and B overtake each other again and again: which of them will win?",
-            look: "Neither. Each PREPARE arrives before the other's ACCEPT, and the loser tries again at once. Nothing \
-                   wrong is ever chosen, and nothing at all: a livelock. With the rule on, a random wait lets one of them \
-                   through.",
+            title: "Dueling proposers",
+            headline: "A and B keep preempting each other. Which one will win?",
+            look: "Neither. Each PREPARE arrives before the other proposer’s ACCEPT, and the loser retries \
+                   immediately. This livelock is safe, but no value is ever chosen. With random backoff, one proposer \
+                   would get time to finish.",
             ..propose(propose(Plan::new(&CARD).set("timeout", 60).variant("no-backoff"), 0, A, 1), 15, B, 2)
                 .shows(12..1_600, ExpectedOutcome::Violates("every proposer decides"))
         },
         BuiltinScenario {
             id: "own-value",
-            title: "Proposing your own value",
-            headline: "A and B have chosen 1, and C, which was cut off, proposes 2: do the promises bind it?",
-            look: "Both promises that C gets name 1, and C asks for 2 all the same. A majority accepts, because C's \
-                   ballot is higher: two values are chosen. With the rule on, C asks for 1.",
+            title: "Ignoring the reported value",
+            headline: "A and B have chosen 1, and C proposes 2 regardless of the promises. What happens?",
+            look: "Both replies to C’s PREPARE report 1, but C proposes 2 anyway. The acceptors only compare ballots, \
+                   so they accept it, and two values are chosen. Safety depends on the proposer adopting the reported \
+                   value.",
             ..late_comer(Plan::new(&CARD).variant("own-value")).shows(11..22, CHANGES)
         },
         BuiltinScenario {
             id: "lowest-ballot",
-            title: "Two accepted values",
-            headline: "A accepted 1 alone in a low ballot, B and C chose 2 in a higher one: which of the two must A take \
-                       over?",
-            look: "That of the higher ballot, because only the last one to get so far can have been chosen. A takes the \
-                   lower one, its own 1, and a majority accepts it. With the rule on, A asks for 2.",
+            title: "Adopting from the lowest ballot",
+            headline: "The promises report 1 from a low ballot and 2 from a higher one. Which value must A adopt?",
+            look: "It must adopt 2, because only the value from the highest ballot can have been chosen. In this run, \
+                   A takes the value from the lowest ballot instead, and a majority accepts 1 after 2 was chosen.",
             ..lowest_ballot().shows(20..32, CHANGES)
         },
         BuiltinScenario {
             id: "no-check",
-            title: "An old request after a promise",
-            headline: "B promised C's ballot, and A's old ACCEPT arrives: will B accept it?",
-            look: "It does, after it has accepted C's 2. A and B have now accepted 1 in A's ballot, B and C 2 in C's: two \
-                   majorities, two values. With the rule on, B refuses.",
+            title: "Breaking a promise",
+            headline: "B has promised C’s ballot when A’s old ACCEPT arrives. Will B accept it?",
+            look: "It should reject it, but that check is disabled. B and C have accepted 2 in C’s ballot, and now A \
+                   and B have accepted 1 in A’s ballot, so two values are chosen.",
             ..no_check().shows(14..26, CHANGES)
         },
         BuiltinScenario {
             id: "volatile-acceptor",
             title: "An acceptor without a disk",
-            headline: "B accepted 1, crashed and came back with nothing on its disk: what does it tell C?",
-            look: "That it has accepted nothing. A, which remembers, is down; so C's majority knows of no value, and C \
-                   gets its own 2 chosen after 1. With the rule on, B's promise names 1.",
+            headline: "B accepts 1, crashes, and restarts with no state. What does it report to C?",
+            look: "It reports that it hasn’t accepted anything. A still remembers 1 but is down, so C’s quorum doesn’t \
+                   report any value, and 2 is chosen as well. Acceptors must write to disk before they reply.",
             ..acceptor_returns(Plan::new(&CARD).variant("volatile-acceptor")).shows(14..22, CHANGES)
         },
         BuiltinScenario {
             id: "half-quorum",
-            title: "Paxos with quorums of half",
-            headline: "Four processes, cut into two and two: can both halves decide?",
-            look: "With quorums of two they can, and they decide differently: the two quorums have nobody in common who \
-                   could tell. With the rule on, it takes three, and neither half has them.",
+            title: "Quorums that don’t overlap",
+            headline: "Four acceptors are partitioned into two pairs. Can both pairs choose a value?",
+            look: "With quorums of two they can, and they choose different values, because no acceptor is in both \
+                   quorums. With majorities of three, neither pair could choose anything.",
             ..half_quorum().shows(8..14, ExpectedOutcome::Violates("agreement"))
         },
     ]

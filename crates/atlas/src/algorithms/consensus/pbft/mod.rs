@@ -212,7 +212,7 @@ impl Algorithm for Pbft {
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
         let replicas = replica_count(settings);
         if replicas < 4 {
-            return Some("assumes at least four replicas, to bear one that lies");
+            return Some("assumes at least four replicas, to tolerate one Byzantine fault");
         }
         let faulty_count = settings.faulty_processes().iter().filter(|process| process.0 < replicas).count();
         (faulty_count > usize::from(replicas - 1) / 3)

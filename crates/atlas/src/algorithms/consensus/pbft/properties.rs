@@ -1,6 +1,7 @@
 //! What PBFT promises.
 
-use super::{Answer, Indication, Pbft, Replica, messages::request_text};
+use super::{Answer, Indication, Pbft, Replica};
+use crate::algorithms::consensus::narration::entry_phrase;
 use crate::algorithms::replication::client::AtomicityMonitor;
 use crate::sim::prelude::*;
 
@@ -28,21 +29,34 @@ impl Ghost {
 pub fn all() -> &'static [Property<Pbft>] {
     const {
         &[
-            Property::always("agreement", "No two correct replicas execute different requests with the same number.", agreement).with_label("one request for each number").with_evidence(agreement_evidence)
-                .under(Synchrony::Asynchronous, FailureModel::Byzantine),
+            Property::always(
+                "agreement",
+                "No two correct replicas execute different requests with the same number.",
+                agreement,
+            )
+            .with_label("one request per sequence number")
+            .with_evidence(agreement_evidence)
+            .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::always(
                 "atomicity",
-                "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
+                "The operations appear to run one at a time, in an order that is consistent with real time.",
                 |view: &Global<'_>| view.ghost().clients.violation(),
-            ).with_label("as if there were only one copy")
+            )
+            .with_label("operations are linearizable")
             .under(Synchrony::Asynchronous, FailureModel::Byzantine),
-            Property::always("true answers", "No client believes an answer that no correct replica would give.", true_answers).with_label("no client believes a lie")
-                .under(Synchrony::Asynchronous, FailureModel::Byzantine),
+            Property::always(
+                "true answers",
+                "Clients accept only results that a correct replica would return.",
+                true_answers,
+            )
+            .with_label("clients accept only correct results")
+            .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::eventually(
                 "every request is executed",
-                "Each client gets an answer, if at most f replicas lie or crash, and delays are bounded.",
+                "Every client gets a result, as long as at most f replicas are faulty and delays are bounded.",
                 every_request_executed,
-            ).with_label("every client gets an answer")
+            )
+            .with_label("every client gets a result")
             .within(|view, delay| 40 * (view.options().timeout + 10 * delay)),
         ]
     }
@@ -66,9 +80,9 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
         |(_, other): &(ProcessId, &Replica)| other.executed.get(number - 1).is_some_and(|request| request != last);
     let (other, replica) = correct_replicas(view).find(differs)?;
     let sentence = format!(
-        "{id} executes {} as number {number}, and {other} {}",
-        request_text(last),
-        request_text(&replica.executed[number - 1])
+        "{id} executes {} as number {number}, but {other} executed {}",
+        entry_phrase(*last),
+        entry_phrase(replica.executed[number - 1])
     );
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }
@@ -79,7 +93,10 @@ fn true_answers(view: &Global<'_>) -> Option<Violation> {
     let answers =
         correct_replicas(view).filter_map(|(other, replica)| Some((other, replica.log.answer(believed.place)?)));
     let (other, (_, correct_answer)) = answers.into_iter().find(|(_, answer)| *answer != (id, *believed))?;
-    let sentence = format!("{id} believes that it is {}, and {other} has {}", believed.value, correct_answer.value);
+    let sentence = format!(
+        "{id} accepted the result {}, but the correct replica {other} has {}",
+        believed.value, correct_answer.value
+    );
     Some(Violation { process: Some(id), variable: "operation", sentence })
 }
 
@@ -88,9 +105,11 @@ fn every_request_executed(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     let (correct_count, quorum_size) = (correct_replicas(view).count(), view.options().quorum());
     if correct_count < quorum_size {
-        return LivenessProgress::Blocked(format!("{correct_count} replicas are correct, and it takes {quorum_size}"));
+        return LivenessProgress::Blocked(format!(
+            "{correct_count} replicas are correct, but a quorum is {quorum_size}"
+        ));
     }
-    LivenessProgress::NotYet(format!("{id} waits for an answer"))
+    LivenessProgress::NotYet(format!("{id} is waiting for a result"))
 }
 
 /// The replica that has just executed a request, and one that has another under the same number.

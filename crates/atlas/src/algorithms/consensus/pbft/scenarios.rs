@@ -15,48 +15,51 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "three-phases",
-            title: "A request in three phases",
-            headline: "E writes 5. A gives it a number, and all tell one another twice what they have heard: why twice?",
-            look: "After the first time each knows that no other request can have that number in this view. After the second it knows that \
-                   enough others know it too, and will say so if another primary asks. Only then it executes.",
+            title: "Pre-prepare, prepare, and commit",
+            headline: "The primary orders E’s write, and then the replicas exchange two rounds of messages. Why two?",
+            look: "After the prepare phase, a replica knows that no other request can have that sequence number in \
+                   this view. After the commit phase, it knows that enough replicas have prepared the request for it \
+                   to survive a view change.",
             ..Plan::new(&CARD).at(0).request(E, Write(5)).shows(5..31, EXECUTED)
         },
         BuiltinScenario {
             id: "a-liar-answers",
             title: "One replica lies to the client",
-            headline: "E has written 5 and reads. D answers first, and says 6: does E believe it?",
-            look: "No. At most one of the four lies, so E believes what two of them say, and waits for a second answer that is the same.",
+            headline: "E has written 5 and now reads it. D replies first, with 6. Does E accept that?",
+            look: "No. Up to f = 1 replicas can be faulty, so E waits for f + 1 = 2 matching replies.",
             ..wrong_answer(Plan::new(&CARD)).shows(56..62, EXECUTED)
         },
         BuiltinScenario {
             id: "two-orders",
-            title: "A primary that tells two stories",
-            headline: "A tells B and C that E's request is number 1, and D that F's is: can both be executed as number 1?",
-            look: "No. It takes two backups that say the same as the primary, and D finds nobody who does. So B and C go on, and D catches up \
-                   later.",
+            title: "An equivocating primary",
+            headline: "A tells B and C that E’s request is number 1, but tells D that F’s is. Can both be executed as \
+                       number 1?",
+            look: "No. Preparing a request takes matching PREPAREs from two backups, and no other backup agrees with \
+                   D. B and C go ahead, and D catches up later.",
             ..two_orders(Plan::new(&CARD)).shows(8..69, EXECUTED)
         },
         BuiltinScenario {
             id: "primary-crashes",
-            title: "The primary crashes",
-            headline: "A has told only B of E's request, and crashes: who sees to it that it is executed?",
-            look: "E, which asks all replicas when there is no answer. They wait for A as long as they must, and then go on to the next view, in \
-                   which B gives the request a number.",
+            title: "View change after a crash",
+            headline: "The primary crashes after sending PRE-PREPARE only to B. How does the request get executed?",
+            look: "The client times out and broadcasts its request. When the backups’ timers expire, they start a view \
+                   change, and the new primary, B, assigns the request a sequence number.",
             ..stopped_after(Plan::new(&CARD), 1).at(0).request(E, Write(5)).shows(2..67, EXECUTED)
         },
         BuiltinScenario {
             id: "a-wrong-start",
-            title: "The next primary lies as well",
-            headline: "A is down. B takes over and leaves out what the others had prepared: will they notice?",
-            look: "Yes. B must show the words on which its start rests, signed by the others, and everybody computes again what follows from \
-                   them. So they go on to C.",
+            title: "The new primary is Byzantine",
+            headline: "A is down, and B’s NEW-VIEW leaves out a prepared request. Will the backups notice?",
+            look: "Yes. NEW-VIEW has to include the signed VIEW-CHANGE messages, and each backup recomputes the list \
+                   of requests from them. They reject it and move on to C’s view.",
             ..wrong_start().shows(121..312, EXECUTED)
         },
         BuiltinScenario {
             id: "checkpoint",
-            title: "Forgetting what is certain",
-            headline: "Two requests are executed everywhere: how long must everybody keep the messages about them?",
-            look: "Until enough replicas say that they have the same state at that number. Then enough of them have the result, and can give it to whoever lacks it.",
+            title: "Stable checkpoint",
+            headline: "Every replica has executed two requests. How long must they keep the messages about them?",
+            look: "They keep them until 2f + 1 replicas report the same state in CHECKPOINT messages. At that point, \
+                   enough correct replicas have the state to bring any other up to date.",
             ..Plan::new(&CARD)
                 .set("checkpoint", 2)
                 .at(0)
@@ -67,10 +70,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "small-quorum",
-            title: "Prepared with one other",
-            headline: "A told D that F's request is number 1, and the others that E's is, which only B has executed: what comes next?",
-            look: "The next view begins with F's as number 1, because D shows it as prepared. With the rule on, D never gets so far: two \
-                   backups would have to say the same as A.",
+            title: "Preparing with too small a quorum",
+            headline: "A tells D that F’s request is number 1 and tells the others that E’s is. Only B executes E’s. \
+                       What happens next?",
+            look: "The next view starts with F’s request as number 1, because D reports it as prepared. With the \
+                   proper quorum of two matching PREPAREs, D could never have prepared it.",
             ..lies_in(
                 two_orders(Plan::new(&CARD).variant("small-quorum")),
                 2,
@@ -85,25 +89,26 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "execute-prepared",
-            title: "Prepared and executed",
-            headline: "D has E's request prepared, and executes it at once: can the next view begin without it?",
-            look: "Yes. Nobody else has it prepared, and A hides that it has. So F's request gets number 1 too. With the rule on, D waits until \
-                   enough others have it prepared.",
+            title: "Skipping the commit phase",
+            headline: "D executes E’s request as soon as it is prepared. Can the next view start without it?",
+            look: "Yes. No other correct replica has prepared it, and A hides that it has, so F’s request also gets \
+                   number 1. The commit phase would have made D wait until a quorum had prepared the request.",
             ..alone(Plan::new(&CARD).variant("execute-prepared")).shows(38..61, DISAGREE)
         },
         BuiltinScenario {
             id: "forget-prepared",
-            title: "Nothing is said of what was prepared",
-            headline: "D has executed E's request, and C has it prepared: what will the next view begin with?",
-            look: "With nothing, because nobody says so, and F's request gets number 1 as well. With the rule on, C and D say what they had \
-                   prepared.",
+            title: "View change without prepared certificates",
+            headline: "D has executed E’s request, and C has prepared it. What does the next view start with?",
+            look: "It starts empty, because the VIEW-CHANGE messages don’t report prepared requests, so F’s request \
+                   also gets number 1. Normally, the certificates from C and D would carry E’s request into the new \
+                   view.",
             ..committed_at_one(Plan::new(&CARD).variant("forget-prepared")).shows(43..81, DISAGREE)
         },
         BuiltinScenario {
             id: "first-reply",
-            title: "The first answer counts",
-            headline: "E reads, and the answer of D, which lies, is the first: what does E believe?",
-            look: "The lie. With the rule on, it waits for another answer that is the same.",
+            title: "Trusting the first reply",
+            headline: "E reads, and the first reply comes from the Byzantine replica D. What does E accept?",
+            look: "It accepts the false value. With the usual rule, E would wait for f + 1 matching replies.",
             ..wrong_answer(Plan::new(&CARD).variant("first-reply"))
                 .shows(40..70, ExpectedOutcome::Violates("true answers"))
         },

@@ -148,65 +148,65 @@ pub(super) fn all() -> &'static [Property<Raft>] {
     const {
         &[
             safety_property("election safety", "At most one leader is elected in a term.", election_safety)
-                .with_label("only one may lead a term")
+                .with_label("at most one leader per term")
                 .with_evidence(election_evidence),
             safety_property(
                 "leader append-only",
-                "A leader never overwrites or deletes entries of its log.",
+                "The leader never overwrites or deletes entries in its log.",
                 append_only,
             )
-            .with_label("a leader only adds to its log"),
+            .with_label("leaders only append"),
             safety_property(
                 "log matching",
-                "Two logs with the same term at an index are the same in all entries up to it.",
+                "If two logs have the same term at an index, they are identical up to that index.",
                 log_matching,
             )
-            .with_label("same place and term: same log")
+            .with_label("log matching")
             .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.log.mismatch(&b.log).is_some())),
             safety_property(
                 "leader completeness",
                 "An entry committed in a term is in the log of every leader of a later term.",
                 leader_completeness,
             )
-            .with_label("leaders have what is committed"),
+            .with_label("leaders have all committed entries"),
             safety_property(
                 "state machine safety",
                 "No two processes apply different entries at the same index.",
                 state_machine_safety,
             )
-            .with_label("all carry out the same entries"),
+            .with_label("servers apply the same entries"),
             safety_property(
                 "votes once a term",
-                "A process votes for one candidate a term, crashes included.",
+                "Each server votes for at most one candidate per term, even across crashes.",
                 votes_once,
             )
-            .with_label("one vote in each term")
+            .with_label("one vote per term")
             .with_evidence(double_vote_evidence),
             Property::eventually(
                 "a leader exists",
                 "Some server is the leader, and a majority follows it in its term.",
                 leader_exists,
             )
-            .with_label("in the end somebody leads")
+            .with_label("a leader is eventually elected")
             .within(|view, delay| MAX_TIMEOUTS * (view.options().longest_timeout() + 2 * delay)),
             Property::eventually(
                 "applied everywhere",
                 "Every entry of the newest leader's log is applied at every process that is up.",
                 applied_everywhere,
             )
-            .with_label("in the end all have every entry"),
+            .with_label("every entry is eventually applied"),
             safety_property(
                 "reads are current",
-                "A read returns nothing older than what was applied anywhere when the client asked.",
+                "Each read reflects every entry that any server had applied when the read began.",
                 reads_are_current,
             )
-            .with_label("no read gives an old value"),
+            .with_label("no stale reads"),
             safety_property(
                 "executed once",
-                "A write takes effect once, however often its client sends it.",
+                "Each write takes effect once, no matter how often its client retries it.",
                 executed_once,
             )
-            .with_label("each write is done only once"),
+            .with_label("each write is executed once"),
         ]
     }
 }
@@ -231,7 +231,9 @@ fn append_only(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     }
     let &(term, length, digest) = view.ghost().leader_logs.get(&id)?;
     let has_changed = leader.current_term == term && leader.log.prefix_digest(length) != digest;
-    has_changed.then(|| violation(id, "log", format!("{id} changed its own log while it led term {term}")))
+    has_changed.then(|| {
+        violation(id, "log", format!("{id} changed an entry in its log while it was the leader of term {term}"))
+    })
 }
 
 fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
@@ -239,7 +241,7 @@ fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     view.live().find_map(|(other, raft)| {
         let index = touched.log.mismatch(&raft.log)?;
         let term = raft.log.term_at(index);
-        let sentence = format!("{id} and {other} both hold term {term} at index {index}, over different logs");
+        let sentence = format!("{id} and {other} both have term {term} at index {index}, but their logs differ");
         Some(violation(id, "log", sentence))
     })
 }
@@ -258,7 +260,7 @@ fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
         let missing_index = first_missing(applied, applied.last_index(), applied_terms)
             .or_else(|| first_missing(&committed.log, committed.last_index, &committed.term_starts))?;
         let term = leader.current_term;
-        let sentence = format!("{id} leads term {term} without entry {missing_index}, which was committed earlier");
+        let sentence = format!("{id} is the leader of term {term} but is missing the committed entry {missing_index}");
         Some(violation(id, "log", sentence))
     })
 }
@@ -266,25 +268,25 @@ fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 fn state_machine_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, first, second) = view.ghost().apply_conflict?;
     let (before, now) = (Command::decode(first).text(), Command::decode(second).text());
-    let sentence = format!("{id} applies {now} at index {index}, where {before} was applied before");
+    let sentence = format!("{id} applies {now} at index {index}, where {before} was already applied");
     Some(violation(id, "lastApplied", sentence))
 }
 
 fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, min_index) = view.ghost().reads.stale?;
-    let sentence = format!("{id} answered a read as of entry {index}, when entry {min_index} had been applied before");
+    let sentence = format!("{id} answered a read from entry {index}, although entry {min_index} was already applied");
     Some(violation(id, "lastApplied", sentence))
 }
 
 fn executed_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, raft) = changed_server(view)?;
     let x = (*raft.executed_twice)?;
-    Some(violation(id, "lastApplied", format!("{id} has written x={x} twice, as its client had asked twice")))
+    Some(violation(id, "lastApplied", format!("{id} executed x={x} twice because the client retried it")))
 }
 
 fn votes_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, term, first, second) = view.ghost().second_vote?;
-    Some(violation(id, "votedFor", format!("{id} voted for {first} and for {second} in term {term}")))
+    Some(violation(id, "votedFor", format!("{id} voted for both {first} and {second} in term {term}")))
 }
 
 /// `Blocked` while a group that must agree has no majority up.
@@ -296,9 +298,7 @@ fn blocked_without_quorum(view: &GlobalState<'_, Raft>) -> Option<LivenessProgre
         let live_count = |group: Group| view.live().filter(|(id, _)| group.contains(*id)).count();
         let blocked_group = newest.groups().find(|group| live_count(*group) < usize::from(group.majority()))?;
         let (group_size, majority) = (blocked_group.size(), blocked_group.majority());
-        return Some(LivenessProgress::Blocked(format!(
-            "of {group_size} servers that decide, fewer than {majority} are up"
-        )));
+        return Some(LivenessProgress::Blocked(format!("fewer than {majority} of the {group_size} members are up")));
     }
     blocked_without_majority(view)
 }
@@ -319,8 +319,8 @@ fn leader_exists(view: &GlobalState<'_, Raft>) -> LivenessProgress {
         return LivenessProgress::Reached;
     }
     LivenessProgress::NotYet(match newest_leader(view) {
-        Some((id, _)) => format!("{id} leads the newest term, and no majority follows it"),
-        None => "no process leads the newest term".to_owned(),
+        Some((id, _)) => format!("{id} is the latest leader, but a majority doesn’t follow it"),
+        None => "the latest term has no leader".to_owned(),
     })
 }
 
@@ -341,7 +341,7 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
         return blocked;
     }
     let Some((id, leader)) = newest_leader(view) else {
-        return LivenessProgress::NotYet("no process leads the newest term".to_owned());
+        return LivenessProgress::NotYet("the latest term has no leader".to_owned());
     };
     let last_index = leader.log.last_index();
     match view.live().find(|(_, raft)| raft.last_applied < last_index) {
@@ -349,11 +349,11 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
         Some((laggard, raft)) if laggard == id && leader.log.last_term() < leader.current_term => {
             let (index, term) = (raft.last_applied + 1, leader.current_term);
             LivenessProgress::NotYet(format!(
-                "entry {index} is of an earlier term and waits for a write in term {term}"
+                "entry {index} is from an earlier term and is waiting for a write in term {term}"
             ))
         }
         Some((laggard, raft)) => {
-            LivenessProgress::NotYet(format!("entry {} is not applied at {laggard}", raft.last_applied + 1))
+            LivenessProgress::NotYet(format!("{laggard} hasn’t applied entry {}", raft.last_applied + 1))
         }
     }
 }
@@ -366,7 +366,7 @@ fn election_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
     let double_voters: Vec<ProcessId> =
         first_voters.into_iter().filter(|voter| second_voters.contains(voter)).collect();
     let quorum_and_total = (view.majority(), view.count());
-    let heading = format!("who voted for each in term {term}");
+    let heading = format!("votes for each leader in term {term}");
     Evidence { heading, ..Evidence::between(Some((first, second))) }.with_values(view, |id, raft| {
         let remembered_vote = raft.voted_for.filter(|_| double_voters.contains(&id));
         match id == first || id == second {
@@ -378,7 +378,7 @@ fn election_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
                 Some(Holdings::default().with_count(count))
             }
             false => {
-                remembered_vote.map(|candidate| Holdings::state(format!("knows only of its vote for {candidate}")))
+                remembered_vote.map(|candidate| Holdings::state(format!("remembers only its vote for {candidate}")))
             }
         }
     })
@@ -388,7 +388,7 @@ fn double_vote_evidence(view: &GlobalState<'_, Raft>) -> Evidence {
     let Some((voter, term, first, second)) = view.ghost().second_vote else { return Evidence::default() };
     let heading = format!("who voted for whom in term {term}");
     Evidence { heading, ..Evidence::default() }.with_values(view, |id, raft| match (id == voter, raft.voted_for) {
-        (true, _) => Some(Holdings::settled(format!("for {first}, and for {second}"))),
+        (true, _) => Some(Holdings::settled(format!("for both {first} and {second}"))),
         (false, Some(candidate)) if raft.current_term == term => Some(Holdings::state(format!("for {candidate}"))),
         _ => None,
     })

@@ -110,10 +110,10 @@ fn two_leaders() -> BuiltinScenario {
     BuiltinScenario {
         id: "two-crowns",
         title: "Two leaders at once",
-        headline: "Two leaders at once. Is that a bug?",
-        look: "A was cut off and still believes that it leads; the others have elected D in a newer term. Count whom \
-               each of them reaches: how many copies does each leader's write have, and how many does it need? Step \
-               on, and only one of the two writes is committed.",
+        headline: "Two servers both believe that they are the leader. Is that a bug?",
+        look: "No. A is partitioned away with B and is still the leader of term 1, while the other three have elected \
+               D in term 2. Compare the acknowledgments that each leader gets. Only D reaches a majority, so only its \
+               write is committed.",
         ..script.0.shows(46..72, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }
@@ -124,9 +124,10 @@ fn cold_start() -> BuiltinScenario {
     BuiltinScenario {
         id: "cold-start",
         title: "The first election",
-        headline: "Five servers wake up. Who will lead?",
-        look: "Every server waits a random time for a leader. The first to lose patience asks for votes in term 1, and \
-               a majority makes it the leader before the others lose theirs. Its heartbeats then keep them quiet.",
+        headline: "Five servers start as followers. Which one becomes the leader?",
+        look: "Every server picks a random election timeout. The first one to time out sends RequestVote for term 1 \
+               and wins a majority before the other timers expire. After that, its heartbeats keep resetting those \
+               timers.",
         ..script.0.shows(0..60, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }
@@ -141,9 +142,10 @@ fn leader_crashes() -> BuiltinScenario {
     BuiltinScenario {
         id: "leader-crashes",
         title: "The leader crashes",
-        headline: "A leads three servers and has committed x=1. Now it crashes: who leads, and is x=1 lost?",
-        look: "B and C hear no heartbeat any more, and whoever loses patience first asks for votes. Two of three are a majority, and \
-               only a log with x=1 can win: so the next leader has every committed write.",
+        headline: "A commits x=1 and then crashes. Who takes over, and is x=1 lost?",
+        look: "The heartbeats stop, so B times out and wins term 2 with C’s vote. Only a server that has x=1 could \
+               have won. B doesn’t know that A had committed x=1, so it applies that entry only when it commits one \
+               from its own term.",
         ..script.0.shows(14..32, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }
@@ -158,10 +160,10 @@ fn split_vote() -> BuiltinScenario {
     BuiltinScenario {
         id: "split-vote",
         title: "Split vote",
-        headline: "Two candidates, two votes each. What now?",
-        look: "A and B lose patience at the same moment, and each gets one vote besides its own: of four servers, \
-               that is no majority. Nobody leads term 1. The next term is not split, because the waiting times are \
-               random.",
+        headline: "Two candidates get two votes each. What happens next?",
+        look: "A and B time out together, and each gets one vote besides its own. Two out of four isn’t a majority, so \
+               term 1 has no leader. Because election timeouts are random, one server starts term 2 ahead of the \
+               others and wins it.",
         ..script.0.shows(6..40, ExpectedOutcome::Holds { reached: &["a leader exists"] })
     }
 }
@@ -170,9 +172,10 @@ fn fixed_timeouts() -> BuiltinScenario {
     BuiltinScenario {
         id: "fixed-timeouts",
         title: "Equal election timeouts",
-        headline: "All servers wait equally long. Will there ever be a leader?",
-        look: "All four lose patience at the same moment, vote for themselves and refuse the others, term after term. No \
-               rule of safety is broken, and nothing ever gets done. Random timeouts are all that Raft does against it.",
+        headline: "Every server has the same election timeout. Will there ever be a leader?",
+        look: "No. All four time out together, vote for themselves, and reject each other, so every term ends in a \
+               split vote. Safety still holds, but there is no progress. Raft relies on randomized timeouts to break \
+               the tie.",
         ..Plan::new(&Raft::CARD)
             .processes(4)
             .variant("fixed-timeouts")
@@ -193,10 +196,10 @@ fn deposed_leader() -> BuiltinScenario {
     BuiltinScenario {
         id: "deposed-leader",
         title: "Writes in a minority",
-        headline: "A leader took two writes alone. What becomes of them?",
-        look: "A is cut off and goes on taking writes, but no copy gets out and none is committed. B is elected \
-               meanwhile. When the links are back, the first answer from the newer term deposes A, and B's log \
-               replaces what A wrote alone.",
+        headline: "An isolated leader accepts two writes. What happens to them?",
+        look: "A keeps appending writes while it is isolated, but it can’t replicate or commit them. Meanwhile, the \
+               others elect B. When the partition heals, A sees the higher term and steps down, and B’s entries \
+               overwrite the two uncommitted ones.",
         ..script.0.shows(36..87, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }
@@ -215,10 +218,11 @@ fn lagging_follower() -> BuiltinScenario {
         .recover(280, A);
     BuiltinScenario {
         id: "lagging-follower",
-        title: "A follower that missed entries",
-        headline: "C missed everything. How does the leader find out how much?",
-        look: "B leads with three entries and supposes that C has them too. C says no, and B tries one entry earlier \
-               each time until the logs fit; then C gets all that it lacks in one message.",
+        title: "Catching up a follower",
+        headline: "C has missed every entry. How does the new leader find that out?",
+        look: "B starts by assuming that C’s log matches its own. Each time C rejects an AppendEntries, B lowers \
+               nextIndex by one and retries. Once the consistency check passes, C receives all the missing entries in \
+               one message.",
         ..script.0.shows(24..59, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }
@@ -279,10 +283,10 @@ fn figure_7() -> BuiltinScenario {
     BuiltinScenario {
         id: "figure-7",
         title: "Six followers, six different logs",
-        headline: "Six followers, six logs, none like the leader's. Which of them can the new leader repair?",
-        look: "All of them. B and C lack entries, D and E have some that nobody else has, F and G both. Seven terms of \
-               crashes have led here, and each log is one that the rules allow. A sends what it holds and goes back, for \
-               each follower, until the logs fit; what follows there gives way to A's.",
+        headline: "None of the six followers has the same log as the leader. Which logs can it repair?",
+        look: "All of them. This is Figure 7 of the Raft paper. B and C are missing entries, D and E have extra \
+               uncommitted ones, and F and G have both problems. For each follower, A finds the last index where the \
+               logs agree and overwrites everything after it.",
         ..script.0.shows(280..400, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }
@@ -321,10 +325,10 @@ fn figure_8() -> BuiltinScenario {
     BuiltinScenario {
         id: "figure-8",
         title: "An old entry on a majority",
-        headline: "A majority of the servers holds the leader's old entry: is it committed now?",
-        look: "A leads again and has copied its old write x=2 to B and C, a majority of five. But the entry is of term \
-               1, and E has a newer one: E can still win an election and replace it. So A must wait until an entry of \
-               its own term has a majority; E replaces x=2, and no harm is done.",
+        headline: "An entry from an earlier term is stored on a majority. Is it committed?",
+        look: "No. This is Figure 8 of the Raft paper. A has copied x=2 from term 1 to B and C, but E’s log ends in a \
+               later term, so E can still win an election and overwrite it. That’s why a leader counts replicas only \
+               for entries from its own term.",
         ..figure_8_script()
             .0
             .shows(60..106, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
@@ -335,9 +339,9 @@ fn figure_8_counting() -> BuiltinScenario {
     BuiltinScenario {
         id: "figure-8-counting",
         title: "Committing an old entry",
-        headline: "This leader commits an old entry as soon as a majority holds it: will the entry last?",
-        look: "The same run, but leaders commit whatever a majority holds, of whatever term. A commits and applies x=2 \
-               at index 2. Then E is elected without that entry, and everyone else applies x=3 at index 2.",
+        headline: "This leader commits an entry from an earlier term by counting replicas. Will the entry survive?",
+        look: "No. This is the same run as Figure 8, but a leader commits any entry that is on a majority. A applies \
+               x=2 at index 2. Then E is elected without that entry, and the other servers apply x=3 at index 2.",
         ..figure_8_script().0.variant("fig8").shows(60..106, ExpectedOutcome::Violates("state machine safety"))
     }
 }
@@ -352,10 +356,10 @@ fn vote_forgotten() -> BuiltinScenario {
         .with(|plan| plan.set("heartbeat", 60));
     BuiltinScenario {
         id: "vote-forgotten",
-        title: "A vote that is not on disk",
-        headline: "C votes, crashes, comes back, and is asked again.",
-        look: "C gives A its vote for term 1 and crashes. It comes back with its term but without its vote, and gives \
-               B a vote for the same term. Now two leaders rule term 1: which server should have remembered what?",
+        title: "Forgetting a vote in a crash",
+        headline: "C votes, crashes, restarts, and gets another RequestVote. What does it do?",
+        look: "C votes for A in term 1 and crashes. It restarts with its term but without votedFor, so it also votes \
+               for B. Both candidates now have a majority, which is why a vote must be on disk before it is sent.",
         ..script.0.shows(6..40, ExpectedOutcome::Violates("election safety"))
     }
 }
@@ -370,10 +374,10 @@ fn new_disk() -> BuiltinScenario {
         .election(90, C);
     BuiltinScenario {
         id: "new-disk",
-        title: "A server returns with a new disk",
-        headline: "A and B have committed a write. Then B's disk is replaced.",
-        look: "Every majority has a server that knows the write, as long as servers keep what they have stored. B comes \
-               back empty and votes for C, which never had it. A server without its disk has to join as a new member.",
+        title: "Losing a disk",
+        headline: "A write is committed on A and B, and then B’s disk is replaced. Is the write safe?",
+        look: "No. Raft assumes that servers keep what they have stored. B restarts with an empty log and votes for C, \
+               which never had the write. Any server that loses its disk has to rejoin as a new member.",
         ..script.0.shows(16..30, ExpectedOutcome::Unpromised("leader completeness"))
     }
 }
@@ -389,10 +393,10 @@ fn short_log() -> BuiltinScenario {
         .write(110, C, 2);
     BuiltinScenario {
         id: "short-log",
-        title: "A candidate with an empty log",
-        headline: "C has an empty log and asks for votes. Should it get them?",
-        look: "A and B have committed x=1, which C has not seen. Voters here do not compare logs, so they elect C, and \
-               C replaces what was committed by what it holds.",
+        title: "Electing a server with an empty log",
+        headline: "C has an empty log and sends RequestVote. Should it get any votes?",
+        look: "No, but the election restriction is disabled, so voters don’t compare logs. A and B elect C even though \
+               it doesn’t have the committed write x=1, and C then overwrites that entry.",
         ..script.0.shows(14..60, ExpectedOutcome::Violates("leader completeness"))
     }
 }
@@ -410,10 +414,10 @@ fn gap() -> BuiltinScenario {
         .write(150, B, 3);
     BuiltinScenario {
         id: "gap",
-        title: "A missing entry",
-        headline: "C lacks the first entry and is sent the second.",
-        look: "Followers here take entries without asking whether the one before them is there. C puts the second entry \
-               where the first should be, says that all is well, and is counted.",
+        title: "Skipping the consistency check",
+        headline: "C is missing entry 1 and receives entry 2. Where does it store it?",
+        look: "The consistency check is disabled, so C stores entry 2 at index 1 and reports success. The leader \
+               counts that reply even though their logs differ, which violates the log matching property.",
         ..script.0.shows(22..50, ExpectedOutcome::Violates("log matching"))
     }
 }
@@ -439,11 +443,11 @@ fn late_message() -> BuiltinScenario {
         .write(150, B, 3);
     BuiltinScenario {
         id: "late-message",
-        title: "An old message arrives",
-        headline: "An old message arrives late. What may it erase?",
-        look: "B has acknowledged x=1 and x=2, and A has committed both. Then A's first message, with x=1 alone, \
-               arrives late. Followers here delete everything after the previous index before they append, and so B \
-               erases an entry that it has vouched for.",
+        title: "Truncating on a delayed AppendEntries",
+        headline: "An old AppendEntries arrives late. Which entries may it delete?",
+        look: "None, because it doesn’t conflict with any of them. In this run, however, followers always truncate \
+               their log after prevLogIndex. The old message holds only x=1, so B deletes x=2, which it had \
+               acknowledged and A had committed.",
         ..script.0.shows(15..50, ExpectedOutcome::Violates("leader completeness"))
     }
 }
@@ -460,9 +464,9 @@ fn half_majority() -> BuiltinScenario {
     BuiltinScenario {
         id: "half-majority",
         title: "Four servers split in half",
-        headline: "Four servers, cut in two halves. May two servers decide?",
-        look: "Two of four are enough here. The two halves have no server in common, so each elects a leader of the \
-               same term, and each commits a write of its own.",
+        headline: "Four servers are partitioned into two pairs. Can two servers be a quorum?",
+        look: "Not safely. The two halves have no server in common, so each elects a leader for the same term and \
+               commits its own write. Any two majorities would overlap.",
         ..script.0.shows(1..60, ExpectedOutcome::Violates("election safety"))
     }
 }
@@ -484,10 +488,9 @@ fn two_answers() -> BuiltinScenario {
     BuiltinScenario {
         id: "two-leaders-asked",
         title: "Reading from two leaders",
-        headline: "A and D both believe that they lead, and a client asks each for x. What are they told?",
-        look: "A still holds x=1, but D has committed x=2 meanwhile. Before a leader answers it makes sure that a majority \
-               still follows it. D hears from its followers and answers. A hears from nobody, and its client is never \
-               answered: no answer is better than an old one.",
+        headline: "A and D both believe that they are the leader, and each receives a read. What do they return?",
+        look: "Before it answers a read, a leader confirms with a majority that it is still the leader. D gets that \
+               confirmation and returns x=2. A doesn’t, so it never returns its stale value, x=1.",
         ..asked_twice().0.shows(45..90, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }
@@ -495,11 +498,10 @@ fn two_answers() -> BuiltinScenario {
 fn stale_read() -> BuiltinScenario {
     BuiltinScenario {
         id: "stale-read",
-        title: "A leader that answers at once",
-        headline: "Two servers believe that they lead, and each answers a read at once, from its own copy: who is told \
-                   what?",
-        look: "A answers x=1 from what it has applied, although another client was told before that x=2 is written. The \
-               history of the clients shows it: no order of the three operations explains both answers.",
+        title: "Stale read from an old leader",
+        headline: "Two leaders each answer a read from their own state. What do the clients see?",
+        look: "A returns x=1 after another client was told that x=2 had been written. No order of the operations \
+               explains that, so the history isn’t linearizable.",
         ..asked_twice().0.variant("local-read").shows(45..90, ExpectedOutcome::Violates("reads are current"))
     }
 }
@@ -516,11 +518,11 @@ fn returning_server() -> BuiltinScenario {
         .heal(500);
     BuiltinScenario {
         id: "returning-server",
-        title: "A server that was cut off returns",
-        headline: "E was cut off and has tried to be elected all the while: what happens when it is back?",
-        look: "Nothing, because here servers ask first whether they would be elected (pre-vote). E never heard from a \
-               majority, so it is still in term 1, and A goes on leading. Set “pre-vote” to 0: E comes back with a higher \
-               term, and A has to step down for a server that cannot even win.",
+        title: "Pre-vote",
+        headline: "E kept timing out while it was isolated. Does it disrupt the leader when it reconnects?",
+        look: "No. With pre-vote, E increments its term only if a majority would vote for it, so it is still in term \
+               1. Set “pre-vote” to 0 to see E return with a higher term and force A to step down, even though E can’t \
+               win.",
         ..script.0.shows(103..270, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
 }

@@ -39,25 +39,25 @@ impl Ghost {
 pub fn all() -> &'static [Property<ViewstampedReplication>] {
     const {
         &[
-            Property::always("commits survive", "The primary of a view has every operation that is committed in an earlier view, at the same place.", commits_survive)
-                .with_label("what is committed stays")
+            Property::always("commits survive", "The primary of a view has every operation that was committed in an earlier view, at the same op number.", commits_survive)
+                .with_label("committed operations survive")
                 .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::always("agreement", "No two replicas execute different operations at one op-number.", agreement)
-                .with_label("all execute the same")
+                .with_label("replicas execute the same log")
                 .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
-            Property::always("executed at most once", "A request is committed once, however often it is sent.", at_most_once)
-                .with_label("nothing is done twice")
+            Property::always("executed at most once", "Each request is committed at most once, no matter how often it is sent.", at_most_once)
+                .with_label("no request is executed twice")
                 .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::<ViewstampedReplication>::always(
                 "atomicity",
-                "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
+                "The operations appear to run one at a time, in an order that is consistent with real time.",
                 |global| global.ghost().atomicity.violation(),
-            ).with_label("as if there were only one copy")
+            ).with_label("operations are linearizable")
                 .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
-            Property::eventually("every operation ends", "Each client gets an answer, as long as a majority of the replicas is up and not recovering.", every_operation_ends)
-                .with_label("everybody gets an answer"),
-            Property::eventually("replicas catch up", "Each replica that stays up executes all that is committed, as long as a majority is up and not recovering.", replicas_catch_up)
-                .with_label("nobody stays behind"),
+            Property::eventually("every operation ends", "Every client gets a reply, as long as a majority of the replicas is up and not recovering.", every_operation_ends)
+                .with_label("every client gets a reply"),
+            Property::eventually("replicas catch up", "Each replica that stays up executes every committed operation, as long as a majority is up and not recovering.", replicas_catch_up)
+                .with_label("every replica catches up"),
         ]
     }
 }
@@ -75,8 +75,11 @@ fn commits_survive(global: &Global<'_>) -> Option<Violation> {
     for Replica { me, view, log, .. } in live_replicas(global).filter(|replica| replica.is_primary()) {
         for (index, (command, committed_in)) in global.ghost().committed.iter().enumerate() {
             if committed_in < view && log.0.get(index) != Some(command) {
-                let sentence =
-                    format!("{me} leads view {view} without {} as operation {}", command_text(command), index + 1);
+                let sentence = format!(
+                    "{me} is the primary of view {view} but doesn’t have {} as op {}",
+                    command_text(command),
+                    index + 1
+                );
                 return Some(Violation { process: Some(*me), variable: "log", sentence });
             }
         }
@@ -86,7 +89,7 @@ fn commits_survive(global: &Global<'_>) -> Option<Violation> {
 
 fn agreement(global: &Global<'_>) -> Option<Violation> {
     let (replica, op) = global.ghost().conflict?;
-    let sentence = format!("{replica} executes another operation {op} than was executed before");
+    let sentence = format!("{replica} executes a command as op {op}, where a different one was executed");
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }
 
@@ -102,7 +105,7 @@ fn every_operation_ends(global: &Global<'_>) -> LivenessProgress {
     liveness_progress(
         global,
         global.live().find(|(_, process)| is_waiting(process)).map(|(id, _)| id),
-        "waits for an answer",
+        "is waiting for a reply",
     )
 }
 
@@ -118,7 +121,7 @@ fn liveness_progress(global: &Global<'_>, waiting: Option<ProcessId>, reason: &s
     if live_replicas(global).filter(|replica| replica.status != Status::Recovering).count()
         < global.options().group.majority()
     {
-        return LivenessProgress::Blocked(format!("{id} {reason}, and no majority is up and has its memory"));
+        return LivenessProgress::Blocked(format!("{id} {reason}, and a majority is down or recovering"));
     }
     LivenessProgress::NotYet(format!("{id} {reason}"))
 }

@@ -16,61 +16,69 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "one-write",
-            title: "A write without a disk",
-            headline: "D asks the primary A to write 5, and no replica has a disk: when may A answer?",
-            look: "When one backup has it too: two of three are a majority. The backups execute it later, when COMMIT tells them.",
+            title: "Normal operation",
+            headline: "D sends a write to the primary, and no replica has a disk. When can the primary reply?",
+            look: "It can reply after one PREPAREOK, because two of three replicas are a majority. The backups execute \
+                   the write later, when they learn the new commit number.",
             ..write().shows(2..11, SERVED)
         },
         BuiltinScenario {
             id: "view-change",
-            title: "The next primary lacks a write",
-            headline: "Only C has D's write when A crashes, but the next primary is B: is the write lost?",
-            look: "No. B collects the logs of a majority, takes C's, and commits the write. Its reply is lost, so D asks again: the \
-                   client table keeps B from executing the write twice.",
+            title: "View change",
+            headline: "Only C has D’s write when A crashes, but B is the next primary. Is the write lost?",
+            look: "No. B collects the logs of a majority, adopts C’s, and commits the write. Its reply is lost, so D \
+                   retries, and the client table keeps B from executing the write twice.",
             ..write_misses_b().at(ms(25)).crash(A).at(ms(245)).drop(nth_message(B, D, 0)).shows(5..25, SERVED)
         },
         BuiltinScenario {
             id: "recovery",
-            title: "Back with an empty memory",
-            headline: "Only A and C have D's write. C crashes and returns empty, then A crashes: is the write lost?",
-            look: "No. C takes no part until A and B have both answered, and A's answer has the log. So C can hand the write to B.",
+            title: "Recovery without a disk",
+            headline: "Only A and C have D’s write. C restarts with no state, and then A crashes. Is the write lost?",
+            look: "No. C doesn’t participate until both A and B have answered its RECOVERY, and A’s response contains \
+                   the log. C can then pass the write on to B in the view change.",
             ..both_holders_crash().shows(8..23, SERVED)
         },
         BuiltinScenario {
             id: "state-transfer",
-            title: "A backup finds a gap",
-            headline: "B has missed operation 1, and now gets operation 2: may it acknowledge that?",
-            look: "Not yet: PREPAREOK stands for all earlier operations too. B asks A for what it lacks, and gets both.",
+            title: "State transfer",
+            headline: "B has missed op 1 and receives op 2. Can it acknowledge op 2?",
+            look: "Not yet, because a PREPAREOK also covers all earlier operations. B sends GETSTATE to the primary \
+                   and receives both operations.",
             ..write_misses_b().at(ms(45)).request(D, Write(6)).shows(8..19, SERVED)
         },
         BuiltinScenario {
             id: "skip-recovery",
-            title: "Taking part without recovery",
-            headline: "Only A and C have D's write. C returns empty and takes part at once, then A crashes: what does B find?",
-            look: "Two empty logs, which are a majority: the committed write is gone. With the rule on, C first gets it back from A.",
+            title: "Rejoining without recovery",
+            headline: "C restarts with an empty log and rejoins immediately. Then A crashes. What does B find?",
+            look: "It finds two empty logs, which form a majority, so the committed write is lost. With the recovery \
+                   protocol, C would first get the write back from A.",
             ..both_holders_crash().variant("skip-recovery").shows(8..18, LOST)
         },
         BuiltinScenario {
             id: "pick-longest-log",
-            title: "The longest log is not the latest",
-            headline: "A has two uncommitted writes of view 0, C has a committed one of view 1: what if the longer log wins?",
-            look: "D's write takes the place at which E's was committed. With the rule on, the log of the later view wins.",
+            title: "Choosing the longest log",
+            headline: "A has two uncommitted writes from view 0, and C has a committed one from view 1. What if the \
+                       longer log wins?",
+            look: "D’s write takes the op number at which E’s write was committed. The new primary must prefer the log \
+                   from the latest view, and use length only to break ties.",
             ..old_primary_returns().variant("pick-longest-log").shows(23..33, LOST)
         },
         BuiltinScenario {
             id: "truncate-first",
-            title: "The paper's state transfer loses a write",
-            headline: "C hears of view 1, cuts its log, and asks B for the rest. B crashes: what does view 2 begin with?",
-            look: "With C's empty log, which passes for one of view 1 and so beats A's. With the rule on, C keeps its log and its view \
-                   until the answer is there.",
+            title: "The paper’s state transfer loses a write",
+            headline: "C learns of view 1, truncates its log, and sends GETSTATE to B, which crashes. Which log does \
+                       view 2 start with?",
+            look: "It starts with C’s empty log, which claims to be from view 1 and so beats A’s. The fix is for C to \
+                   keep its log and view number until NEWSTATE arrives.",
             ..transfer_is_cut_short().variant("truncate-first").shows(18..28, LOST)
         },
         BuiltinScenario {
             id: "no-crash-vectors",
-            title: "The paper's recovery loses a write",
-            headline: "B and then C call for view 1, crash, and recover into view 0: what do their late messages do?",
-            look: "They start view 1 with a log that C sent before it helped to commit D's write. With the rule on, C knows that B has \
-                   crashed since its call, and sends no log.",
+            title: "The paper’s recovery loses a write",
+            headline: "B and then C start a view change, crash, and recover into view 0. What do their delayed \
+                       messages do?",
+            look: "They start view 1 with a log that C sent before it helped commit D’s write. With crash vectors, C \
+                   would know that B had crashed since its STARTVIEWCHANGE, and wouldn’t send its log.",
             ..view_change_is_forgotten().variant("no-crash-vectors").shows(25..28, LOST)
         },
     ]

@@ -42,22 +42,30 @@ const fn safety_property(
 pub fn all() -> &'static [Property<Zab>] {
     const {
         &[
-            safety_property("uniform total order", "All processes deliver the same changes in the same order.", total_order).with_label("the same order for all"),
+            safety_property(
+                "uniform total order",
+                "All processes deliver the same transactions in the same order.",
+                total_order,
+            )
+            .with_label("one delivery order everywhere"),
             safety_property(
                 "primary order",
-                "The changes of a leader are delivered in its order and without a gap, and those of later leaders after them.",
+                "Each leader’s transactions are delivered in order and without gaps, before those of any later leader.",
                 primary_order,
-            ).with_label("each change follows the last one"),
+            )
+            .with_label("primary order"),
             safety_property(
                 "atomicity",
-                "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
+                "The operations appear to run one at a time, in an order that is consistent with real time.",
                 |view| view.ghost().clients.violation(),
-            ).with_label("as if there were only one copy"),
+            )
+            .with_label("operations are linearizable"),
             Property::eventually(
                 "every change is delivered",
-                "Each client gets an answer, if a majority is up and one leader lasts.",
+                "Every client gets a reply, as long as a majority is up and the leader is stable.",
                 every_change_delivered,
-            ).with_label("every client gets an answer")
+            )
+            .with_label("every client gets a reply")
             .within(|view, delay| MAX_ATTEMPTS * (view.options().timeout + view.options().spread + 8 * delay)),
         ]
     }
@@ -70,7 +78,7 @@ type Global<'a> = GlobalState<'a, Zab>;
 
 fn total_order(view: &Global<'_>) -> Option<Violation> {
     let (id, index) = view.ghost().conflict?;
-    let sentence = format!("{id} delivers something else at place {index} than somebody before");
+    let sentence = format!("{id} delivers a transaction at position {index}, where a different one was delivered");
     Some(Violation { process: Some(id), variable: "history", sentence })
 }
 
@@ -91,5 +99,5 @@ fn every_change_delivered(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     blocked_without_majority(view)
-        .unwrap_or_else(|| LivenessProgress::NotYet(format!("{id}'s client waits for an answer")))
+        .unwrap_or_else(|| LivenessProgress::NotYet(format!("{id}'s client is waiting for a reply")))
 }

@@ -10,66 +10,70 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "two-changes",
-            title: "Two changes, one after the other",
-            headline: "B and C each want to write: who decides which comes first?",
-            look: "The leader A, by the order in which it hears of them. A change is delivered when a majority has stored it.",
+            title: "Ordering two writes",
+            headline: "B and C write at the same time. Who decides which write comes first?",
+            look: "The leader does. It assigns zxids in the order in which the requests arrive, and commits each \
+                   transaction once a quorum has stored it.",
             ..write(write(Plan::new(&CARD), 100, B, 1), 101, C, 2).shows(18..39, DELIVERED)
         },
         BuiltinScenario {
             id: "leader-crashes",
             title: "The leader crashes",
-            headline: "A leads, and all have B's write. Then A crashes: who takes C's write?",
-            look: "B and C hear nothing any more, and each wants to lead. B gets a follower, and with it a majority. It takes over the \
-                   newest history of that majority before it accepts anything new.",
+            headline: "Every server has B’s write when the leader crashes. Who handles C’s write?",
+            look: "The PING messages stop, so the followers time out. B gathers a quorum, starts a new epoch, and \
+                   adopts the quorum’s most recent history before it proposes anything new.",
             ..write(write(Plan::new(&CARD).seed(2), 100, B, 5).at(ms(160)).crash(A), 500, C, 6).shows(28..47, DELIVERED)
         },
         BuiltinScenario {
             id: "proposal-at-one",
-            title: "A change that one follower has",
-            headline: "The leader crashed when it had sent its change to B alone: will it be delivered?",
-            look: "Yes. A and B are a majority, so it may have been committed, and nobody can tell. The next leader takes over what B has. \
-                   Every majority includes A or B, so no new leader can miss it.",
+            title: "The proposal reaches one follower",
+            headline: "The leader crashes after sending PROPOSE only to B. Will the transaction be delivered?",
+            look: "Yes. A and B form a quorum, so the next leader can’t rule out that it was committed. Every quorum \
+                   includes A or B, so discovery is sure to find it.",
             ..proposal_at_one().shows(18..32, DELIVERED)
         },
         BuiltinScenario {
             id: "old-leader-returns",
-            title: "An old leader comes back",
-            headline: "A was cut off with a change that nobody else has, and the others went on: what becomes of it?",
-            look: "A gives up its own end of the history and takes over that of the new leader. Its client's command comes again, as a new \
-                   change after all others.",
+            title: "An old leader reconnects",
+            headline: "A was isolated with an uncommitted transaction while the others moved on. What happens to it?",
+            look: "A discards it when it synchronizes with the new leader. Its client then retries, and the write gets \
+                   a new zxid after all the others.",
             ..old_leader().shows(46..72, DELIVERED)
         },
         BuiltinScenario {
             id: "unheard-leader",
-            title: "A leader that hears nobody",
-            headline: "B and C hear A and keep to it, but nothing that they send reaches A: who ends that?",
-            look: "A itself. Followers answer each PING, and when no majority has answered for a while, A gives up. Then B and C hear \
-                   from nobody, and find another leader. If A went on, they would keep to it for ever, and nothing would be delivered.",
+            title: "The leader can send but not receive",
+            headline: "B and C receive A’s PINGs, but their replies are lost. What breaks the deadlock?",
+            look: "A does. It steps down when it hasn’t heard from a quorum for a while, which lets B and C time out \
+                   and find a new leader. Otherwise, they would follow A forever and nothing would be committed.",
             ..unheard_leader().shows(33..54, DELIVERED)
         },
         BuiltinScenario {
             id: "choose-by-length",
-            title: "The longest history",
-            headline: "A and E have two changes that were never committed, C and D have one that was: which history counts?",
-            look: "The longer one, and what a client was told to be written is gone. With the rule on, the history of the later epoch counts, \
-                   however short it is.",
+            title: "Choosing the longest history",
+            headline: "A and E have two uncommitted transactions, while C and D have one committed one. Which history \
+                       wins?",
+            look: "In this run the longer one wins, so a committed write is lost. Zab picks the history from the \
+                   latest epoch, no matter how short it is.",
             ..two_histories(Plan::new(&CARD).variant("choose-by-length"))
                 .shows(98..132, ExpectedOutcome::Violates("uniform total order"))
         },
         BuiltinScenario {
             id: "skip-gap",
-            title: "A follower with a gap",
-            headline: "C has missed the first change and gets the second: at which place will it store it?",
-            look: "At the first. So it delivers something else there than the others. With the rule on, it sees the gap, and fetches the whole \
-                   history.",
+            title: "Ignoring a gap in the history",
+            headline: "C misses the first transaction and receives the second. Where does it store it?",
+            look: "It stores it in the first position, so it delivers a different sequence than the others. With the \
+                   gap check, C would rejoin the leader and receive the whole history.",
             ..gap(Plan::new(&CARD).variant("skip-gap")).shows(22..37, ExpectedOutcome::Violates("uniform total order"))
         },
         BuiltinScenario {
             id: "epoch-first",
-            title: "Two writes to the disk",
-            headline: "C has written the new epoch to its disk, and crashes before it writes the history: what will others think of C?",
-            look: "That its history, which is empty, is the newest. They take it over, and a change that was committed is lost. With the rule \
-                   on, both are written in one step. ZooKeeper had this mistake for years.",
+            title: "Saving the epoch before the history",
+            headline: "C writes the new epoch to disk but crashes before writing the history. How does its history \
+                       look to the others?",
+            look: "Its empty history looks like the most recent one, so the next leader adopts it and a committed \
+                   transaction is lost. The epoch and the history must be written atomically. ZooKeeper had this bug \
+                   for years.",
             ..half_written(Plan::new(&CARD).variant("epoch-first"))
                 .shows(35..58, ExpectedOutcome::Violates("uniform total order"))
         },

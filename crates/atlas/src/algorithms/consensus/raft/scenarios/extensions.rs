@@ -29,25 +29,26 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "write-again",
-            title: "A write without an answer",
-            headline: "A took x=1 and crashed, and its client knows nothing. May it send x=1 again?",
-            look: "Yes. B had x=1 already, and another client has written x=2 since. B recognises the client's write, so that it \
-                   takes effect once, and x stays 2.",
+            title: "Retrying a write safely",
+            headline: "A crashed before replying to a write of x=1. Can the client safely send it again?",
+            look: "Yes. B already has x=1 in its log, followed by another client’s x=2. The client’s session \
+                   identifies the retry as a duplicate, so it has no effect and x stays 2.",
             ..asked_again().0.shows(26..34, ALL_WELL)
         },
         BuiltinScenario {
             id: "no-sessions",
-            title: "A write that is done twice",
-            headline: "x=1 was written, and then x=2. The first client had no answer and sends x=1 again: what is x now?",
-            look: "1 again, and the second client's write is gone. With the rule on, the servers know whose write it is, and that it is \
-                   done.",
+            title: "Executing a write twice",
+            headline: "The first client retries x=1 after another client has written x=2. What is x now?",
+            look: "It is 1 again, and the second client’s write is lost. With client sessions, the servers would \
+                   recognize the retry and skip it.",
             ..asked_again().variant("no-sessions").0.shows(26..34, ExpectedOutcome::Violates("executed once"))
         },
         BuiltinScenario {
             id: "snapshot",
-            title: "Entries that are gone",
-            headline: "C lacks three entries, and A has replaced them by a snapshot: what will A send?",
-            look: "The snapshot: what x is, and which entry was the last. C goes on from there, as if it had applied all of them.",
+            title: "Installing a snapshot",
+            headline: "C is missing three entries that A has compacted into a snapshot. What does A send?",
+            look: "A sends InstallSnapshot, which holds the value of x and the index and term of the last entry it \
+                   covers. C continues from there as if it had applied all three entries.",
             ..forgetful(3, 3)
                 .election(10, A)
                 .isolate(45, &[C])
@@ -59,9 +60,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "forget-clients",
-            title: "A snapshot without the clients",
-            headline: "B has crashed and goes on from its snapshot, which says only what x is. Now a client repeats x=1: what will B do?",
-            look: "Write it again, because the snapshot does not say whose writes are done. With the rule on, it does.",
+            title: "Snapshots without client sessions",
+            headline: "B restarts from a snapshot that holds only x. What does it do when a client retries x=1?",
+            look: "It executes the write again because the snapshot doesn’t record which requests have been executed. \
+                   Client sessions are part of the state machine, so they belong in the snapshot.",
             ..forgetful(3, 2)
                 .set("sessions", 1)
                 .variant("forget-clients")
@@ -78,10 +80,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "trim-uncommitted",
-            title: "A snapshot of too much",
-            headline: "B has x=2 from A, and nobody else has. B makes a snapshot of its whole log: what can go wrong?",
-            look: "The others elect C, and put x=4 where B has x=2. B cannot take it back, because its snapshot has it. With the rule on, \
-                   B keeps x=2 out of it until it is committed.",
+            title: "Compacting uncommitted entries",
+            headline: "B includes the uncommitted entry x=2 in a snapshot. What can go wrong?",
+            look: "The other servers elect C and commit x=4 at the same index. B has already applied x=2 and can’t \
+                   undo it. Snapshots must cover only committed entries.",
             ..forgetful(5, 2)
                 .variant("trim-uncommitted")
                 .election(10, A)
@@ -95,17 +97,19 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "three-to-five",
-            title: "From three servers to five",
-            headline: "A, B and C decide, and D and E shall join: who decides in the meantime?",
-            look: "Both groups: it takes two of the three, and three of the five. Once that is committed, the leader goes on to the five \
-                   alone. At no time can two groups decide without each other.",
+            title: "Joint consensus",
+            headline: "The cluster grows from three servers to five. Whose votes count during the change?",
+            look: "Both configurations count, so an entry needs two of the old three and three of the new five. Once \
+                   the joint configuration is committed, the leader moves to the new one. The two can never make \
+                   decisions independently.",
             ..joining(3).election(10, A).write(45, A, 1).members(80, A, 5).write(160, A, 2).0.shows(26..60, ALL_WELL)
         },
         BuiltinScenario {
             id: "leader-leaves",
-            title: "A leader that has to go",
-            headline: "E leads, and from now on only A, B and C shall decide: how long does E go on?",
-            look: "Until that is committed, by majorities without E. Then it steps down, and asks for no more votes.",
+            title: "Removing the leader",
+            headline: "E is the leader, but the new configuration is only A, B, and C. When does E step down?",
+            look: "E stays the leader until the new configuration is committed, although it doesn’t count toward that \
+                   configuration’s majority. Then it steps down and doesn’t start any more elections.",
             ..joining(5)
                 .election(10, E)
                 .write(45, E, 1)
@@ -118,10 +122,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "switch-at-once",
-            title: "Five servers at once",
-            headline: "C, D and E know that five decide now. A and B still believe that three do: how many leaders can there be?",
-            look: "Two in one term: D with three of five votes, and A with two of three. With the rule on, D would also need two of A, B \
-                   and C.",
+            title: "Changing membership in one step",
+            headline: "C, D, and E use the new five-server configuration, but A and B use the old one. How many \
+                       leaders can there be?",
+            look: "There can be two in the same term. D gets three of five votes, and A gets two of three. With joint \
+                   consensus, D would also need two votes from A, B, and C.",
             ..joining(3)
                 .variant("switch-at-once")
                 .election(10, C)
@@ -134,10 +139,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "lease",
-            title: "A read that asks nobody",
-            headline: "B answered A's heartbeat 50 ms ago, and a client asks A for x: must A ask B again?",
-            look: "No. B has promised to vote for nobody else for a while, and ignores C, which hears nothing of A and asks for votes. So \
-                   A knows that it leads alone, and answers at once.",
+            title: "Reading under a lease",
+            headline: "B recently acknowledged A’s heartbeat. Does A have to contact B again to answer a read?",
+            look: "No. B won’t vote for another candidate until its election timeout has passed, so it ignores C’s \
+                   RequestVote. During that lease, A knows that it is the only leader and answers immediately.",
             ..leased(Script::quiet(3).cut(5, A, C))
                 .election(90, C)
                 .read(115, A)
@@ -147,10 +152,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "disloyal",
-            title: "Votes in spite of a lease",
-            headline: "A is cut off and sure of its lease, and C has just been elected: what does A tell a client?",
-            look: "x=1, although another client was told that x=2 is written. With the rule on, nobody votes for C before A's lease is \
-                   over.",
+            title: "Voting during a lease",
+            headline: "A is isolated and trusts its lease, but C has just been elected. What does A return for a read?",
+            look: "It returns x=1, although x=2 has been committed. Leases are safe only if the followers refuse to \
+                   vote until the lease has expired.",
             ..leased(Script::quiet(3))
                 .variant("disloyal")
                 .isolate(80, &[A])
@@ -162,10 +167,10 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "check-quorum",
-            title: "A leader that hears from nobody",
-            headline: "A leads and has been cut off: how does it find out that it leads no more?",
-            look: "It looks now and then whether a majority has answered. When none has, it steps down, and sends its clients away \
-                   instead of letting them wait.",
+            title: "Stepping down without a quorum",
+            headline: "The leader is isolated. How does it find out?",
+            look: "With CheckQuorum, the leader periodically checks whether a majority has replied. If not, it steps \
+                   down and rejects client requests instead of leaving them waiting.",
             ..Script::quiet(3)
                 .set("election-timeout", 300)
                 .set("election-spread", 200)
