@@ -19,7 +19,9 @@ export default [
       "prefer-const": ["error", { destructuring: "all" }],
     },
   },
-  { files: ["static/*.js"], languageOptions: { globals: globals.browser } },
+  { files: ["static/*.js"], languageOptions: { globals: { ...globals.browser, orreryFiles: "readonly", orreryProgram: "readonly" } } },
+  { files: ["static/service-worker.js"], languageOptions: { globals: globals.serviceworker } },
+  { files: ["xtask/site/*.js"], languageOptions: { globals: globals.node } },
   // What a test hands to the page runs there.
   { files: ["tests/browser/*.mjs"], languageOptions: { globals: { ...globals.browser, ...globals.node, orrery: "readonly" } } },
   { files: ["tests/browser/bench.mjs"], languageOptions: ofTest("benchAct", "benchTask") },

@@ -11,36 +11,42 @@
   const named = (name) => document.querySelector(`meta[name="orrery:${name}"]`);
   const address = (text) => new URL(text, document.baseURI).href;
 
-  let tools;
+  /** How long after the last part has arrived the page stores itself for offline use, in ms. */
+  const IDLE_MS = 3000;
 
   async function start() {
+    const program = await (globalThis.orreryFiles?.startProgram?.() ?? download());
+    await parsed;
+    // It says itself what else it could not load.
+    await program.open(...((await globalThis.orreryFiles.link) ?? []));
+    performance.mark("orrery:ready");
+    root.dataset.boot = "ready";
+    return program;
+  }
+
+  /** Gets the program from the server, and starts it. */
+  async function download() {
     const program = named("program");
     if (!program) {
       throw new Error("This is the source of the page: run “cargo xtask serve” in the project's folder, which builds and opens it.");
     }
     if (location.protocol === "file:") {
       throw new Error(
-        "This page needs a web server: run “python3 -m http.server” in its folder, then open http://localhost:8000/ in the browser.",
+        "This page needs a web server. To run Orrery without one, open “orrery.html” in the same folder.",
       );
     }
-    let open;
     const script = address(program.content);
     const wasm = address(program.dataset.wasm);
     try {
       const program = await import(script);
-      await parsed;
+      if (!globalThis.orreryFiles) throw new Error("one of its scripts did not arrive");
       await program.default({ module_or_path: wasm });
-      ({ open, loadTools: tools } = program);
+      return program;
     } catch (error) {
       console.error(error);
       globalThis.orreryRescue?.hear(error);
       throw new Error(`The page could not start: ${await reason(error, script, wasm)}`);
     }
-    // It says itself what else it could not load.
-    await open();
-    performance.mark("orrery:ready");
-    root.dataset.boot = "ready";
-    return true;
   }
 
   /** What went wrong and what to do about it. A failed import names no cause, so both files are asked for once more. */
@@ -67,9 +73,12 @@
   root.dataset.boot = "loading";
   const started = start();
   // A script may use all calls at once, also those that a first visit does not need.
-  const ready = started.then(() => tools()).then(() => true);
+  const ready = started.then((program) => program.loadTools()).then(() => true);
   // Whoever waits hears of a failure; the page itself says it below, or when somebody wants what has not arrived.
-  ready.catch(() => {});
+  ready.then(
+    () => navigator.connection?.saveData || setTimeout(globalThis.orreryFiles.keepOffline, IDLE_MS),
+    () => {},
+  );
   globalThis.orrery = { ready };
   started.catch(async ({ message }) => {
     await parsed;

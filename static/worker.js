@@ -6,7 +6,8 @@ let ready;
 
 /** Loads the program and hands the job to its function `name`. Gives the program, or false if it cannot read the job. */
 async function prepare(name, address, module, ...job) {
-  const program = await import(address);
+  // In the single file, the program's script is part of this one.
+  const program = globalThis.orreryProgram ?? (await import(address));
   await program.default({ module_or_path: module });
   await program.loadTools();
   return program[name](...job) && program;

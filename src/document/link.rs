@@ -5,6 +5,7 @@
 //! carries only what differs, together with a fingerprint of the scenario, by which the plan is found where the
 //! scenario has changed since.
 
+use std::cell::Cell;
 use std::sync::Arc;
 
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -138,6 +139,18 @@ struct LinkBranch {
     script: Option<Vec<ScriptEntry>>,
 }
 
+type Writer = fn(&Document, &Exercise) -> Result<String, DocumentError>;
+
+thread_local! {
+    /// A first visit writes no links, so the page's first download leaves out the code for that.
+    static WRITER: Cell<Option<Writer>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(Document::write_link) }) };
+}
+
+/// Enables writing links. The code is linked into the part of the page's program that calls this function.
+pub(crate) fn enable_links() {
+    WRITER.set(Some(Document::write_link));
+}
+
 impl Document {
     /// Fragment of the share link, from `#s=` on.
     pub fn to_link(&self) -> Result<String, DocumentError> {
@@ -146,6 +159,10 @@ impl Document {
 
     /// Fragment of the share link, with an exercise.
     pub fn to_link_with(&self, exercise: &Exercise) -> Result<String, DocumentError> {
+        WRITER.get().ok_or_else(not_loaded)?(self, exercise)
+    }
+
+    fn write_link(&self, exercise: &Exercise) -> Result<String, DocumentError> {
         let entry = self.validate()?;
         exercise.validate()?;
         let shipped = self.origin.as_deref().and_then(|id| entry.scenario(id));
@@ -227,8 +244,32 @@ impl Document {
     }
 }
 
+/// The readers of what few links contain. They are large, so the page doesn't wait for them before it opens a link.
+struct RareReaders {
+    former_plan: fn(&str, &str, u32) -> Result<Option<Plan>, DocumentError>,
+    recorded_run: fn(&str) -> Result<Plan, DocumentError>,
+}
+
 /// Reads the part of a link after `s=`.
 pub(super) fn read(encoded: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
+    let readers = RareReaders {
+        former_plan: |algorithm, scenario, fingerprint| Ok(former::find_plan(algorithm, scenario, fingerprint)),
+        recorded_run: |text| Ok(Plan::of_recorded(Arc::new(read_text(text)?))),
+    };
+    read_with(encoded, &readers)
+}
+
+/// Reads a fragment that begins with `#s=`, unless it holds a recorded run or its scenario has changed since.
+pub(crate) fn read_plain_link(fragment: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
+    let readers = RareReaders { former_plan: |_, _, _| Err(not_loaded()), recorded_run: |_| Err(not_loaded()) };
+    read_with(fragment.strip_prefix("#s=").ok_or(DocumentError::Unknown)?, &readers)
+}
+
+fn not_loaded() -> DocumentError {
+    DocumentError::Json { what: "link", problem: "the page is still loading".to_owned() }
+}
+
+fn read_with(encoded: &str, readers: &RareReaders) -> Result<(OpenedDocument, Exercise), DocumentError> {
     if encoded.len() > MAX_LINK {
         return Err(too_long_error(encoded.len()));
     }
@@ -260,11 +301,15 @@ pub(super) fn read(encoded: &str) -> Result<(OpenedDocument, Exercise), Document
     // Parsed as `&str`, like files: parsing bytes would instantiate the deserialiser twice and enlarge the download.
     let text = std::str::from_utf8(text).map_err(|_| damaged("it holds no text"))?;
     let body: LinkBody = serde_json::from_str(text).map_err(|error| json_error("link", &error))?;
-    document_from_body(body, version)
+    document_from_body(body, version, readers)
 }
 
 /// Makes the whole document from the body of a link.
-fn document_from_body(body: LinkBody, version: u64) -> Result<(OpenedDocument, Exercise), DocumentError> {
+fn document_from_body(
+    body: LinkBody,
+    version: u64,
+    readers: &RareReaders,
+) -> Result<(OpenedDocument, Exercise), DocumentError> {
     body.sections.validate("link")?;
     let entry = find_catalog_entry(&body.algorithm)?;
     let mut warnings = Vec::new();
@@ -276,13 +321,13 @@ fn document_from_body(body: LinkBody, version: u64) -> Result<(OpenedDocument, E
         };
         (title, origin, plan) = (shipped.title.to_owned(), Some(id.clone()), shipped.plan);
         if !refers_to(*fingerprint, entry.card, &plan) {
-            match former::find_plan(entry.card.id, id, *fingerprint) {
+            match (readers.former_plan)(entry.card.id, id, *fingerprint)? {
                 Some(former) => plan = former,
                 None => warnings.push(Warning::ScenarioChanged { title: shipped.title }),
             }
         }
     } else if let Some(text) = &body.recorded_text {
-        plan = Plan::of_recorded(Arc::new(read_text(text)?));
+        plan = (readers.recorded_run)(text)?;
     } else {
         let missing = [("the processes", body.process_count.is_none()), ("the seed", body.seed.is_none())];
         let network = ("the network", body.network_preset.is_none() && body.network.is_none());

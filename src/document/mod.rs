@@ -34,6 +34,7 @@ pub use limits::{
     MAX_TITLE, VERSION,
 };
 pub use link::{MAX_INFLATED, MAX_LINK, fingerprint, refers_to};
+pub(crate) use link::{enable_links, read_plain_link};
 pub use replay::{DocumentReplay, ReplayedDocument};
 pub use shorthand::{enable_shorthand, read_script};
 

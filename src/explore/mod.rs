@@ -11,6 +11,8 @@ mod words;
 pub use concepts::{Concept, Glossary};
 pub use course::{Chapter, chapters};
 pub use search::{CommandNames, Finder, SearchHit, SearchTarget};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use stories::provide_texts;
 pub use stories::{Idea, Story, idea, load_stories, story};
 pub use terms::Piece;
 

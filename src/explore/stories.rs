@@ -7,18 +7,38 @@ use std::cell::Cell;
 
 use crate::embedded::gathered_text;
 
+#[derive(Clone, Copy)]
+struct Tables {
+    ideas: &'static str,
+    stories: &'static str,
+}
+
 thread_local! {
-    /// Table of stories. It is large, so in the page it is empty until the second part of the program is loaded.
-    static LOADED_STORIES: Cell<&'static str> = const { Cell::new("") };
+    /// The rows that the published page has downloaded so far.
+    static LOADED: Cell<Option<Tables>> = const { Cell::new(None) };
 }
 
-/// Makes the stories available. Their text is linked into the WebAssembly file that calls this function.
+/// Makes all stories and ideas available. Their text is linked into the WebAssembly file that calls this function.
 pub fn load_stories() {
-    LOADED_STORIES.set(all_stories());
+    LOADED.set(Some(all_tables()));
 }
 
-fn all_stories() -> &'static str {
-    gathered_text!("stories.tsv")
+/// Makes one algorithm's rows available, from a file with its idea, an empty line, and its stories.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn provide_texts(file: &'static str) {
+    LOADED.set(LOADED.get().or(file.split_once("\n\n").map(|(ideas, stories)| Tables { ideas, stories })));
+}
+
+fn all_tables() -> Tables {
+    Tables { ideas: gathered_text!("ideas.tsv"), stories: gathered_text!("stories.tsv") }
+}
+
+fn tables() -> Tables {
+    if cfg!(feature = "parts") {
+        LOADED.get().unwrap_or(Tables { ideas: gathered_text!("first-idea.tsv"), stories: "" })
+    } else {
+        all_tables()
+    }
 }
 
 /// Story of a shipped run.
@@ -47,14 +67,13 @@ pub struct Idea {
 
 /// The story of this run.
 pub fn story(algorithm: &str, scenario: &str) -> Option<Story> {
-    let stories = if cfg!(feature = "parts") { LOADED_STORIES.get() } else { all_stories() };
-    let [ends_at, situation, question, end] = find_row(stories, &format!("{algorithm}\t{scenario}\t"))?;
+    let [ends_at, situation, question, end] = find_row(tables().stories, &format!("{algorithm}\t{scenario}\t"))?;
     Some(Story { ends_at: ends_at.parse().ok()?, situation, question, ending: end })
 }
 
 /// The idea of this algorithm.
 pub fn idea(algorithm: &str) -> Option<Idea> {
-    let [purpose, rule, heading] = find_row(gathered_text!("ideas.tsv"), &format!("{algorithm}\t"))?;
+    let [purpose, rule, heading] = find_row(tables().ideas, &format!("{algorithm}\t"))?;
     Some(Idea { purpose, rule, heading })
 }
 

@@ -10,7 +10,10 @@ use crate::session::analysis::explanation::{explain_next_violation, toggle_expla
 use crate::session::events::causality::update_causality;
 use crate::session::interfere::split::update_split;
 use crate::session::lecture::edit::StepSources;
-use crate::session::message::{CausalityMessage, Input, LabMessage, LessonMessage, SessionMessage};
+use crate::session::message::{
+    CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, RunMessage, SessionMessage,
+};
+use crate::session::opening::replay::{begin_reading_link, replay_slice, stop_opening};
 use crate::session::questions::draft::set_draft_ending;
 use crate::session::questions::exercise::update_exercise;
 use crate::session::response::Response;
@@ -38,14 +41,43 @@ struct Tools {
 
 thread_local! {
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
+    /// Handles the messages that are for the tools until those are loaded.
+    static STAND_IN: Cell<fn(&mut Session, Input)> = const { Cell::new(refuse_until_loaded) };
 }
 
 /// Enables all tools and algorithms. Their code is linked into the part of the program that calls this function.
 pub fn load_tools() {
     catalog::load_all();
-    document::enable_shorthand();
     explore::load_stories();
+    enable_tools();
+}
+
+/// Enables the tools without any further algorithm.
+pub(crate) fn enable_tools() {
+    enable_links();
+    document::enable_shorthand();
     TOOLS.set(Some(ALL_TOOLS));
+}
+
+/// Enables reading and writing share links, which is all that watching a run needs of the tools.
+pub(crate) fn enable_links() {
+    document::enable_links();
+    STAND_IN.set(open_link_only);
+}
+
+fn open_link_only(session: &mut Session, input: Input) {
+    let Some(SessionMessage::Run(RunMessage::Opening(message))) = input.released() else {
+        return refuse_until_loaded(session, input);
+    };
+    match message {
+        OpenMessage::Begin(fragment) => begin_reading_link(&mut session.stage(), fragment),
+        OpenMessage::Go(spent_ms) => replay_slice(&mut session.stage(), *spent_ms),
+        OpenMessage::Stop => _ = stop_opening(&mut session.stage()),
+    }
+}
+
+fn refuse_until_loaded(session: &mut Session, _: Input) {
+    session.stage().refuse("This part of the page has not arrived yet: try again in a moment.".to_owned());
 }
 
 /// Whether this algorithm can be shown already.
@@ -61,7 +93,7 @@ pub(super) fn are_loaded() -> bool {
 pub(super) fn handle(session: &mut Session, input: Input) {
     match TOOLS.get() {
         Some(tools) => (tools.handle)(session, input),
-        None => session.stage().refuse("This part of the page has not arrived yet: try again in a moment.".to_owned()),
+        None => STAND_IN.get()(session, input),
     }
 }
 

@@ -10,7 +10,7 @@ use super::api::api;
 use super::browser::address::Address;
 use super::browser::focus::FocusTracker;
 use super::browser::preferences::PreferenceChanges;
-use super::browser::{address, browser, crash_page, texts};
+use super::browser::{address, browser, crash_page};
 use super::calm::{self, CalmPicture, QuestionFocus};
 use super::canvas::animation::AnimationLoop;
 use super::canvas::canvases::Canvases;
@@ -27,7 +27,7 @@ use super::layout::header;
 pub use super::message::AppMessage;
 use super::widgets::memo;
 use super::workers::jobs::BackgroundJobs;
-use super::{audience, learn, tools};
+use super::{audience, learn, parts, tools};
 use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
@@ -106,6 +106,12 @@ pub fn is_first_visit() -> bool {
     opens_question && browser::opens_in_calm_view(false) && !browser::is_embedded() && !browser::is_presenting()
 }
 
+/// Whether the run in the address opens with all tools rather than in the calm view.
+pub fn link_needs_workbench() -> bool {
+    let is_question = address::parse_question(&browser::run_in_address()).is_some();
+    !(browser::opens_in_calm_view(true) || is_question && !browser::is_embedded())
+}
+
 /// Puts the page into its element.
 pub fn render() {
     if let Some(root) = browser::element("page") {
@@ -123,7 +129,7 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut session = Session::landing();
-        if let Some(tools) = tools::loaded() {
+        if let Some(tools) = tools::loaded().filter(|_| parts::is_complete()) {
             (tools.connect_store)(&mut session);
         }
         session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
@@ -191,7 +197,7 @@ impl Component for App {
             rendered_at: 0.0,
             text_version: 0,
             waiting_for_tools: Vec::new(),
-            is_store_connected: tools::loaded().is_some(),
+            is_store_connected: parts::is_complete(),
             jobs: BackgroundJobs::default(),
             _listeners: listeners,
             pixel_ratio: browser::pixel_ratio(),
@@ -202,7 +208,7 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.rendered_at = browser::now_ms();
-        let page_mode = (self.is_calm(), self.session.borrow().shows_loading());
+        let page_mode = (self.is_calm(), self.session.borrow().shows_loading() || self.lacks_workbench());
         if self.attached_for.replace(page_mode) != Some(page_mode) {
             self.attach_canvases(ctx);
         }
@@ -311,7 +317,9 @@ impl Component for App {
                 true
             }
             AppMessage::LeavePage => {
-                self.address.store_before_unload(&self.session.borrow());
+                if let Some(tools) = tools::loaded() {
+                    (tools.store_before_unload)(&mut self.address, &self.session.borrow());
+                }
                 false
             }
             AppMessage::FullScreenChanged => {
@@ -348,7 +356,7 @@ impl Component for App {
         let is_presenting = session.view.presenting.is_some();
         let is_loading = full_session.shows_loading();
         let is_calm = self.is_calm() && !is_loading;
-        let tools = tools::loaded();
+        let (tools, watching) = (tools::loaded(), tools::watching());
         let program_editor = tools.filter(|_| is_calm).and_then(|tools| (tools.program_editor)(self, &dispatch));
         let class = match self.embed {
             Some(embed) => classes!(embed.class(), is_calm.then_some("is-simple")),
@@ -359,7 +367,8 @@ impl Component for App {
                 audience::page_classes(&full_session)
             ),
         };
-        let watch_parts = tools.filter(|_| is_calm).and_then(|tools| (tools.watch_parts)(&full_session, &dispatch));
+        let watch_parts =
+            watching.filter(|_| is_calm).and_then(|watching| (watching.watch_parts)(&full_session, &dispatch));
         let announcement = match &watch_parts {
             Some(watch_parts) if !session.playback.playing => watch_parts.announcement.clone(),
             Some(_) => String::new(),
@@ -370,8 +379,8 @@ impl Component for App {
             <>
             if let Some(tools) = tools {
                 { (tools.top_strip)(self, &dispatch) }
-            } else if !self.waiting_for_tools.is_empty() {
-                // A message is waiting for the tools to load.
+            }
+            if !self.waiting_for_tools.is_empty() || self.lacks_workbench() {
                 <p class="arriving" role="status">{ "Loading …" }</p>
             }
             <div class={classes!("main", class)}>
@@ -382,6 +391,8 @@ impl Component for App {
                         { calm::page(session, (&self.calm_canvas, &self.tooltip), link, &dispatch, watch_parts.as_ref()) }
                     } else if let Some(tools) = tools {
                         { (tools.workbench)(self, ctx, &dispatch) }
+                    } else if let Some((watching, view)) = watching.zip(full_session.loading_view()) {
+                        { (watching.loading_page)(&full_session, &view, self.embed.is_none(), &dispatch) }
                     }
                 </div>
                 if let Some(tools) = tools { { (tools.presenter_overlay)(self, &dispatch) } }
@@ -400,13 +411,18 @@ impl App {
         self.embed.is_none_or(|embed| embed.is_calm) && calm::is_calm(&self.session.borrow())
     }
 
+    /// Whether the view with all tools is wanted before it has arrived. A link can ask for that view from the inside.
+    fn lacks_workbench(&self) -> bool {
+        !self.is_calm() && tools::loaded().is_none()
+    }
+
     /// Applies a message to the session, then updates the stored preferences, the address and the background jobs.
     pub(super) fn perform(&mut self, ctx: &Context<Self>, input: Input) {
         let handling = input.handling();
         if self.embed.is_some() && handling.is_ignored_when_embedded {
             return;
         }
-        if handling.needs_tools && tools::loaded().is_none() {
+        if parts::must_wait(&input) {
             if !matches!(input.released(), Some(SessionMessage::Explore(ExploreMessage::Type(_)))) {
                 self.waiting_for_tools.clear();
             }
@@ -488,7 +504,6 @@ impl App {
         let waiting = std::mem::take(&mut self.waiting_for_tools);
         match load_result {
             Ok(()) => {
-                texts::prefetch_when_idle();
                 self.connect_store();
                 self.follow_session(ctx, true);
                 waiting.into_iter().for_each(|message| self.perform(ctx, message));
@@ -499,19 +514,18 @@ impl App {
 
     /// Loads the user's saved work as soon as the tools are here, which a script may have loaded without the page.
     fn connect_store(&mut self) {
-        if let Some(tools) = tools::loaded().filter(|_| !self.is_store_connected) {
+        if let Some(tools) = tools::loaded().filter(|_| parts::is_complete() && !self.is_store_connected) {
             (tools.connect_store)(&mut self.session.borrow_mut());
             self.is_store_connected = true;
         }
     }
 
-    /// Loads the tools: the part of the program that a first visit does not need. After a failure, the next message
-    /// that needs them retries.
+    /// Loads the parts of the program that are still missing. After a failure, the next message that needs them retries.
     fn load_tools(&self, ctx: &Context<Self>) {
-        if tools::loaded().is_none() {
+        if !parts::is_complete() {
             let link = ctx.link().clone();
             wasm_bindgen_futures::spawn_local(async move {
-                link.send_message(AppMessage::ToolsLoaded(tools::load().await));
+                link.send_message(AppMessage::ToolsLoaded(parts::load_all().await));
             });
         }
     }

@@ -8,6 +8,7 @@
 //! * The calm view, a presentation and a frame in another page (`?embed=1`) are the same component with other parts.
 //! * Sweeps and searches run in workers (`static/worker.js`), which load the page's own script and its compiled module.
 //!   Where there are none, the page does the work itself in slices.
+//! * The published program arrives in parts (`parts.rs`), so it calls most of its own code through tables (`tools.rs`).
 //! * Values cross to JavaScript as JSON text: the reader and writer of files are in the program anyway.
 //! * The content security policy forbids style attributes: components set classes, or an element's `style` property.
 
@@ -28,6 +29,8 @@ mod lab;
 mod learn;
 mod message;
 mod audience;
+mod parts;
+mod single_file;
 mod tools;
 mod watch;
 mod work;
@@ -41,14 +44,21 @@ pub fn start() {
     browser::crash_page::install();
 }
 
-/// Shows the page. Anything but a first visit waits until the tools have loaded; the error says why they could not be.
+/// Shows the page, as soon as the parts that its address needs have arrived. The error says why they couldn't be loaded.
+///
+/// If the address is a link to a run of a built-in algorithm, `static/link.js` provides that algorithm's id and texts.
 #[wasm_bindgen]
-pub async fn open() -> Result<(), JsValue> {
+pub async fn open(algorithm: Option<String>, texts: Option<String>) -> Result<(), JsValue> {
     if cfg!(feature = "editing") {
         browser::texts::fetch_embedded().await?;
     }
-    if !app::is_first_visit() {
-        tools::load_tools().await?;
+    let is_loaded = match algorithm.zip(texts).filter(|_| !browser::browser::is_presenting()) {
+        _ if app::is_first_visit() => true,
+        Some((algorithm, texts)) => parts::load_for_link(algorithm, texts, app::link_needs_workbench()).await.is_some(),
+        None => false,
+    };
+    if !is_loaded {
+        parts::load_tools().await?;
     }
     app::render();
     Ok(())

@@ -1,40 +1,60 @@
-//! Tools: the part of the page that a first visit does not need.
+//! The tables through which the first download calls the rest of the program.
 //!
-//! The WebAssembly module is split at [`part`]: what only that function reaches (panels, searches, the workbench and
-//! its pictures, all algorithms but the first) is a separate file, loaded after the first picture. The rest of the page
-//! calls it through [`Tools`]; whatever it calls directly stays in the first download. `cargo xtask build` prints both
-//! sizes.
+//! [`Watching`] has what it takes to watch a run, and [`Tools`] has everything else: panels, searches, and the workbench
+//! with its pictures. `parts.rs` downloads their code. Whatever the page calls directly stays in the first download,
+//! and whatever [`install_watching`] reaches has to arrive before a link opens. `cargo xtask build` prints the sizes.
 
 use std::cell::Cell;
 
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
-#[cfg(feature = "parts")]
-use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use yew::prelude::*;
 
 use super::api::api;
 use super::app::{App, AppMessage, SharedCanvases, SharedSession};
+use super::browser::address::{Address, HistoryEntry};
 use super::browser::sheets;
 use super::calm::{ElementRects, WatchParts};
 use super::canvas::canvases::Canvases;
 use super::canvas::export;
 use super::challenge;
+use super::layout::coming;
 use super::watch;
 use super::work;
 use super::workbench;
 use super::workers::jobs::ToolJobs;
 use super::workers::{check_runner, jobs, sweep_runner};
 use super::write;
+use crate::document::read_plain_link;
 use crate::embedded::embedded_text;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::simple::{Layout, Options};
 use crate::session;
-use crate::session::{ExportOptions, Input, Session, Shown};
+use crate::session::{ExportOptions, Input, LoadingView, Session, Shown};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
 type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<String, String>;
+
+/// Functions that show a run in the calm view and keep it in the address.
+#[derive(Clone, Copy)]
+pub struct Watching {
+    /// Parts of the page for a run that is watched.
+    pub watch_parts: fn(&Session, &Callback<Input>) -> Option<WatchParts>,
+    /// Heading over the picture, in which technical terms unfold their definitions.
+    pub sentence_heading: fn(&Shown, String, &Callback<Input>) -> Html,
+    /// What happened in the step that is shown.
+    pub step_sentence: fn(&Shown) -> String,
+    /// Sets the picture options for a watched run.
+    pub set_watch_options: fn(&Shown, &mut Options),
+    /// Boxes of the buttons in the picture of a watched run.
+    pub watch_button_rects: fn(&Shown, &Layout, (f32, f32)) -> ElementRects,
+    /// Placeholder while the files of a run are fetched.
+    pub loading_page: fn(&Shown, &LoadingView, bool, &Callback<Input>) -> Html,
+    pub write_address: fn(&mut Address, &Session, bool, HistoryEntry) -> String,
+    /// Whether this fragment is a share link that opens without the tools.
+    pub is_plain_link: fn(&str) -> bool,
+}
 
 /// Functions of the tools, for the rest of the page.
 pub struct Tools {
@@ -47,22 +67,17 @@ pub struct Tools {
     pub overlays: fn(&App, &Context<App>, &Callback<Input>) -> Html,
     /// Editor of the person's program, beside its run.
     pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
-    /// Parts of the page for a run that is watched.
-    pub watch_parts: fn(&Session, &Callback<Input>) -> Option<WatchParts>,
-    /// Heading over the picture, in which technical terms unfold their definitions.
-    pub sentence_heading: fn(&Shown, String, &Callback<Input>) -> Html,
-    /// What happened in the step that is shown.
-    pub step_sentence: fn(&Shown) -> String,
-    /// Sets the picture options for a watched run.
-    pub set_watch_options: fn(&Shown, &mut Options),
-    /// Boxes of the buttons in the picture of a watched run.
-    pub watch_button_rects: fn(&Shown, &Layout, (f32, f32)) -> ElementRects,
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
     /// Draws a frame of the workbench's pictures. Returns the number of events by which playback must advance, and
     /// whether another frame is needed.
     pub tick: fn(&mut Canvases, &Session, f64) -> (u32, bool),
     /// Loads the user's saved work, and saves it from now on.
     pub connect_store: fn(&mut Session),
+    /// The name and the text of the run's file.
+    pub file: fn(&Session) -> Result<(String, String), String>,
+    /// These two keep a run that is too large for a link in the browser's history.
+    pub store_if_changed: fn(&mut Address, &Session),
+    pub store_before_unload: fn(&mut Address, &Session),
     /// Starts and stops searches and sweeps as the session wants.
     pub sync_jobs: fn(&mut ToolJobs, &SharedSession, &Callback<Input>),
     pub fill_print_sheet: fn(&Session) -> Option<()>,
@@ -81,68 +96,76 @@ pub struct Tools {
 }
 
 thread_local! {
-    static LOADED: Cell<Option<&'static Tools>> = const { Cell::new(None) };
+    static WATCHING: Cell<Option<Watching>> = const { Cell::new(None) };
+    static TOOLS: Cell<Option<&'static Tools>> = const { Cell::new(None) };
 }
 
-/// The tools, once they have arrived.
+/// The functions for watching a run, once they have arrived.
+pub fn watching() -> Option<Watching> {
+    WATCHING.get()
+}
+
+/// The tools, once they have arrived. Most algorithms may still be missing then: see [`super::parts::is_complete`].
 pub fn loaded() -> Option<&'static Tools> {
-    LOADED.get()
+    TOOLS.get()
 }
 
 /// The tools, for calls that cannot wait.
 pub fn require() -> Result<&'static Tools, String> {
-    loaded().ok_or_else(|| "this needs more of the page than has arrived: await orrery.ready first".to_owned())
+    loaded().ok_or_else(not_loaded)
 }
 
-/// Loads the tools, once. The error is a sentence for the person; after one, the next call retries.
-pub async fn load() -> Result<(), String> {
-    if loaded().is_none() {
-        let tools = part().await;
-        let tools =
-            tools.map_err(|_| "Not all of the page has arrived: check the connection, then try again.".to_owned())?;
-        LOADED.set(Some(tools));
-    }
-    Ok(())
+/// The functions for watching a run, for calls that cannot wait.
+pub fn require_watching() -> Result<Watching, String> {
+    watching().ok_or_else(not_loaded)
 }
 
-/// [`load`], for scripts of the page and its workers.
-#[wasm_bindgen(js_name = loadTools)]
-pub async fn load_tools() -> Result<(), JsValue> {
-    load().await.map_err(|error| js_sys::Error::new(&error).into())
+fn not_loaded() -> String {
+    "this needs more of the page than has arrived: await orrery.ready first".to_owned()
 }
 
-/// Split point of the WebAssembly module: what only this function reaches is downloaded separately.
-#[cfg(feature = "parts")]
-#[wasm_split(tools, fallible)]
-fn part() -> Result<&'static Tools, SplitLoaderError> {
-    Ok(install())
-}
+const PLAIN_WATCHING: Watching = Watching {
+    watch_parts: watch::watch_parts,
+    sentence_heading: watch::sentence_heading,
+    step_sentence: session::watch::view::step_sentence,
+    set_watch_options: watch::set_picture_options,
+    watch_button_rects: watch::button_rects,
+    loading_page: coming::loading_page,
+    write_address: Address::write,
+    is_plain_link: |fragment| read_plain_link(fragment).is_ok(),
+};
 
-/// A build that is not split has the tools from the start.
-#[cfg(not(feature = "parts"))]
-async fn part() -> Result<&'static Tools, std::convert::Infallible> {
-    Ok(install())
-}
-
-fn install() -> &'static Tools {
-    session::load_tools();
-    sheets::adopt_styles(embedded_text!("static/tools.css"));
+/// Enables watching a run. Only a split point may call this.
+pub fn install_watching() {
+    session::enable_links();
     sheets::adopt_styles(embedded_text!("static/watch.css"));
+    WATCHING.set(watching().or(Some(PLAIN_WATCHING)));
+}
+
+/// Enables the tools, and with them watching a challenge or a program. Only a split point may call this.
+pub fn install_tools() {
+    session::enable_tools();
+    install_watching();
+    sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
-    &Tools {
+    WATCHING.set(Some(Watching {
+        watch_parts: challenge::watch_parts,
+        set_watch_options: write::set_picture_options,
+        watch_button_rects: write::button_rects,
+        ..PLAIN_WATCHING
+    }));
+    TOOLS.set(Some(&Tools {
         top_strip: workbench::top_strip,
         workbench: workbench::page,
         presenter_overlay: workbench::presenter_overlay,
         overlays: workbench::overlays,
         program_editor: write::program_editor,
-        watch_parts: challenge::watch_parts,
-        sentence_heading: watch::sentence_heading,
-        step_sentence: session::watch::view::step_sentence,
-        set_watch_options: write::set_picture_options,
-        watch_button_rects: write::button_rects,
         update: workbench::update,
         tick: Canvases::tick,
         connect_store: work::connect,
+        file: Session::file,
+        store_if_changed: Address::store_if_changed,
+        store_before_unload: Address::store_before_unload,
         sync_jobs: jobs::sync_tool_jobs,
         fill_print_sheet: export::fill_print_sheet,
         svg: api::picture_svg,
@@ -154,7 +177,7 @@ fn install() -> &'static Tools {
         sweep_run: sweep_runner::run,
         check_prepare: check_runner::prepare,
         check_work: check_runner::advance_search,
-    }
+    }));
 }
 
 /// In a worker: takes the document of a sweep. Returns whether it could be read.

@@ -8,7 +8,7 @@ use super::browser::{browser, clipboard};
 use super::canvas::canvases::CanvasId;
 use super::canvas::export::{self, ExportCommand};
 use super::canvas::film::Film;
-use super::input::gesture;
+use super::input::{gesture, listeners};
 use super::layout::opening::progress_notice;
 use super::layout::{branches, coming, compare, dock, embed, header, legend, presentation, question};
 use super::layout::{side, split, touch_bar, tracks};
@@ -209,7 +209,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             true
         }
         AppMessage::OpenFiles(files) => {
-            app.open_files(ctx, files);
+            listeners::open_files(files, ctx.link().callback(AppMessage::Session));
             false
         }
         AppMessage::SaveRun => {

@@ -6,7 +6,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { command, DIST, jsonLines, marks as pointed, open, orrery, painted, serve, start } from "./harness.mjs";
+import { command, DIST, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, orrery, painted, serve, start } from "./harness.mjs";
 
 const option = (name, usual) =>
   Number(process.argv.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual);
@@ -22,7 +22,7 @@ async function download() {
   const html = await readFile(join(DIST, "index.html"), "utf8");
   let bytes = gzipSync(html, { level: 9 }).length;
   for (const { name, parentPath } of files) {
-    const needed = html.includes(name) || (name.endsWith(".woff2") && !name.includes("-latin"));
+    const needed = (html.includes(`./${name}`) && parentPath === DIST) || (name.endsWith(".woff2") && !name.includes("-latin"));
     if (!needed) continue;
     const body = await readFile(join(parentPath, name));
     bytes += name.endsWith(".woff2") ? body.length : gzipSync(body, { level: 9 }).length;
@@ -66,6 +66,80 @@ async function coldStart({ browser, origin }, slowdown) {
   }
   const when = slowdown === 1 ? "first visit" : `first visit, processor ${slowdown} times slower`;
   return Object.entries(rows).map(([what, row]) => ({ what: `${when}: ${what}`, ...row }));
+}
+
+/** A good mobile connection or a crowded wireless network. */
+const NETWORK = { offline: false, latency: 60, downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8 };
+
+/** Opens an address with an empty cache. Returns when its run was painted, and how many bytes had arrived by then. */
+async function untilPainted(browser, address) {
+  const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
+  const page = await context.newPage();
+  const session = await context.newCDPSession(page);
+  await session.send("Network.enable");
+  await session.send("Network.emulateNetworkConditions", NETWORK);
+  await page.addInitScript(() => {
+    const look = () => {
+      if (!document.querySelector("canvas.diagram, .sheet canvas")?.width) return requestAnimationFrame(look);
+      requestAnimationFrame(() => {
+        const files = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
+        globalThis.benchResult = { ms: performance.now(), bytes: files.reduce((sum, file) => sum + file.encodedBodySize, 0) };
+      });
+    };
+    requestAnimationFrame(look);
+  });
+  await page.goto(address, { waitUntil: "commit" });
+  const result = await (await page.waitForFunction(() => globalThis.benchResult, null, { polling: 200 })).jsonValue();
+  await context.close();
+  return result;
+}
+
+/** From following a link until its run can be stepped through: for Raft, and for the first scenario of every algorithm. */
+async function links(site) {
+  const titles = JSON.parse(await readFile(join(DIST, "explore/titles.json"), "utf8"));
+  const { page, context } = await open(site);
+  const fragments = {};
+  for (const [algorithm, { runs }] of Object.entries(titles)) {
+    await orrery(page, "load", { algorithm, scenario: Object.keys(runs)[0] });
+    fragments[algorithm] = await orrery(page, "link");
+  }
+  await context.close();
+  const { origin, close } = await serve(DIST, { compressed: true });
+  const repeated = (path) => Array(RUNS).fill(path);
+  const cases = [
+    ["a first visit", repeated(""), false],
+    ["a link to Raft", repeated(`?view=watch${fragments.raft}`), true],
+    ["a link to a question on Raft", repeated("#question=raft/split-vote/1"), true],
+    ["a link to each algorithm", Object.values(fragments).map((fragment) => `?view=watch${fragment}`), true],
+    ["a link to Raft in All tools", repeated(fragments.raft), false],
+  ];
+  // The server compresses a file when it is first asked for it, which must not be measured.
+  const files = await readdir(DIST, { recursive: true });
+  for (const file of files.filter((file) => !/^(source|orrery\.html)/.test(file))) await (await fetch(`${origin}/${file}`)).arrayBuffer();
+  const rows = [];
+  for (const [name, paths, hasTarget] of cases) {
+    const results = [];
+    for (const path of paths) results.push(await untilPainted(site.browser, `${origin}/${path}`));
+    const what = `${name} at 9 Mbit/s and 60 ms`;
+    rows.push({ what: `${what}: ready to step`, unit: "ms", target: hasTarget ? "≤ 1500" : undefined, values: results.map(({ ms }) => ms) });
+    rows.push({ what: `${what}: downloaded`, unit: "kB", target: hasTarget ? "≤ 1000" : undefined, values: results.map(({ bytes }) => bytes / 1000) });
+  }
+  await close();
+  return rows;
+}
+
+/** orrery.html from the disk, until the first question is there. */
+async function singleFile({ browser }) {
+  const values = [];
+  for (let run = 0; run < RUNS; run++) {
+    const { page, context } = await open(onDisk(browser), { view: null });
+    values.push(await page.evaluate(() => performance.getEntriesByName("orrery:ready")[0].startTime));
+    await context.close();
+  }
+  return [
+    { what: "orrery.html", unit: "kB", target: "≤ 6000", values: [(await readFile(SINGLE_FILE)).length / 1000] },
+    { what: "orrery.html: the first question", unit: "ms", values },
+  ];
 }
 
 /** Raft with five servers that goes on for ever: heartbeats. */
@@ -692,6 +766,8 @@ function print(rows) {
 
 const MEASURES = [
   download,
+  links,
+  singleFile,
   (site) => coldStart(site, 1),
   (site) => coldStart(site, SLOWDOWN),
   (site) => recording(site, "heartbeats", quiet),

@@ -77,7 +77,7 @@ let link = "";
 let visits = 0;
 async function visit(page) {
   await page.evaluate(() => (localStorage.clear(), sessionStorage.clear()));
-  await page.goto(`${site.origin}/?visit=${(visits += 1)}${link}`);
+  await page.goto(`${site.base}?visit=${(visits += 1)}${link}`);
   await ready(page);
 }
 

@@ -124,9 +124,9 @@ class Page {
     this.close = close;
   }
 
-  /** Opens an address of the page anew, and waits until it can be used. */
-  async visit(query = "", fragment = "") {
-    await this.#driver.get(`${this.#origin}/?visit=${(this.#visits += 1)}${query}${fragment}`);
+  /** Opens an address of the page anew, and waits until it can be used. `base` may name another page, such as a file. */
+  async visit(query = "", fragment = "", base = `${this.#origin}/`) {
+    await this.#driver.get(`${base}?visit=${(this.#visits += 1)}${query}${fragment}`);
     // The previous page may rewrite its address just now, which a driver can take for the end of the navigation.
     await this.#driver.wait(() => this.run(() => document.documentElement.dataset.thrown === undefined), PATIENCE);
     await this.run(() => {

@@ -1,9 +1,12 @@
-// What matters most, in Firefox and in WebKit: the first question, steps, a crash, a shared link, a drawing.
+// What matters most, in Firefox and in WebKit: the first question, steps, a crash, a shared link, a drawing, the single file.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { NAMES, missing, start } from "./engines.mjs";
-import { serve } from "./harness.mjs";
+import { DIST, SINGLE_FILE, serve } from "./harness.mjs";
 
 let site;
 before(async () => (site = await serve()));
@@ -17,12 +20,16 @@ for (const name of NAMES) {
 
     const fine = async () => assert.equal((await page.run(() => document.documentElement.dataset.thrown)) ?? "", "");
     const moment = async () => [await page.orrery("event"), await page.orrery("state")];
+    const answerFirstQuestion = async () => {
+      const [{ ask, answers, consequence }] = JSON.parse(readFileSync(join(DIST, "questions/two-phase-commit.json"), "utf8"));
+      await page.says("h1", ask);
+      await page.click(answers[0].text);
+      await page.says("h1", consequence);
+    };
 
     test("a first visit answers the first question", async () => {
       await page.visit();
-      await page.says("h1", "What can B do now?");
-      await page.click("Commit");
-      await page.says("h1", "B must wait: it voted yes and cannot know the decision.");
+      await answerFirstQuestion();
       await fine();
     });
 
@@ -67,6 +74,32 @@ for (const name of NAMES) {
       await page.visit("", link.slice(link.indexOf("#")));
       assert.equal(await page.orrery("event"), event);
       assert.deepEqual(await summary(), run);
+      await fine();
+    });
+
+    test("the single file answers the first question, opens a link, and searches in a worker", async () => {
+      const file = pathToFileURL(SINGLE_FILE).href;
+      await page.visit("&view=simple", "", file);
+      await answerFirstQuestion();
+      assert.ok(await page.run(() => [...document.fonts].some(({ status }) => status === "loaded")), "the fonts are in the file");
+
+      await page.orrery("load", { algorithm: "raft", scenario: "half-majority" });
+      await page.orrery("seek", 7);
+      await page.visit("", await page.orrery("link"), file);
+      assert.deepEqual([(await page.orrery("scenario")).origin, await page.orrery("event")], ["half-majority", 7]);
+      const search = await page.run(async () => {
+        // Without a worker the page would search by itself, so count the worker's answers.
+        const { startWorker } = globalThis.orreryFiles;
+        let answers = 0;
+        globalThis.orreryFiles.startWorker = () => {
+          const worker = startWorker();
+          worker.addEventListener("message", ({ data }) => (answers += data.length));
+          return worker;
+        };
+        const { verdict } = await globalThis.orrery.check({ property: "election safety" });
+        return [verdict, answers > 0];
+      });
+      assert.deepEqual(search, ["violated", true]);
       await fine();
     });
 

@@ -188,12 +188,12 @@ test("all tools are one button away, and remembered", async () => {
   await page.locator(".top-end").getByRole("button", { name: "All tools" }).click();
   await page.locator("canvas.diagram").waitFor();
   assert.equal(await orrery(page, "event"), stop, "the run is another");
-  await page.goto(site.origin);
+  await page.goto(site.base);
   await ready(page);
   await page.locator("canvas.diagram").waitFor();
   await page.getByRole("button", { name: "Simple view" }).click();
   await page.locator(".sheet").waitFor();
-  await page.goto(`${site.origin}/?again`);
+  await page.goto(`${site.base}?again`);
   await ready(page);
   await says(page, QUESTION);
   assert.deepEqual(await faults(), []);

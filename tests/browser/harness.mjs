@@ -8,12 +8,16 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join, normalize } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 
 const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
 export const DIST = join(TOP, "dist");
+export const SINGLE_FILE = join(DIST, "orrery.html");
+
+/** With ORRERY_SINGLE_FILE=1, `start` has no server: pages open orrery.html from the disk, with the network off. */
+export const IS_SINGLE_FILE = process.env.ORRERY_SINGLE_FILE === "1";
 
 /** No kind of file that nginx does not know as it is installed: the page must do without (`.mjs`, for one). */
 const TYPES = {
@@ -125,29 +129,38 @@ export function launch() {
   return chromium.launch({ executablePath: process.env.CHROMIUM ?? installed, args: FLAGS, timeout: PATIENCE });
 }
 
-/** A server and a browser; `close` ends both. */
+/** A server and a browser; `close` ends both. `base` is the address of the page, to which a test may add a query and a fragment. */
 export async function start() {
-  const server = await serve();
+  const server = IS_SINGLE_FILE ? undefined : await serve();
   const browser = await launch();
   const close = async () => {
     await browser.close();
-    await server.close();
+    await server?.close();
   };
-  return { origin: server.origin, browser, close };
+  return { ...(server ? { origin: server.origin, base: `${server.origin}/`, browser } : onDisk(browser)), close };
+}
+
+/** What `open` takes to open an HTML file from the disk, with the network off. */
+export function onDisk(browser, file = SINGLE_FILE) {
+  if (!existsSync(file)) throw new Error(`${file} is missing; run \`cargo xtask build\`, or add \`--single-file\` to \`--quick\``);
+  return { origin: "file://", base: pathToFileURL(file).href, browser };
 }
 
 /**
  * Opens the page in a context of its own and waits until the program runs. `prepare` may change what the page will meet; `path` may
  * be a whole address. `view` is what the browser remembers of an earlier visit: all tools, unless a test says "simple", or null for a
- * first visit.
+ * first visit. A page normally stores itself for offline use after a few seconds, which would make it depend on the test's speed
+ * whether a later request reaches the server. So it only does that if `keepsOffline` is set.
  *
  * Returns the page and `faults`, a function that resolves to what went wrong up to now, each as a sentence: console errors,
  * exceptions, refusals by the content security policy, requests to other origins, failed requests. A test ends with
  * `assert.deepEqual(await faults(), [])`.
  */
-export async function open({ browser, origin }, options = {}) {
+export async function open({ browser, origin, base = `${origin}/` }, options = {}) {
   const { width = 1366, height = 768, theme = "light", reducedMotion = true, path = "/", wait = true, scale = 1, view = "tools", prepare } = options;
   const context = await browser.newContext({
+    offline: origin === "file://",
+    serviceWorkers: options.keepsOffline ? "allow" : "block",
     viewport: { width, height },
     deviceScaleFactor: scale,
     colorScheme: theme === "dark" ? "dark" : "light",
@@ -157,7 +170,8 @@ export async function open({ browser, origin }, options = {}) {
   context.setDefaultTimeout(PATIENCE);
   [page, context].forEach(noteInterception);
   await page.addInitScript(trackPendingWork);
-  const found = watch(page, origin);
+  if (!options.keepsOffline) await context.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
+  const found = watch(page, base);
   // A refusal of the policy is an event in the page; it must be caught from the first byte on.
   await page.exposeFunction("orreryRefused", (what) => found.push(`the content security policy refused ${what}`));
   await page.addInitScript(() => {
@@ -167,7 +181,7 @@ export async function open({ browser, origin }, options = {}) {
   });
   if (view !== null) await remember(page, view);
   await prepare?.(page);
-  await page.goto(new URL(path, origin).href);
+  await page.goto(new URL(path.replace(/^\/(?=[?#]|$)/, ""), base).href);
   if (wait) await ready(page);
   const faults = async () => {
     // Reports travel through the browser's queues; what happened before this question must be in the answer.
@@ -230,6 +244,13 @@ export function remember(page, view) {
   }, view);
 }
 
+/** Gives a page's links and QR codes an address that other devices could reach, as `orrery serve --host` does. For `prepare`. */
+export function shareAs(page, base) {
+  return page.addInitScript((content) => {
+    addEventListener("DOMContentLoaded", () => document.head.append(Object.assign(document.createElement("meta"), { name: "orrery:share-base", content })));
+  }, base);
+}
+
 /** Waits until the program has started and its tools have arrived, and fails with its own words if it could not. */
 export async function ready(page) {
   await page.waitForFunction(() => ["ready", "failed"].includes(document.documentElement.dataset.boot));
@@ -261,7 +282,7 @@ export async function reload(page) {
   await ready(page);
 }
 
-function watch(page, origin) {
+function watch(page, base) {
   const faults = [];
   page.on("console", (message) => {
     if (message.type() === "error") faults.push(`console: ${message.text()} (${message.location().url})`);
@@ -269,7 +290,8 @@ function watch(page, origin) {
   page.on("pageerror", (error) => faults.push(`exception: ${error.message}`));
   page.on("request", (request) => {
     const url = new URL(request.url());
-    const own = url.origin === origin || ["data:", "blob:"].includes(url.protocol);
+    const isOfPage = url.protocol === "file:" ? url.pathname === new URL(base).pathname : url.origin === new URL(base).origin;
+    const own = isOfPage || ["data:", "blob:"].includes(url.protocol);
     if (!own) faults.push(`request to another origin: ${request.url()}`);
   });
   page.on("requestfailed", (request) => {

@@ -95,7 +95,7 @@ test("each lesson has a link, which is shown when the browser refuses to copy it
   const refuse = (page) => page.addInitScript(() => (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
   const { page, context, faults } = await open(site, { prepare: refuse });
   await press(page, "!");
-  assert.equal(await copyByHand(page, "Copy the lesson's link: All or nothing"), `${site.origin}/#lesson=transactions`);
+  assert.equal(await copyByHand(page, "Copy the lesson's link: All or nothing"), `${site.base}#lesson=transactions`);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -91,7 +91,7 @@ test("operations are added, moved to another client, and removed by key, and the
   await press(page, "m");
   assert.notDeepEqual(await model(), firstModel);
   await tap(page, "Copy link");
-  await until(async () => assert.equal(await notice(page), "Copied."));
+  await until(async () => assert.match(await notice(page), /^Copied\. This link .* won't open on another device/));
   const friend = await open(site, { path: await page.evaluate(() => navigator.clipboard.readText()), view: null });
   assert.deepEqual(await bars(friend.page), await bars(page));
   await press(friend.page, "Escape");

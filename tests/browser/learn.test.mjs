@@ -136,7 +136,7 @@ test("what was done is kept, handed in by a link, marked anew, and can be forgot
   const { deflateRawSync } = await import("node:zlib");
   const work = JSON.stringify({ lesson: "snapshots", work: JSON.parse(kept).snapshots });
   const link = `#learn=${deflateRawSync(work).toString("base64url")}`;
-  await page.goto(`${site.origin}/?teacher${link}`);
+  await page.goto(`${site.base}?teacher${link}`);
   await ready(page);
   await page.getByRole("heading", { name: `Handed in: ${LESSON}` }).waitFor();
   await page.getByText(`1 of ${BEATS} right`).waitFor();

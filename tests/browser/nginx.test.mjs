@@ -73,7 +73,7 @@ for (const path of ["/", "/courses/orrery/", "/courses/orrery"]) {
       page.waitForEvent("worker"),
     ]);
     assert.equal(verdict, "violated");
-    assert.ok(workers.url().endsWith("/worker.js"));
+    assert.match(workers.url(), /\/worker(-\w+)?\.js$/);
     // The source of what runs is a file of a kind that the server does not know.
     await press(page, "Shift+R");
     await page.locator(".is-source li").first().waitFor();

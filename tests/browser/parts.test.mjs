@@ -1,9 +1,12 @@
 // The page begins with a part of its program; the tools follow, or do not.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { open, painted, start } from "./harness.mjs";
+import { DIST, notice, open, orrery, painted, press, ready, start } from "./harness.mjs";
 
 const TOOLS = "**/tools-*.wasm";
+const EVERYTHING = "**/everything-*.wasm";
 const LATE = "check the connection";
 
 let site;
@@ -25,7 +28,7 @@ test("the first question is answered before the tools have arrived, and what nee
     });
   const { page, faults } = await open(site, { view: null, wait: false, prepare });
   await booted(page);
-  await page.getByRole("button", { name: "Only wait" }).click();
+  await page.locator(".answer").last().click();
   await page.getByText("Recover A").waitFor();
   await page.keyboard.press("g");
   assert.equal(await search(page).count(), 0);
@@ -50,15 +53,129 @@ test("tools that did not arrive are said, and asked for again", async () => {
 
 test("a link that needs the tools says why it does not open", async () => {
   const prepare = (page) => page.route(TOOLS, (route) => route.abort());
-  const { page } = await open(site, { path: "/#question=paxos/basic/1", wait: false, prepare });
+  const { page } = await open(site, { path: "/#lesson=snapshots", wait: false, prepare });
   await page.getByText(LATE).waitFor();
   await page.context().close();
 });
 
-test("a page that was idle for a while needs no connection", async () => {
+/** Holds back the requests for these files until the returned function is called. */
+async function holdBack(page, patterns) {
+  let release;
+  const held = new Promise((done) => (release = done));
+  for (const pattern of patterns) await page.route(pattern, (route) => held.then(() => route.continue()));
+  return release;
+}
+
+/** Opens a link while some parts are held back, and lists the algorithms whose files the page asks for. */
+async function openEarly(path, patterns = [TOOLS, EVERYTHING]) {
+  const algorithms = new Set();
+  let release;
+  const prepare = async (page) => {
+    page.on("request", (request) => algorithms.add(request.url().match(/parts\/algorithm-(.*)-\w+\.\w+$/)?.[1]));
+    release = await holdBack(page, patterns);
+  };
+  const opened = await open(site, { path, view: null, wait: false, prepare });
+  await booted(opened.page);
+  return { ...opened, release, algorithms: [...algorithms].filter(Boolean) };
+}
+
+/** For each of these algorithms, a link to the start of its first scenario, and what the scenario's first events say. */
+async function linksTo(algorithms) {
+  const titles = JSON.parse(readFileSync(join(DIST, "explore/titles.json"), "utf8"));
+  const { page, context } = await open(site);
+  const scenarios = (algorithms ?? Object.keys(titles)).map((algorithm) => ({ algorithm, scenario: Object.keys(titles[algorithm].runs)[0] }));
+  const links = await page.evaluate((scenarios) => {
+    const { load, seek, link, events } = globalThis.orrery;
+    return scenarios.map((run) => (load(run), seek(0), { ...run, link: link(), events: events(0, 20) }));
+  }, scenarios);
+  await context.close();
+  return links;
+}
+
+test("a link to any algorithm can be stepped through with that algorithm's files alone", async () => {
+  const links = (await linksTo()).filter((_, index) => process.env.ORRERY_ALL || index % 5 === 0);
+  assert.ok(links.length > 10);
+  const { page, context, faults } = await openEarly("/");
+  for (const { algorithm, link, events } of links) {
+    await page.goto(`${site.base}?view=watch&visit=${algorithm}${link}`);
+    await booted(page);
+    await press(page, "ArrowRight");
+    assert.ok((await orrery(page, "event")) > 0, algorithm);
+    assert.deepEqual(await orrery(page, "events", 0, events.length - 1), events, algorithm);
+  }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a link looks the same before and after the rest arrives, and keeps its step", async () => {
+  const [{ link }] = await linksTo(["paxos"]);
+  const { page, context, faults, release, algorithms } = await openEarly(`/?view=watch${link}`);
+  assert.deepEqual(algorithms, ["paxos"]);
+  const words = () => page.locator("main").innerText();
+  const introduction = await words();
+  await press(page, "ArrowRight", "ArrowRight");
+  const before = [await words(), await orrery(page, "event")];
+  release();
+  await ready(page);
+  assert.deepEqual([await words(), await orrery(page, "event")], before);
+  await press(page, "Home");
+  assert.equal(await words(), introduction);
+  await orrery(page, "load", { algorithm: "raft", scenario: "two-crowns" });
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a question of any algorithm is answered before the tools have arrived", async () => {
+  const { page, context, faults, algorithms } = await openEarly("/#question=raft/split-vote/1");
+  assert.deepEqual(algorithms, ["raft"]);
+  const question = await page.locator(".answer").first().waitFor().then(() => page.locator("h1").textContent());
+  await page.locator(".answer").first().click();
+  await page.waitForFunction((question) => document.querySelector("h1").textContent !== question, question);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a link that opens all tools doesn't wait for the other algorithms, but the search does", async () => {
+  const [{ link }] = await linksTo(["raft"]);
+  const { page, context, faults, release } = await openEarly(`/${link}`, [EVERYTHING]);
+  await page.locator("canvas.diagram").waitFor();
+  await press(page, "ArrowRight");
+  assert.equal(await orrery(page, "event"), 1);
+  await press(page, "/");
+  await page.getByText("Loading …").waitFor();
+  release();
+  await search(page).fill("paxos");
+  await page.getByRole("option", { name: /paxos/i }).first().waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("an old link whose scenario has changed waits for the tools, and keeps its plan", async () => {
+  const released = readFileSync(new URL("../data/released/version-1-scenarios.tsv", import.meta.url), "utf8");
+  const [link] = released.match(/(?<=rumor-mongering.loss-and-crashes.*)#s=\S+/);
+  const { page, context, faults } = await open(site, { path: `/?view=watch${link}` });
+  const { algorithm, plan } = await orrery(page, "scenario");
+  assert.deepEqual([algorithm, plan.processes], ["rumor-mongering", 64]);
+  assert.doesNotMatch(await notice(page), /Not opened|changed/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a link opens even if its algorithm's own file doesn't arrive", async () => {
+  const [{ link }] = await linksTo(["raft"]);
+  const prepare = (page) => page.route("**/algorithm-raft-*.wasm", (route) => route.abort());
+  const { page, context } = await open(site, { path: `/?view=watch${link}`, prepare });
+  assert.equal((await orrery(page, "scenario")).algorithm, "raft");
+  await context.close();
+});
+
+test("a page that was idle for a while needs no connection, even without a service worker", async () => {
   let texts;
-  const prepare = (page) => void (texts = page.waitForResponse(/texts-\w+\.json/));
-  const { page, faults } = await open(site, { view: null, prepare });
+  const prepare = (page) => {
+    texts = page.waitForResponse(/texts-\w+\.json/);
+    return page.addInitScript(() => delete Navigator.prototype.serviceWorker);
+  };
+  const { page, faults } = await open(site, { view: null, keepsOffline: true, prepare });
   await texts;
   await painted(page);
   await page.context().setOffline(true);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, open, orrery, overflow, painted, press, shareAs, start } from "./harness.mjs";
 
 const SMALLEST = 22;
 const QUESTION = "/#question=two-phase-commit/both-voted-yes/1";
@@ -166,7 +166,7 @@ test("a digit answers for the class, and nothing moves behind the curtain", asyn
 });
 
 test("the code is that of the question, and does not move the picture", async () => {
-  const { page, context, faults } = await present(1366, 768);
+  const { page, context, faults } = await present(1366, 768, { prepare: (page) => shareAs(page, "https://example.org/") });
   const place = () => page.locator(".sheet canvas").boundingBox();
   const before = await place();
   await press(page, "y");

@@ -41,7 +41,7 @@ test("a copied link opens the same event of the same run with the same forks", a
   const address = await page.evaluate(() => navigator.clipboard.readText());
   assert.equal(address, await page.getByRole("dialog").locator("textarea[readonly]").inputValue());
   assert.ok(address.endsWith(await orrery(page, "link")));
-  const path = address.slice(site.origin.length);
+  const path = `/${address.slice(site.base.length)}`;
   const other = await open(site, { path });
   const { events: theirs } = await where(other.page);
   const most = Math.max(events, theirs);

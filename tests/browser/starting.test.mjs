@@ -48,7 +48,7 @@ const FAILURES = {
   },
   "a folder that was opened as a file": {
     path: pathToFileURL(`${DIST}/index.html`).href,
-    says: /^This page needs a web server: run “python3 -m http\.server” in its folder, then open http:\/\/localhost:8000\/ in the browser\.$/,
+    says: /^This page needs a web server\. To run Orrery without one, open “orrery\.html” in the same folder\.$/,
   },
   "the source of the page, not built": {
     path: new URL("../../index.html", import.meta.url).href,

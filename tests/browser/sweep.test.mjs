@@ -124,7 +124,7 @@ test("without workers the page does it in slices, with the same results", async 
           }
         };
       }),
-    (page) => page.route("**/worker.js", (route) => route.fulfill({ status: 200, contentType: "text/javascript", body: "throw 1" })),
+    (page) => page.route("**/worker*.js", (route) => route.fulfill({ status: 200, contentType: "text/javascript", body: "throw 1" })),
   ];
   for (const [place, take] of without.entries()) {
     const { page, context, dialog } = await opened(ELECTION);

@@ -148,7 +148,7 @@ test("each state of the view comes back from its link, and every algorithm is to
   };
   for (const state of STATES) {
     const sentence = await sentenceAt(...state);
-    await friend.page.goto(new URL(await orrery(page, "link"), `${site.origin}/?view=watch`).href);
+    await friend.page.goto(new URL(await orrery(page, "link"), `${site.base}?view=watch`).href);
     await says(friend.page, sentence);
     assert.equal(await friend.page.locator(".ask").innerText(), await page.locator(".ask").innerText(), state.join(" "));
     if (state[1] === "vote-forgotten") assert.deepEqual(await axe(page), []);

@@ -56,7 +56,7 @@ async function importBackup(page, text) {
 test("two tabs keep each other's programs, and a deletion reaches both", async () => {
   const { page, context, faults } = await openWrite();
   const other = await context.newPage();
-  await other.goto(`${site.origin}/#write`);
+  await other.goto(`${site.base}#write`);
   await ready(other);
   await nameProgram(page, "Homework one");
   await other.getByRole("button", { name: "Delete Homework one" }).waitFor();

@@ -44,7 +44,7 @@ test("an example is opened, changed, and kept by its name", async () => {
   await type(page, '"Ricart–Agrawala"', '"Mine"');
   await addressed(page);
   const link = await page.evaluate(() => location.hash);
-  await page.goto(`${site.origin}/#write`);
+  await page.goto(`${site.base}#write`);
   await page.reload();
   assert.match(await page.locator("#program").inputValue(), /algorithm "Mine"/);
   await button(page, "Programs");

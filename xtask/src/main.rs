@@ -28,8 +28,9 @@ const HELP: &str = "\
 Usage: cargo xtask <command> [options]
 
   serve [--no-open] [--port N] [--release]   build the page, open it, build it again after every change
-  build [--quick]                            build the page for publication into dist/ and check its size;
-                                             --quick leaves it unoptimized and whole, for a browser test
+  build [--quick [--single-file]]            build the page for publication into dist/ and check its size;
+                                             --quick leaves it unoptimized and whole, for a browser test;
+                                             --single-file then adds orrery.html and the service worker
   test [--native]                            run every test there is; --native leaves out the page and the browser
   package [--only PART,…] [--page DIR]       write the archive, the site, and the crates to target/packages;
           [--debug]                          --page uses a page that is built, --debug an unoptimized command

@@ -1,41 +1,91 @@
-//! Size of the first download, and its budget.
+//! The sizes of what visitors download, and their budgets.
 
 use crate::process::cannot_start;
 use crate::{TaskResult, root};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
 /// Budget of the first download, in bytes after gzip. It does not grow with the atlas: what the first picture does not
-/// need belongs to the tools, which follow after it (`src/ui/tools.rs`).
+/// need belongs to the parts that follow after it (`src/ui/parts.rs`).
 const BUDGET: u64 = 720_000;
+
+/// Budget of everything that a link to a scenario needs before its first step, in bytes after gzip.
+const LINK_BUDGET: u64 = 1_000_000;
+
+/// Budget of `orrery.html`, in bytes. It has to fit into an email.
+const SINGLE_FILE_BUDGET: u64 = 6_000_000;
 
 /// Prefix of the name of the file with all texts.
 const TEXTS: &str = "texts-";
 
-struct Row {
-    file: String,
-    raw: u64,
-    gzip: u64,
-}
+/// The size of each file, raw and as a server sends it.
+type Sizes = BTreeMap<String, (u64, u64)>;
 
-/// Prints the sizes of the built page and fails above the budget.
+/// Prints the sizes of the built page and fails if one is above its budget.
 pub fn check() -> TaskResult {
     let dist = root().join("dist");
     let first = first_files(&dist)?;
-    let names = names_in(&dist)?.into_iter();
-    let later: Vec<String> = names.filter(|name| name.ends_with(".wasm") && !first.contains(name)).collect();
-    if later.is_empty() {
-        return Err("the program is not cut into parts; the hook in Trunk.toml does that.".into());
+    let parts = Parts::named_in(&read(&dist, "index.html")?)?;
+    let mut later = ["watch", "tools", "everything"].map(|part| parts.file(part)).to_vec();
+    later.extend(names_in(&dist)?.into_iter().filter(|name| name.starts_with(TEXTS)));
+    let links = parts.files_of_links(&dist);
+    let all = first.iter().chain(&later).chain(links.values().flatten());
+    let sizes = measure(&dist, all.collect())?;
+
+    let first_bytes = table("downloaded first (bytes)", &first, &sizes);
+    table("after the first picture", &later, &sizes);
+    let bytes_of = |files: &[String]| first_bytes + files.iter().map(|file| sizes[file].1).sum::<u64>();
+    let (smallest, largest) =
+        (links.iter().min_by_key(|(_, files)| bytes_of(files)), links.iter().max_by_key(|(_, files)| bytes_of(files)));
+    let ((smallest, few), (largest, most)) = smallest.zip(largest).ok_or("the page lists no algorithms.")?;
+    table(&format!("added by the largest link: {largest}"), most, &sizes);
+    println!("\nThe smallest link, to {smallest}, needs {} bytes.", bytes_of(few));
+    within_budget(&format!("the largest link, to {largest},"), bytes_of(most), LINK_BUDGET)?;
+    within_budget("the first download", first_bytes, BUDGET)?;
+    within_budget("orrery.html", read(&dist, "orrery.html")?.len() as u64, SINGLE_FILE_BUDGET)
+}
+
+fn within_budget(what: &str, bytes: u64, budget: u64) -> TaskResult {
+    if bytes > budget {
+        return Err(format!("{what} needs {bytes} bytes, which is more than its budget of {budget}.").into());
     }
-    let needed = table("downloaded first (bytes)", &dist, first)?;
-    let texts = names_in(&dist)?.into_iter().filter(|name| name.starts_with(TEXTS));
-    table("after the first picture", &dist, later.into_iter().chain(texts).collect())?;
-    if needed > BUDGET {
-        return Err(format!("the page needs {needed} bytes compressed, more than the {BUDGET} that it may.").into());
-    }
-    println!("\nThe first download has {} % of its budget of {BUDGET} bytes.", needed * 100 / BUDGET);
+    println!("Within budget: {what} needs {bytes} bytes, or {} % of {budget}.", bytes * 100 / budget);
     Ok(())
+}
+
+/// The list of parts that `xtask/site/parts.js` has written into the page.
+struct Parts(Value);
+
+impl Parts {
+    fn named_in(page: &str) -> TaskResult<Parts> {
+        let list = page.split_once("name=\"orrery:parts\" content='").and_then(|(_, rest)| rest.split('\'').next());
+        let list = list.and_then(|list| serde_json::from_str(list).ok());
+        list.map(Parts).ok_or_else(|| "the program is not cut into parts; the hook in Trunk.toml does that.".into())
+    }
+
+    fn file(&self, part: &str) -> String {
+        format!("parts/{part}-{}.wasm", self.0["digest"].as_str().unwrap_or_default())
+    }
+
+    /// For each algorithm, what a link to one of its scenarios downloads in addition to the first download.
+    fn files_of_links(&self, dist: &Path) -> BTreeMap<String, Vec<String>> {
+        let files = |id: &str| {
+            let own = self.file(&format!("algorithm-{id}"));
+            let mut files = vec![self.file("watch"), own.clone(), own.replace(".wasm", ".txt")];
+            let texts = [format!("questions/{id}.json"), format!("titles/{id}.json"), "version.txt".to_owned()];
+            files.extend(texts.into_iter().filter(|file| dist.join(file).is_file()));
+            (id.to_owned(), files)
+        };
+        self.0["algorithms"].as_array().into_iter().flatten().filter_map(Value::as_str).map(files).collect()
+    }
+}
+
+fn read(dist: &Path, name: &str) -> TaskResult<String> {
+    let path = dist.join(name);
+    fs::read_to_string(&path).map_err(|error| format!("{} cannot be read: {error}.", path.display()).into())
 }
 
 fn names_in(folder: &Path) -> TaskResult<Vec<String>> {
@@ -44,52 +94,30 @@ fn names_in(folder: &Path) -> TaskResult<Vec<String>> {
 }
 
 /// Prints the size of each file. Returns that of all, compressed.
-fn table(title: &str, dist: &Path, files: Vec<String>) -> TaskResult<u64> {
-    let mut rows = Vec::new();
+fn table(title: &str, files: &[String], sizes: &Sizes) -> u64 {
+    println!("\n{title:<64} {:>10} {:>10}", "raw", "gzip");
+    let (mut all_raw, mut all_gzip) = (0, 0);
     for file in files {
-        let path = dist.join(&file);
-        let raw = path.metadata().map_err(|error| format!("{} cannot be read: {error}.", path.display()))?.len();
-        // Fonts and pictures are compressed already; no server does it twice.
-        let gzip = if file.ends_with(".woff2") { raw } else { gzip(&path)? };
-        rows.push(Row { file, raw, gzip });
+        let (raw, gzip) = sizes[file];
+        println!("{file:<64} {raw:>10} {gzip:>10}");
+        (all_raw, all_gzip) = (all_raw + raw, all_gzip + gzip);
     }
-    let (raw, gzip) = rows.iter().fold((0, 0), |(raw, gzip), row| (raw + row.raw, gzip + row.gzip));
-    rows.push(Row { file: "together".to_owned(), raw, gzip });
-    println!("\n{title:<52} {:>12} {:>12}", "raw", "gzip");
-    for Row { file, raw, gzip } in &rows {
-        println!("{file:<52} {raw:>12} {gzip:>12}");
-    }
-    Ok(gzip)
+    println!("{:<64} {all_raw:>10} {all_gzip:>10}", "together");
+    all_gzip
 }
 
-/// The page, the files it names, and the files that its styles and scripts name, each once.
+/// The page, the files it names, and the files that its styles name, each once.
 fn first_files(dist: &Path) -> TaskResult<Vec<String>> {
-    let read = |name: &str| {
-        let path = dist.join(name);
-        fs::read_to_string(&path).map_err(|error| format!("{} cannot be read: {error}.", path.display()))
-    };
-    let mut files = vec!["index.html".to_owned()];
-    // The texts are fetched when the page is idle, the tools after the first picture.
-    let named: Vec<String> = quoted(&read("index.html")?)
-        .into_iter()
-        .filter(|name| !name.starts_with(TEXTS) && !name.starts_with("tools-"))
-        .collect();
-    let styles: Vec<String> = named.iter().filter(|name| name.ends_with(".css")).cloned().collect();
-    let mut all = named;
-    for style in styles {
+    // The texts are fetched when the page is idle, and the workers' script when a search starts.
+    let mut named = quoted(&read(dist, "index.html")?);
+    named.retain(|name| !name.starts_with(TEXTS) && !name.starts_with("worker-"));
+    for style in named.clone().iter().filter(|name| name.ends_with(".css")) {
         // A font for a range of characters is loaded when one of them stands in the page; the page itself has none.
         let first = |rule: &&str| !rule.contains("unicode-range");
-        all.extend(read(&style)?.split('}').filter(first).flat_map(quoted));
+        named.extend(read(dist, style)?.split('}').filter(first).flat_map(quoted));
     }
-    let scripts: Vec<String> =
-        all.iter().filter(|name| name.ends_with(".js") && dist.join(name).is_file()).cloned().collect();
-    for script in scripts {
-        // What a script loads when it needs it is no script.
-        all.extend(
-            quoted(&read(&script)?).into_iter().filter(|name| name.ends_with(".js") && name.starts_with("parts-")),
-        );
-    }
-    for name in all {
+    let mut files = vec!["index.html".to_owned()];
+    for name in named {
         if !files.contains(&name) && dist.join(&name).is_file() {
             files.push(name);
         }
@@ -107,20 +135,41 @@ fn quoted(text: &str) -> Vec<String> {
     between_quotes.chain(in_urls).map(clean).filter(|piece| !piece.is_empty()).collect()
 }
 
-fn gzip(file: &Path) -> TaskResult<u64> {
-    // Node is there anyway, wherever the page is built; the standard library cannot compress.
-    const SCRIPT: &str = "const{readFileSync}=require('fs'),{gzipSync}=require('zlib');\
-                          console.log(gzipSync(readFileSync(process.argv[1]),{level:9}).length)";
+fn measure(dist: &Path, files: BTreeSet<&String>) -> TaskResult<Sizes> {
+    // Node is there anyway, wherever the page is built; the standard library cannot compress. Fonts are compressed
+    // already, and no server does that twice.
+    const SCRIPT: &str = "const sizes = {};
+        for (const file of process.argv.slice(1)) {
+            const raw = fs.readFileSync(file);
+            sizes[file] = [raw.length, (file.endsWith('.woff2') ? raw : zlib.gzipSync(raw, { level: 9 })).length];
+        }
+        console.log(JSON.stringify(sizes));";
     let mut node = Command::new("node");
-    node.args(["-e", SCRIPT]).arg(file).stderr(Stdio::inherit());
+    node.args(["--input-type=commonjs", "-e", SCRIPT]).args(files).current_dir(dist).stderr(Stdio::inherit());
     let output = node.output().map_err(|error| cannot_start(&node, &error))?;
-    let length = String::from_utf8_lossy(&output.stdout).trim().parse();
-    length.map_err(|_| format!("the compressed size of {} could not be found.", file.display()).into())
+    serde_json::from_slice(&output.stdout).map_err(|_| "the files in dist/ could not be measured.".into())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_link_counts_the_files_of_its_own_algorithm() {
+        let list = r#"{"digest":"1f","algorithms":["paxos","raft"]}"#;
+        let parts = Parts::named_in(&format!("<meta name=\"orrery:parts\" content='{list}'>")).unwrap();
+        let links = parts.files_of_links(Path::new("no-such-folder"));
+        let expected = ["watch-1f.wasm", "algorithm-raft-1f.wasm", "algorithm-raft-1f.txt"];
+        assert_eq!(links["raft"], expected.map(|file| format!("parts/{file}")));
+        assert_eq!(links.len(), 2);
+        assert!(Parts::named_in("<title>Orrery</title>").is_err());
+    }
+
+    #[test]
+    fn one_byte_above_a_budget_fails() {
+        assert!(within_budget("a link", LINK_BUDGET, LINK_BUDGET).is_ok());
+        assert!(within_budget("a link", LINK_BUDGET + 1, LINK_BUDGET).is_err());
+    }
 
     #[test]
     fn files_are_found_between_quotes() {

@@ -17,6 +17,9 @@ const LONGEST_FILE: u32 = 1_200_000;
 /// Number of files of browser tests that run at once. Each waits for frames of its browser a third of the time.
 const FILES_AT_ONCE: u8 = 3;
 
+/// The files of browser tests that run a second time, against `orrery.html` with the network off.
+const SINGLE_FILE_TESTS: [&str; 6] = ["check", "homework", "labs", "landing", "lectures", "sharing"];
+
 /// A stage has a name and something to do.
 type Stage = (&'static str, fn() -> TaskResult);
 
@@ -90,7 +93,14 @@ fn everything(times: &mut Times) -> TaskResult {
     }
     // The browser tests ask for them again, and say what is missing.
     let _ = servers_and_engines.join();
-    stages(&[("release archive", test_install::debug_archive), ("browser tests", browser)], times)
+    stages(
+        &[
+            ("release archive", test_install::debug_archive),
+            ("browser tests", browser),
+            ("the single file", single_file),
+        ],
+        times,
+    )
 }
 
 fn stages(stages: &[Stage], times: &mut Times) -> TaskResult {
@@ -176,17 +186,29 @@ fn browser() -> TaskResult {
     // Named one by one: what `node --test` makes of a folder differs between versions.
     files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     files.sort();
-    let mut node = Command::new("node");
-    node.args(["--test", &format!("--test-concurrency={FILES_AT_ONCE}"), &format!("--test-timeout={LONGEST_FILE}")]);
-    node.args(["--test-reporter=spec", "--test-reporter-destination=stdout"]);
+    let mut node = node_tests()?;
     node.arg("--test-reporter=./tests/browser/times.mjs");
     node.arg(format!("--test-reporter-destination={}", Kind::Browser.file().display()));
-    node.args(files).current_dir(root()).env("CHROMIUM", tools::chromium()?);
+    node.args(files);
     if let Some(nginx) = nginx::nginx() {
         node.env("NGINX_PROGRAM", nginx);
     }
-    // Building the command on its own would compile the simulator again, with other features of its dependencies.
-    node.env("ORRERY_COMMAND", package::built_command("debug"));
     node.envs(engines::programs());
     run_command(&mut node, "a browser test")
+}
+
+fn single_file() -> TaskResult {
+    let files = SINGLE_FILE_TESTS.map(|name| format!("tests/browser/{name}.test.mjs"));
+    run_command(node_tests()?.args(files).env("ORRERY_SINGLE_FILE", "1"), "a browser test of orrery.html")
+}
+
+/// Node's test runner, ready to be given files of browser tests.
+fn node_tests() -> TaskResult<Command> {
+    let mut node = Command::new("node");
+    node.args(["--test", &format!("--test-concurrency={FILES_AT_ONCE}"), &format!("--test-timeout={LONGEST_FILE}")]);
+    node.args(["--test-reporter=spec", "--test-reporter-destination=stdout"]);
+    node.current_dir(root()).env("CHROMIUM", tools::chromium()?);
+    // Building the command on its own would compile the simulator again, with other features of its dependencies.
+    node.env("ORRERY_COMMAND", package::built_command("debug"));
+    Ok(node)
 }

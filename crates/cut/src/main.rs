@@ -1,18 +1,20 @@
-//! Cuts the page's program into what a first visit needs and the tools, which are loaded after the first picture.
+//! Finishes what Trunk has built: it adds the texts, and cuts the published program into parts that load on demand.
 //!
 //! Trunk calls this after each build (`[[hooks]]` in Trunk.toml), but only the published page is cut: while you edit,
 //! the program stays whole. A program to be cut must have been linked with `--emit-relocs`, because its relocations
-//! tell what belongs to which part. The cut itself is [`wasm_split_cli_support`], and `src/ui/tools.rs` says where it
-//! goes.
+//! tell what belongs to which part. The cut itself is [`wasm_split_cli_support`], `src/ui/parts.rs` says where it goes,
+//! and `xtask/site/parts.js` makes the published files from the pieces.
 
 mod texts;
 
 use std::error::Error;
 use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command};
+use std::process::Command;
 use std::{env, fs};
 
+use orrery_gather::Atlas;
+use serde_json::{Value, json};
 use wasm_split_cli_support::{Options, transform};
 
 /// How the names of the program's files begin, after its name in Cargo.toml.
@@ -24,28 +26,6 @@ const CUT_VARIABLE: &str = "ORRERY_CUT";
 /// The environment variable that `cargo xtask serve` sets. Its page has no file with all texts, which every edit to a
 /// text would outdate.
 const SERVE_VARIABLE: &str = "ORRERY_SERVE";
-
-/// The page is small before it is fast. Functions in order of their names stand beside others that are made of the same
-/// generic one, where compression finds what repeats.
-const SMALL: &[&str] = &["--low-memory-unused", "--flatten", "--rereloop", "-Oz", "--reorder-functions-by-name"];
-
-/// What rustc's programs use beyond the first version of WebAssembly. A part does not say so itself.
-const FEATURES: &[&str] = &[
-    "--enable-bulk-memory",
-    "--enable-bulk-memory-opt",
-    "--enable-call-indirect-overlong",
-    "--enable-multivalue",
-    "--enable-mutable-globals",
-    "--enable-nontrapping-float-to-int",
-    "--enable-reference-types",
-    "--enable-sign-ext",
-];
-
-/// How the script of [`transform`] loads a part: it refuses one from a server that does not know the type of
-/// WebAssembly.
-const STREAMING: &str = "WebAssembly.instantiateStreaming(src, imports)";
-const ANY_TYPE: &str =
-    "src.then((answer) => answer.arrayBuffer()).then((bytes) => WebAssembly.instantiate(bytes, imports))";
 
 type Done<T = ()> = Result<T, Box<dyn Error>>;
 
@@ -59,16 +39,10 @@ fn main() -> Done {
     let folder =
         |name: &str| env::var_os(name).map(PathBuf::from).ok_or(format!("{name} is not set: Trunk calls this program"));
     let (source, staging) = (folder("TRUNK_SOURCE_DIR")?, folder("TRUNK_STAGING_DIR")?);
-    let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
-    let script = script(&staging)?;
-    let mut programs = vec![staging.join(format!("{script}_bg.wasm"))];
     if env::var_os(CUT_VARIABLE).is_some() {
-        programs.extend(cut(&source, &staging, &script, release)?);
+        cut(&source, &staging)?;
     } else {
         texts::write_embedded(&source, &staging)?;
-    }
-    if release {
-        optimize(&programs)?;
     }
     let texts = texts::write(&source, &staging)?;
     if env::var_os(SERVE_VARIABLE).is_none() {
@@ -77,48 +51,42 @@ fn main() -> Done {
     Ok(())
 }
 
-/// Replaces the staged program with its first part, and returns the files of the other parts.
-fn cut(source: &Path, staging: &Path, script: &str, release: bool) -> Done<Vec<PathBuf>> {
-    let target = env::var_os("CARGO_TARGET_DIR").map_or(source.join("target"), PathBuf::from);
-    let built = target.join("wasm32-unknown-unknown").join(if release { "page" } else { "debug" });
-    let program = built.join(PROGRAM).with_extension("wasm");
+/// Replaces the staged program with its first download and its parts.
+fn cut(source: &Path, staging: &Path) -> Done {
+    let target = source.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
+    let program = target.join("wasm32-unknown-unknown/page").join(PROGRAM).with_extension("wasm");
     let whole = fs::read(&program).map_err(|error| format!("{} cannot be read: {error}", program.display()))?;
 
-    let out = target.join("cut").join(if release { "release" } else { "debug" });
-    // Parts of another build must not be left beside these.
+    let out = target.join("cut/pieces");
+    // Pieces of another build must not be left beside these.
     let _ = fs::remove_dir_all(&out);
-    // A part fits only the program that it was cut from, so its name holds the digest of that.
-    let digest = digest(&whole);
-    let loader = format!("parts-{digest}.js");
-    let (main, module, link) =
-        (out.join(script).with_extension("wasm"), format!("./{script}.js"), format!("./{loader}"));
+    let main = out.join("main.wasm");
     let mut options = Options::new(&whole);
-    (options.output_dir, options.main_out_path, options.main_module, options.link_name) = (&out, &main, &module, &link);
-    let parts = transform(options)?.split_modules;
+    (options.output_dir, options.main_out_path, options.link_name) = (&out, &main, "./parts.js");
+    let pieces = transform(options)?.prefetch_map;
 
     let mut bindgen = Command::new("wasm-bindgen");
-    bindgen.args(["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle", "--out-name", script]);
-    run(bindgen.arg("--out-dir").arg(staging).arg(&main))?;
-    let mut programs = Vec::new();
-    let mut text = fs::read_to_string(out.join(&loader))?;
-    if !text.contains(STREAMING) {
-        return Err(
-            "the script that loads parts does so in another way than expected; read what wasm_split_cli_support writes"
-                .into(),
-        );
-    }
-    text = text.replace(STREAMING, ANY_TYPE);
-    for part in parts {
-        let name = part.file_name().ok_or("a part has no name")?.to_string_lossy().into_owned();
-        let named = format!("{}-{digest}.wasm", name.trim_start_matches("split_").trim_end_matches(".wasm"));
-        text = text.replace(&format!("\"./{name}\""), &format!("\"./{named}\""));
-        fs::copy(&part, staging.join(&named))?;
-        // For `static/title.js`, which asks for it early.
-        name_in_page(staging, "part", &named)?;
-        programs.push(staging.join(named));
-    }
-    fs::write(staging.join(loader), text)?;
-    Ok(programs)
+    bindgen.args(["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle"]);
+    run(bindgen.arg("--out-dir").arg(&out).arg(&main))?;
+
+    let description = json!({ "script": script(staging)?, "pieces": pieces, "algorithms": algorithms(source)? });
+    fs::write(out.join("cut.json"), description.to_string())?;
+    run(Command::new("node").arg(source.join("xtask/site/parts.js")).arg(&out).arg(staging))
+}
+
+/// Each algorithm's id, the name of its split point, and its texts in the form that `src/explore/stories.rs` reads.
+fn algorithms(source: &Path) -> Done<Vec<Value>> {
+    let atlas = Atlas::read(source)?;
+    let tables = atlas.tables()?;
+    let rows = |table: &str, id: &str| {
+        let lines = tables.iter().filter(|(name, _)| *name == table).flat_map(|(_, text)| text.lines());
+        lines.filter(|line| line.split('\t').next() == Some(id)).collect::<Vec<_>>().join("\n")
+    };
+    let described = atlas.algorithms().map(|algorithm| {
+        let texts = format!("{}\n\n{}\n", rows("ideas.tsv", &algorithm.id), rows("stories.tsv", &algorithm.id));
+        json!({ "id": algorithm.id, "split": algorithm.module, "texts": texts })
+    });
+    Ok(described.collect())
 }
 
 /// Writes the name of a file into the page, as `<meta name="orrery:WHAT">`.
@@ -149,28 +117,9 @@ fn script(staging: &Path) -> Done<String> {
     scripts.next().ok_or_else(|| format!("there is no script of {PROGRAM} in {}", staging.display()).into())
 }
 
-/// Optimizes programs side by side: each takes one core for a minute or more.
-fn optimize(programs: &[PathBuf]) -> Done {
-    let begun = programs.iter().map(|program| {
-        let mut command = Command::new("wasm-opt");
-        begin(command.args(FEATURES).args(SMALL).arg(program).arg("-o").arg(program))
-    });
-    // All are begun before the first is waited for.
-    begun.collect::<Done<Vec<_>>>()?.into_iter().try_for_each(|child| end("wasm-opt", child))
-}
-
 fn run(command: &mut Command) -> Done {
-    let child = begin(command)?;
-    end(&command.get_program().to_string_lossy(), child)
-}
-
-fn begin(command: &mut Command) -> Done<Child> {
     let name = command.get_program().to_string_lossy().into_owned();
-    command
-        .spawn()
-        .map_err(|error| format!("{name} cannot be started ({error}): `cargo xtask` puts it on the path").into())
-}
-
-fn end(name: &str, mut child: Child) -> Done {
-    if child.wait()?.success() { Ok(()) } else { Err(format!("{name} failed; the reason stands above").into()) }
+    let status =
+        command.status().map_err(|error| format!("{name} cannot be started ({error}); use `cargo xtask build`"))?;
+    if status.success() { Ok(()) } else { Err(format!("{name} failed; the reason stands above").into()) }
 }

@@ -38,13 +38,17 @@ pub fn write(source: &Path, page: &Path) -> Done<Texts> {
     }
     texts.extend(atlas.questions()?.into_iter().map(|(id, text)| (format!("questions/{id}.json"), text)));
     texts.insert("lessons/challenges.json".to_owned(), atlas.challenges()?);
+    // `static/link.js` shows a link's title early, and shouldn't download those of all algorithms for that.
+    let titles: BTreeMap<String, serde_json::Value> =
+        serde_json::from_str(texts.get("explore/titles.json").ok_or("src/explore/shipped/titles.json is missing")?)?;
+    texts.extend(titles.into_iter().map(|(id, titles)| (format!("titles/{id}.json"), titles.to_string())));
     for (name, text) in &texts {
         write_if_changed(&page.join(name), text)?;
     }
     Ok(texts)
 }
 
-/// Writes all texts into one more file, and returns its name. `src/ui/browser/texts.rs` says why.
+/// Writes all texts into one more file, and returns its name. `static/files.js` says why.
 pub fn write_bundle(texts: &Texts, page: &Path) -> Done<String> {
     let text = serde_json::to_string(texts)?;
     let name = format!("texts-{}.json", digest(text.as_bytes()));

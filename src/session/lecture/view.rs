@@ -73,6 +73,12 @@ impl LectureLibrary {
             .map(|interrupted| (interrupted.open.lecture.title.as_str(), interrupted.open.step_number))
     }
 
+    /// The lecture that is being given, or else the one that is paused.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn current_lecture(&self) -> Option<&Lecture> {
+        self.open.as_ref().or(self.interrupted.as_ref().map(|paused| &paused.open)).map(|open| &*open.lecture)
+    }
+
     /// Whether a lecture was deleted last, and can be put back.
     pub(crate) fn has_deleted_lecture(&self) -> bool {
         self.last_deleted.is_some()

@@ -102,6 +102,14 @@ pub(in crate::session) fn begin_reading_document(stage: &mut Stage<'_>, text: &s
     }
 }
 
+/// Like [`begin_reading_document`] for the fragment of an ordinary share link. It needs none of the readers of files and logs.
+pub(in crate::session) fn begin_reading_link(stage: &mut Stage<'_>, fragment: &str) {
+    match document::read_plain_link(fragment) {
+        Ok((opened, exercise)) => begin_document(stage, opened, exercise),
+        Err(error) => refuse_document(stage, &error),
+    }
+}
+
 pub(in crate::session) fn finish_replay(stage: &mut Stage<'_>) {
     while stage.run.opening.is_some() {
         replay_slice(stage, 0);

@@ -271,13 +271,13 @@ impl Orrery {
 
     /// The document of this run, as the file holds it.
     pub fn scenario(&self) -> Result<JsValue, JsValue> {
-        let text = with_session(|session, _| session.borrow().file())?.1;
+        let text = with_session(|session, _| (tools::require()?.file)(&session.borrow()))?.1;
         js_sys::JSON::parse(&text)
     }
 
     /// The fragment that reopens this run at this event.
     pub fn link(&self) -> Result<String, JsValue> {
-        with_session(|session, _| Ok(session.borrow().fragment()))
+        with_session(|session, _| tools::require_watching().map(|_| session.borrow().fragment()))
     }
 
     /// Records until the run has this number of events. Returns the time that it took, ms.

@@ -11,6 +11,7 @@ use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::view::question_progress;
 use crate::session::{Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
+use crate::ui::browser::reach;
 use crate::ui::calm::WatchParts;
 use crate::ui::layout::header::{button, on_click_send};
 use crate::ui::panels::share;
@@ -90,6 +91,8 @@ fn qr_figure(session: &Session) -> Html {
         }
         (None, None) => (None, "This run is too long for a code: share its link, or its file"),
     };
+    let caption =
+        if code.is_some() && reach::link_warning().is_some() { "Phones can't open this local link" } else { caption };
     let is_large = !has_question || code.as_ref().is_some_and(|code| code.side > MAX_SMALL_QR_MODULES);
     html! {
         <figure class={classes!("room-code", is_large.then_some("is-large"))}>

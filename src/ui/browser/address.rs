@@ -14,6 +14,7 @@ use crate::session::{
     Session, SessionMessage, WriteMessage,
 };
 use crate::ui::app::{App, AppMessage};
+use crate::ui::tools;
 
 /// Prefix of a fragment that only names a question: `#question=two-phase-commit/both-voted-yes/1`.
 const QUESTION_PREFIX: &str = "#question=";
@@ -89,7 +90,7 @@ pub fn open_message(run: String) -> SessionMessage {
 
 /// Entry of the browser's history into which an address is written.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum HistoryEntry {
+pub enum HistoryEntry {
     /// A pushed entry, so that Back leads to what was shown before.
     New,
     Current,
@@ -132,7 +133,9 @@ impl Address {
             if !session.run.left.is_empty() && needs_view_parameter(&old_fragment) && !Attempt::is_link(&old_fragment) {
                 write_entry(HistoryEntry::Current, &session.run.left, None);
             }
-            self.write(session, is_calm, HistoryEntry::New);
+            if let Some(watching) = tools::watching() {
+                (watching.write_address)(self, session, is_calm, HistoryEntry::New);
+            }
         }
         // It may take a while until that run is open.
         self.is_navigating &= session.run.opening.is_some();
@@ -147,11 +150,12 @@ impl Address {
         }
     }
 
-    /// Does the scheduled write and returns the fragment. `None` while a run is being opened: the address names that
-    /// one.
+    /// Does the scheduled write and returns the fragment. It does nothing while a run is being opened, because the
+    /// address names that run, or before the code that writes links has arrived.
     pub fn write_scheduled(&mut self, session: &Session, is_calm: bool) -> Option<String> {
         self.write_timer = None;
-        session.run.opening.is_none().then(|| self.write(session, is_calm, HistoryEntry::Current))
+        let watching = tools::watching().filter(|_| session.run.opening.is_none())?;
+        Some((watching.write_address)(self, session, is_calm, HistoryEntry::Current))
     }
 
     /// Stores a large run's file with the changes of the view that `write` skipped, before the page is closed or
@@ -163,7 +167,7 @@ impl Address {
     }
 
     /// Writes the address of what is shown. Returns its fragment, which is empty for a run too large for a link.
-    fn write(&mut self, session: &Session, is_calm: bool, entry: HistoryEntry) -> String {
+    pub fn write(&mut self, session: &Session, is_calm: bool, entry: HistoryEntry) -> String {
         // The picture of a long log comes first; its link or its file follows with the scheduled write.
         let recorded = session.recording().plan().recorded.as_ref();
         let is_deferred =
@@ -181,11 +185,17 @@ impl Address {
             self.stored_digest = None;
             write_entry(entry, "", None);
         }
-        // A large file takes longer than a frame to write, so a change of the view alone waits until the page is left.
-        if !is_deferred && self.stored_digest.is_none_or(|digest| digest != session.content_digest()) {
-            self.store_file(session);
+        if let Some(tools) = tools::loaded().filter(|_| !is_deferred) {
+            (tools.store_if_changed)(self, session);
         }
         fragment
+    }
+
+    /// A large file takes longer than a frame to write, so a change of the view alone waits until the page is left.
+    pub fn store_if_changed(&mut self, session: &Session) {
+        if self.stored_digest.is_none_or(|digest| digest != session.content_digest()) {
+            self.store_file(session);
+        }
     }
 
     /// Stores the file of a run too large for a link in the current entry of the browser's history.

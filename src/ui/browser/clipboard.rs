@@ -4,7 +4,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlDialogElement, HtmlTextAreaElement};
 use yew::Callback;
 
-use super::browser;
+use super::{browser, reach};
 use crate::session::{Input, PanelMessage};
 
 /// Puts text on the clipboard and shows `notice`, or else shows the text in a dialog.
@@ -18,7 +18,8 @@ pub fn copy(text: String, notice: &'static str, dispatch: &Callback<Input>) {
             None => false,
         };
         if is_copied {
-            dispatch.emit(PanelMessage::Say(notice.to_owned()).into());
+            let notice = reach::warning_for(&text).map_or(notice.to_owned(), |warning| format!("{notice} {warning}"));
+            dispatch.emit(PanelMessage::Say(notice).into());
         } else if show_dialog(&text).is_err() {
             dispatch.emit(PanelMessage::Say(format!("Copy this by hand: {text}")).into());
         }
@@ -55,6 +56,9 @@ fn show_dialog(text: &str) -> Result<(), JsValue> {
         ("aria-describedby", "copy-help"),
     ];
     let field = append(&dialog, "textarea", &field_attributes, text)?;
+    if let Some(warning) = reach::warning_for(text) {
+        append(&dialog, "p", &[("class", "link-warning")], warning)?;
+    }
     let button = append(&dialog, "button", &[("type", "button"), ("class", "boxed")], "Close")?;
 
     let dialog: HtmlDialogElement = dialog.unchecked_into();

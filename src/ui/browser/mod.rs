@@ -8,5 +8,6 @@ pub mod files;
 pub mod focus;
 pub mod local;
 pub mod preferences;
+pub mod reach;
 pub mod sheets;
 pub mod texts;

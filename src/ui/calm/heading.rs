@@ -20,12 +20,12 @@ pub fn heading(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callba
     html! {
         <div class="ask">
             <div class="ask-line"><span>{ topic }</span><p>{ lead_in.to_owned() }</p></div>
-            if let Some(tools) = tools::loaded() { { (tools.sentence_heading)(shown, sentence, dispatch) } } else { <h1>{ sentence }</h1> }
+            if let Some(tools) = tools::watching() { { (tools.sentence_heading)(shown, sentence, dispatch) } } else { <h1>{ sentence }</h1> }
         </div>
     }
 }
 
 /// Sentence for the current step, unless the question is asked or answered at that step.
 pub fn step_sentence(shown: &Shown, question: &QuestionView) -> Option<String> {
-    tools::loaded().filter(|_| is_playhead_away_from(shown, question)).map(|tools| (tools.step_sentence)(shown))
+    tools::watching().filter(|_| is_playhead_away_from(shown, question)).map(|tools| (tools.step_sentence)(shown))
 }

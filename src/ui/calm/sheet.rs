@@ -94,7 +94,7 @@ impl CalmPicture {
             None => Screen::Laptop,
         };
         let session = full_session.calm_run();
-        let watch_tools = tools::loaded().filter(|_| full_session.is_watched());
+        let watch_tools = tools::watching().filter(|_| full_session.is_watched());
         let (moment, lag) = match self.motion.step_progress() {
             Some((to, progress)) => calm_timing(to as f32 - 1.0, progress),
             None => (session.playback.event as f32, 0.0),
@@ -129,7 +129,7 @@ impl CalmPicture {
         let session = full_session.calm_run();
         self.playhead_px = layout.playhead();
         self.connectors.clear();
-        if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
+        if let Some(tools) = tools::watching().filter(|_| full_session.is_watched()) {
             move_elements(&(tools.watch_button_rects)(session, layout, size));
         }
         if let Some(question) = session.question_view() {

@@ -7,6 +7,7 @@ use yew::Callback;
 use crate::explore::Glossary;
 use crate::session::{ExploreMessage, Input};
 use crate::ui::browser::texts;
+use crate::ui::parts;
 
 thread_local! {
     /// Whether the texts are being fetched.
@@ -19,6 +20,10 @@ pub fn fetch(dispatch: Callback<Input>) {
         return;
     }
     wasm_bindgen_futures::spawn_local(async move {
+        // Only the tools can take the glossary. The page reports it if they don't arrive.
+        if parts::load_all().await.is_err() {
+            return FETCHING.set(false);
+        }
         let concepts = texts::load_text("explore/concepts.txt").await;
         let former_titles = texts::load_text("explore/former-titles.txt").await;
         FETCHING.set(false);

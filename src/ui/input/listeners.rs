@@ -7,7 +7,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::recorded::MAX_RECORD_BYTES;
-use crate::session::{PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage, SessionMessage};
+use crate::session::{Input, PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage, SessionMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
@@ -156,35 +156,6 @@ impl App {
         };
     }
 
-    /// Reads the files of one run that the person chose.
-    pub(in crate::ui) fn open_files(&mut self, ctx: &Context<Self>, files: Vec<web_sys::File>) {
-        let total_bytes: f64 = files.iter().map(|file| file.size()).sum();
-        if total_bytes > MAX_RECORD_BYTES as f64 {
-            let notice = format!(
-                "Not opened: {} MB are more than the limit of {} MB.",
-                total_bytes as u64 >> 20,
-                MAX_RECORD_BYTES >> 20
-            );
-            return self.perform(ctx, PanelMessage::Say(notice).into());
-        }
-        let dispatch = ctx.link().callback(AppMessage::Session);
-        wasm_bindgen_futures::spawn_local(async move {
-            let mut texts = Vec::new();
-            for file in &files {
-                match browser::read_file_text(file).await {
-                    Ok(text) => texts.push((file.name(), text)),
-                    Err(error) => {
-                        return dispatch
-                            .emit(PanelMessage::Say(format!("Not opened: {}: {error}.", file.name())).into());
-                    }
-                }
-            }
-            if !texts.is_empty() {
-                dispatch.emit(ReadMessage::Files(texts).into());
-            }
-        });
-    }
-
     /// Reads a file that the person chose, unless it is too large to be one of ours.
     pub(in crate::ui) fn open_file(&mut self, ctx: &Context<Self>, file: web_sys::File) {
         if file.size() as u64 > MAX_RECORD_BYTES as u64 {
@@ -205,4 +176,31 @@ impl App {
             );
         });
     }
+}
+
+/// Reads the files of one run that the person chose.
+pub fn open_files(files: Vec<web_sys::File>, dispatch: Callback<Input>) {
+    let total_bytes: f64 = files.iter().map(|file| file.size()).sum();
+    if total_bytes > MAX_RECORD_BYTES as f64 {
+        let notice = format!(
+            "Not opened: {} MB are more than the limit of {} MB.",
+            total_bytes as u64 >> 20,
+            MAX_RECORD_BYTES >> 20
+        );
+        return dispatch.emit(PanelMessage::Say(notice).into());
+    }
+    wasm_bindgen_futures::spawn_local(async move {
+        let mut texts = Vec::new();
+        for file in &files {
+            match browser::read_file_text(file).await {
+                Ok(text) => texts.push((file.name(), text)),
+                Err(error) => {
+                    return dispatch.emit(PanelMessage::Say(format!("Not opened: {}: {error}.", file.name())).into());
+                }
+            }
+        }
+        if !texts.is_empty() {
+            dispatch.emit(ReadMessage::Files(texts).into());
+        }
+    });
 }

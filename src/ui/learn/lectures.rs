@@ -13,6 +13,7 @@ use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
+use crate::ui::single_file::{self, Opens};
 use crate::ui::widgets::icon::icon;
 use crate::ui::widgets::text_field::{TextField, TextKind};
 
@@ -83,6 +84,8 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
     let json = lecture.to_json();
     let name = format!("{}.lecture.json", file_name(&lecture.title));
     let save = Callback::from(move |_: MouseEvent| _ = browser::download(&name, "application/json", &json));
+    let saved = lecture.clone();
+    let opens = move || Ok(Opens::lecture(&saved));
     html! {
         <section class="lecture">
             <p class="lesson-doors">
@@ -90,6 +93,7 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
                 if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
+                { single_file::save_button("Save as a web page", &file_name(&lecture.title), opens, dispatch) }
                 if let Some(index) = own_index {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Delete(index))}>{ "Delete" }</button>
                 } else {

@@ -46,7 +46,7 @@ pub fn panel(
         Panel::Card => ("About this algorithm", algorithm_card(visible, dispatch)),
         Panel::Keys => ("Keys", keys::panel(session, link, uses_single_keys, shows_all_keys)),
         Panel::Exercise => ("A question of your own", exercise::panel(session, dispatch)),
-        Panel::Share => ("Share or save this run", share::panel(session, link)),
+        Panel::Share => ("Share or save this run", share::panel(session, canvas_inputs.0, link)),
         Panel::Picture => ("Pictures, print, film", export::panel(visible, link, film_progress)),
         Panel::Legend => ("What every mark means", legend::panel(visible)),
         Panel::Events => ("Events", events::panel(session, dispatch)),

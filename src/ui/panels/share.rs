@@ -12,11 +12,12 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::exercise::own_questions;
 use crate::session::questions::sharing;
 use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown, homework_of};
-use crate::ui::app::{App, AppMessage};
-use crate::ui::browser::{address, browser};
+use crate::ui::app::{App, AppMessage, SharedSession};
+use crate::ui::browser::{address, browser, reach};
 use crate::ui::calm::is_calm;
 use crate::ui::canvas::export;
 use crate::ui::layout::header::text_button;
+use crate::ui::single_file::{self, Opens};
 use crate::ui::widgets::icon::icon;
 
 /// Number of characters of a link in a line of its field.
@@ -27,7 +28,7 @@ const IFRAME_SIZE: (u32, u32) = (800, 500);
 /// Size of a frame with the calm view, which has a sentence over the picture, px.
 const CALM_IFRAME_SIZE: (u32, u32) = (960, 620);
 
-pub fn panel(session: &Session, link: &Scope<App>) -> Html {
+pub fn panel(session: &Session, shared: &SharedSession, link: &Scope<App>) -> Html {
     let fragment = session.fragment_to_share();
     let address = share_url(session);
     let dispatch = link.callback(AppMessage::Session);
@@ -42,6 +43,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
                 <p>{ "This run is too large for a link. Save it as a file instead." }</p>
             } else {
                 { copy_field(link, link_description(session), "Copy the link", &address, true) }
+                if let Some(warning) = reach::link_warning() { <p class="link-warning">{ warning }</p> }
             }
             { homework_section(session, link) }
             if undone_fork_count > 0 {
@@ -59,6 +61,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::SaveRun)}>
                 { icon(GlyphKind::IconSave) }{ "Save as a file" }
             </button>
+            { single_file::share_section(session, shared, &dispatch) }
             { export::panel_button(&dispatch) }
             <hr/>
             { open_fields(link) }
@@ -76,10 +79,16 @@ fn homework_section(shown: &Shown, link: &Scope<App>) -> Html {
         Some(Ok(homework)) => html! {
             <>
                 { copy_field(link, "The same questions as homework", "Copy the homework link", &(base_url() + &homework.link), false) }
+                { homework_page_button(homework.link.clone(), link) }
                 <p class="hint">{ format!("Students get a link to hand in after the last question. Your table of grades will list it as “{}”.", homework.label()) }</p>
             </>
         },
     }
+}
+
+fn homework_page_button(fragment: String, link: &Scope<App>) -> Html {
+    let opens = move || Ok(Opens::address(fragment.clone()));
+    single_file::save_button("Save the homework as a web page", "homework", opens, &link.callback(AppMessage::Session))
 }
 
 /// What the link opens, in words.
@@ -117,15 +126,18 @@ fn copy_field(link: &Scope<App>, label: &'static str, button_label: &'static str
 
 /// The QR code of the run or, if its link is too long, that of its unchanged scenario.
 fn qr_section(shown: &Shown, address: &str, link: &Scope<App>) -> Html {
+    let warning = reach::link_warning()
+        .map(|_| "This QR code won't work on a phone, because its link only opens on this computer.");
     if let Some(code) = qr_for_text(address) {
-        return html! { <figure class="share-code">{ code }<figcaption>{ "For a telephone. In front of a room, Y shows it large." }</figcaption></figure> };
+        let caption = warning.unwrap_or("For a telephone. In front of a room, Y shows it large.");
+        return html! { <figure class="share-code">{ code }<figcaption>{ caption }</figcaption></figure> };
     }
     let short_url = scenario_url(shown);
     let too_long_note = "The link is too long for a QR code that a telephone could read.";
     match short_url.and_then(|short_url| Some((qr_for_text(&short_url)?, short_url))) {
         Some((code, short_url)) => html! {
             <figure class="share-code">{ code }
-                <figcaption>{ format!("{too_long_note} This one opens the scenario without your changes.") }</figcaption>
+                <figcaption>{ format!("{too_long_note} This one opens the scenario without your changes. {}", warning.unwrap_or_default()) }</figcaption>
                 <button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(short_url.clone()))}>
                     { icon(GlyphKind::IconCopy) }{ "Copy the scenario's link" }
                 </button>

@@ -18,8 +18,8 @@ use crate::ui::browser::browser;
 use crate::ui::browser::files::PendingFiles;
 use crate::ui::browser::local::LocalFiles;
 use crate::ui::browser::texts;
-use crate::ui::tools;
 use crate::ui::work::Saving;
+use crate::ui::{parts, single_file, tools};
 
 /// Jobs that are under way. Dropping one stops it.
 #[derive(Default)]
@@ -54,7 +54,7 @@ const SLICE_MS: f64 = 30.0;
 impl BackgroundJobs {
     /// Starts what the session wants, and stops what it does not want any more.
     pub fn sync(&mut self, session: &SharedSession, dispatch: Callback<Input>) {
-        if let Some(tools) = tools::loaded() {
+        if let Some(tools) = tools::loaded().filter(|_| parts::is_complete()) {
             (tools.sync_jobs)(&mut self.tool_jobs, session, &dispatch);
         }
         let state = session.borrow();
@@ -107,6 +107,7 @@ pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &C
     jobs.saving.sync(session, dispatch);
     jobs.local_files.sync(session, dispatch);
     let state = session.borrow();
+    single_file::open_attached_files(&state, dispatch);
     jobs.bookmark.sync(&state, dispatch);
     jobs.notes.sync(session, dispatch);
     let is_presenting = state.view.presenting.is_some();

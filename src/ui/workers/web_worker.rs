@@ -3,7 +3,7 @@
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
 
-use crate::ui::browser::browser;
+use crate::ui::browser::{browser, texts};
 
 pub struct WebWorker {
     worker: web_sys::Worker,
@@ -14,9 +14,7 @@ pub struct WebWorker {
 impl WebWorker {
     /// Starts a worker with these arguments. `on_answer` gets its answers, and an empty array when it fails.
     pub fn new(arguments: &[JsValue], on_answer: impl Fn(Array) + Clone + 'static) -> Option<WebWorker> {
-        let options = web_sys::WorkerOptions::new();
-        options.set_type(web_sys::WorkerType::Module);
-        let worker = web_sys::Worker::new_with_options("worker.js", &options).ok()?;
+        let worker: web_sys::Worker = texts::call_files("startWorker", &[])?.unchecked_into();
         let on_message = on_answer.clone();
         let message_handler = Closure::new(move |event: web_sys::MessageEvent| on_message(Array::from(&event.data())));
         let error_handler = Closure::new(move |_: JsValue| on_answer(Array::new()));

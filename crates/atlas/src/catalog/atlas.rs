@@ -17,6 +17,29 @@ macro_rules! atlas {
         static ENTRIES: [CatalogEntry; [$($($id,)*)*].len()] =
             [$($(entry::<$folder::$module::$process>($folder::$module::scenarios),)*)*];
 
+        /// Each function here is a place where the published page is cut. Whatever only that function reaches is
+        /// downloaded when it is first called: the algorithm's code, card, and scenarios.
+        #[cfg(all(feature = "parts", target_arch = "wasm32"))]
+        pub(super) mod split_points {
+            use wasm_split_helpers::{SplitLoaderError, wasm_split};
+
+            use super::*;
+
+            $($(
+                #[wasm_split($module, fallible)]
+                fn $module() -> Result<CatalogEntry, SplitLoaderError> {
+                    Ok(entry::<$folder::$module::$process>($folder::$module::scenarios))
+                }
+            )*)*
+
+            pub async fn entry_of(id: &str) -> Result<Option<CatalogEntry>, SplitLoaderError> {
+                match id {
+                    $($($id => $module().await.map(Some),)*)*
+                    _ => Ok(None),
+                }
+            }
+        }
+
         /// Chapters of a course, each with the ids of its algorithms.
         pub const CHAPTERS: &[(&str, &[&str])] = &[$(($chapter, &[$($id),*])),*];
 

@@ -1,6 +1,8 @@
 //! Catalogue of all algorithms and of the scenarios that come with them.
 
 mod atlas;
+#[cfg(all(feature = "parts", target_arch = "wasm32"))]
+pub(crate) mod parts;
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -72,7 +74,7 @@ struct Unlisted {
 
 static UNLISTED: Unlisted = Unlisted { entries: [RECORDED, PROGRAM], validate_program: program_run::validate_plan };
 
-/// Algorithm of a first visit. It is in the page's first download; the others follow in the second.
+/// Algorithm of a first visit. It is in the page's first download; each of the others is a download of its own.
 const PRELOADED: &[CatalogEntry] = &[entry::<TwoPhaseCommit>(two_phase_commit::scenarios)];
 
 thread_local! {
@@ -81,7 +83,7 @@ thread_local! {
     static LOADED_UNLISTED: Cell<Option<&'static Unlisted>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(&UNLISTED) }) };
 }
 
-/// Algorithms that are loaded: [`ALL`], except in a page whose second download has not arrived yet.
+/// Algorithms that are loaded: [`ALL`], except in a page that hasn't downloaded all of them yet.
 pub fn loaded() -> &'static [CatalogEntry] {
     LOADED.get()
 }

@@ -1,0 +1,33 @@
+//! Downloads algorithms into the catalog. In the published page, each one is a part of the program with its own file.
+
+use wasm_split_helpers::SplitLoaderError;
+
+use super::atlas::split_points::entry_of;
+use super::{CHAPTERS, LOADED, LOADED_UNLISTED, UNLISTED, find, loaded};
+
+/// Adds the algorithm with this id to the catalog, if there is such an algorithm.
+pub async fn load_algorithm(id: &str) -> Result<(), SplitLoaderError> {
+    if let Some(entry) = entry_of(id).await?
+        && find(id).is_none()
+    {
+        LOADED.set([loaded(), &[entry]].concat().leak());
+    }
+    Ok(())
+}
+
+/// Fills the catalog with all algorithms, in the order of the course.
+pub async fn load_every_algorithm() -> Result<(), SplitLoaderError> {
+    let mut entries = Vec::new();
+    for (_, ids) in CHAPTERS {
+        for id in *ids {
+            entries.extend(entry_of(id).await?);
+        }
+    }
+    LOADED.set(entries.leak());
+    Ok(())
+}
+
+/// Adds recorded runs and programs to the catalog. Their code is linked into the part that calls this function.
+pub fn enable_unlisted() {
+    LOADED_UNLISTED.set(Some(&UNLISTED));
+}

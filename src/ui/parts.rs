@@ -1,0 +1,132 @@
+//! Downloads the parts of the program that a first visit doesn't need.
+//!
+//! The published program is cut at the functions that are marked `wasm_split`: whatever only such a function reaches
+//! goes into a file of its own. Each algorithm has one too, in `crates/atlas/src/catalog`. A link to a run waits only
+//! for [`load_for_link`]. After the first picture, [`load_all`] always fetches the rest.
+//!
+//! A page that is being edited isn't cut, so there these functions only install the tables of [`tools`].
+
+use std::cell::Cell;
+
+use wasm_bindgen::prelude::*;
+
+use super::browser::{address, browser};
+use super::tools;
+use crate::explore;
+use crate::session::{Input, OpenMessage, RunMessage, SessionMessage};
+
+const NOT_LOADED: &str =
+    "Part of the page could not be loaded. Please check the connection and try again, or reload the page.";
+
+thread_local! {
+    static IS_COMPLETE: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Whether all tools and all algorithms have arrived.
+pub fn is_complete() -> bool {
+    IS_COMPLETE.get()
+}
+
+/// Whether this message has to wait for parts that haven't arrived.
+pub fn must_wait(input: &Input) -> bool {
+    // The link that the page started with is replayed in slices, and its parts are here already.
+    let continues_opening = matches!(
+        input.released(),
+        Some(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(_) | OpenMessage::Stop)))
+    );
+    input.handling().needs_tools && !is_complete() && !(continues_opening && tools::watching().is_some())
+}
+
+/// Loads what it takes to step through the run in the address. `texts` has the idea and the stories of its algorithm.
+/// Returns `None` if that fails or isn't enough.
+pub async fn load_for_link(algorithm: String, texts: String, needs_workbench: bool) -> Option<()> {
+    let load_algorithm = split::watch().await.ok()?;
+    load_algorithm(algorithm).await.ok()?;
+    explore::provide_texts(texts.leak());
+    let fragment = browser::fragment();
+    if address::parse_question(&fragment).is_none() && !(tools::watching()?.is_plain_link)(&fragment) {
+        return None;
+    }
+    if needs_workbench {
+        split::tools().await.ok()?;
+    }
+    Some(())
+}
+
+/// Loads all parts, once. The error is a message for the user, and the next call tries again.
+pub async fn load_all() -> Result<(), String> {
+    if !is_complete() {
+        fetch_all().await.ok_or_else(|| NOT_LOADED.to_owned())?;
+        IS_COMPLETE.set(true);
+    }
+    Ok(())
+}
+
+async fn fetch_all() -> Option<()> {
+    // This one comes first because it downloads the files of all the others at once.
+    let load_algorithms = split::everything().await.ok()?;
+    load_algorithms().await.ok()?;
+    split::tools().await.ok()
+}
+
+/// [`load_all`], for the scripts of the page and of its workers.
+#[wasm_bindgen(js_name = loadTools)]
+pub async fn load_tools() -> Result<(), JsValue> {
+    load_all().await.map_err(|error| js_sys::Error::new(&error).into())
+}
+
+/// The split points. `xtask/site/parts.js` knows their names.
+mod split {
+    use std::pin::Pin;
+
+    #[cfg(feature = "parts")]
+    use orrery_atlas::internal::{enable_unlisted, load_algorithm, load_every_algorithm};
+    #[cfg(feature = "parts")]
+    use wasm_split_helpers::{SplitLoaderError, wasm_split};
+
+    #[cfg(not(feature = "parts"))]
+    type SplitLoaderError = std::convert::Infallible;
+
+    type Loading = Pin<Box<dyn Future<Output = Result<(), SplitLoaderError>>>>;
+
+    /// Returns the function that loads one algorithm. It grows with the atlas, so it isn't in the first download.
+    #[cfg(feature = "parts")]
+    #[wasm_split(watch, fallible)]
+    pub fn watch() -> Result<fn(String) -> Loading, SplitLoaderError> {
+        crate::ui::tools::install_watching();
+        Ok(|id| Box::pin(async move { load_algorithm(&id).await }))
+    }
+
+    #[cfg(feature = "parts")]
+    #[wasm_split(tools, fallible)]
+    pub fn tools() -> Result<(), SplitLoaderError> {
+        crate::ui::tools::install_tools();
+        Ok(())
+    }
+
+    /// Returns the function that loads all algorithms.
+    #[cfg(feature = "parts")]
+    #[wasm_split(everything, fallible)]
+    pub fn everything() -> Result<fn() -> Loading, SplitLoaderError> {
+        enable_unlisted();
+        crate::explore::load_stories();
+        Ok(|| Box::pin(load_every_algorithm()))
+    }
+
+    #[cfg(not(feature = "parts"))]
+    pub async fn watch() -> Result<fn(String) -> Loading, SplitLoaderError> {
+        crate::ui::tools::install_watching();
+        Ok(|_| Box::pin(async { Ok(()) }))
+    }
+
+    #[cfg(not(feature = "parts"))]
+    pub async fn tools() -> Result<(), SplitLoaderError> {
+        crate::ui::tools::install_tools();
+        Ok(())
+    }
+
+    #[cfg(not(feature = "parts"))]
+    pub async fn everything() -> Result<fn() -> Loading, SplitLoaderError> {
+        Ok(|| Box::pin(async { Ok(()) }))
+    }
+}

@@ -1,0 +1,40 @@
+// What the page's scripts share through globals.
+
+/** The exports of the program that scripts call. */
+interface OrreryProgram {
+  default(options: { module_or_path: string | BufferSource | WebAssembly.Module }): Promise<unknown>;
+}
+
+/** Where the page gets its files: `files.js` asks the server, and `single-file.js` unpacks them. */
+interface OrreryFiles {
+  /** Starts a download whose answer the next `fetch` or `text` with this name will take. */
+  prefetch?(name: string): void;
+  fetch(name: string): Promise<Response>;
+  /** The text of a file, or null if it can't be loaded. */
+  text(name: string): Promise<string | null>;
+  /** Loads all texts and stores the site for later visits. Tells whether the open page now works offline. */
+  keepOffline(): Promise<boolean>;
+  startWorker(): Worker;
+  /** The files that a saved page carries, or a sentence about why they can't be read. Null after the first call. */
+  takeAttached(): File[] | string | null;
+  /** Starts the program that the page has inside itself. */
+  startProgram?(): Promise<OrreryProgram>;
+  /** The algorithm that the address names, and its texts. */
+  link?: Promise<[string, string] | undefined>;
+}
+
+declare var orreryFiles: OrreryFiles;
+/** In the single file, the program's script is bundled under this name. */
+declare var orreryProgram: OrreryProgram;
+
+// What a service worker has. Its own library of types can't be combined with that of the page.
+declare const VERSION: string;
+/** The files to store, each with its checksum. */
+declare const FILES: Record<string, string>;
+declare const registration: ServiceWorkerRegistration;
+declare const clients: { claim(): Promise<void> };
+interface WindowEventMap {
+  install: Event & { waitUntil(work: Promise<unknown>): void };
+  activate: Event & { waitUntil(work: Promise<unknown>): void };
+  fetch: Event & { request: Request; respondWith(response: Promise<Response>): void };
+}

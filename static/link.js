@@ -1,0 +1,60 @@
+// Works out what a link needs while the program is still on its way, starts those downloads, and shows the link's title.
+"use strict";
+
+(() => {
+  /** The longest fragment that is looked into, in characters. Deflate makes at most a megabyte of it. */
+  const LONGEST = 1400;
+
+  const meta = (/** @type {string} */ name) => document.querySelector(`meta[name="orrery:${name}"]`)?.getAttribute("content");
+
+  /** @type {{ digest: string, algorithms: string[] } | null} A page that is being edited has no parts. */
+  const list = JSON.parse(meta("parts") ?? "null");
+
+  /**
+   * The algorithm and the scenario that a fragment names. `src/document/link.rs` defines the form of a share link.
+   * @returns {Promise<string[]>}
+   */
+  async function named(/** @type {string} */ fragment) {
+    if (fragment.startsWith("#question=")) return fragment.slice("#question=".length).split("/");
+    if (!fragment.startsWith("#s=") || fragment.length > LONGEST) return [];
+    const packed = atob(fragment.slice("#s=".length).replaceAll("-", "+").replaceAll("_", "/"));
+    const bytes = Uint8Array.from(packed, (letter) => letter.charCodeAt(0));
+    const body = new Blob([bytes.subarray(4)]).stream();
+    const link = await new Response(bytes[1] & 1 ? body.pipeThrough(new DecompressionStream("deflate-raw")) : body).json();
+    // A program or a recorded run needs all tools.
+    return link.p || link.d ? [] : [link.a, link.s?.[0]];
+  }
+
+  /**
+   * Starts the downloads of a link. `xtask/site/parts.js` writes the files and their list.
+   * @returns {Promise<[string, string] | undefined>}
+   */
+  async function prefetch(/** @type {string[]} */ [algorithm, scenario]) {
+    // If the browser has stored the site, everything loads at once, and the single algorithms aren't needed.
+    if (!list || meta("stored") || location.hash.length < 2) return undefined;
+    const { digest, algorithms } = list;
+    const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
+    if (!algorithms.includes(algorithm)) return void start(["watch", "tools", "everything"]);
+    const query = new URLSearchParams(location.search);
+    const isQuestion = location.hash.startsWith("#question=") && query.get("embed") !== "1";
+    const isWatched = isQuestion || ["watch", "simple"].includes(query.get("view") ?? "");
+    start(["watch", `algorithm-${algorithm}`, ...(isWatched ? [] : ["tools"])]);
+    if (scenario) orreryFiles.prefetch?.(`questions/${algorithm}.json`);
+    const texts = await orreryFiles.text(`parts/algorithm-${algorithm}-${digest}.txt`);
+    return texts === null ? undefined : [algorithm, texts];
+  }
+
+  async function showTitle(/** @type {string[]} */ [algorithm, scenario]) {
+    if (!scenario || !/^[\w-]+$/.test(algorithm) || list?.algorithms.includes(algorithm) === false) return;
+    const { name, runs } = JSON.parse((await orreryFiles.text(`titles/${algorithm}.json`)) ?? "");
+    const [heading, line] = [document.querySelector(".boot h1"), document.querySelector(".boot h1 + p")];
+    if (!heading || !line || !Object.hasOwn(runs, scenario)) return;
+    heading.textContent = `${name}: ${runs[scenario]}`;
+    line.textContent = "Orrery";
+  }
+
+  // The program says what is wrong with a link or with the connection.
+  const names = named(location.hash).catch(() => []);
+  orreryFiles.link = names.then(prefetch).catch(() => undefined);
+  names.then(showTitle).catch(() => {});
+})();

@@ -1,0 +1,95 @@
+// Takes the place of files.js in orrery.html, where all files are packed into the page. `xtask/site/single-file.js` packs them.
+"use strict";
+
+globalThis.orreryFiles = (() => {
+  const content = (/** @type {string} */ id) => document.getElementById(id)?.textContent?.trim() ?? "";
+  const decoder = new TextDecoder();
+
+  function fromBase64(/** @type {string} */ text) {
+    const letters = atob(text);
+    const bytes = new Uint8Array(letters.length);
+    for (let index = 0; index < bytes.length; index++) bytes[index] = letters.charCodeAt(index);
+    return bytes;
+  }
+
+  /** `base85` in `xtask/site/single-file.js` describes this encoding. */
+  function fromBase85(/** @type {string} */ text) {
+    const letters = new TextEncoder().encode(text.slice(1).replaceAll("~", "<"));
+    const bytes = new DataView(new ArrayBuffer((letters.length / 5) * 4));
+    for (let group = 0; group < letters.length / 5; group++) {
+      let value = 0;
+      for (let place = 0; place < 5; place++) value = value * 85 + letters[group * 5 + place] - 40;
+      bytes.setUint32(group * 4, value);
+    }
+    return new Uint8Array(bytes.buffer, 0, bytes.byteLength - Number(text[0]));
+  }
+
+  /** The archive is gzip of a line with a JSON list of names and lengths, followed by the files in that order. */
+  async function unpack() {
+    const stream = new Blob([fromBase85(content("orrery-files"))]).stream().pipeThrough(new DecompressionStream("gzip"));
+    const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+    let end = bytes.indexOf(10) + 1;
+    /** @type {[string, number][]} */
+    const list = JSON.parse(decoder.decode(bytes.subarray(0, end)));
+    for (const [name, length] of list) files.set(name, bytes.slice(end, (end += length)));
+  }
+
+  /** @type {Map<string, Uint8Array<ArrayBuffer>>} */
+  const files = new Map();
+  const textOf = (/** @type {string} */ name) => (files.has(name) ? decoder.decode(files.get(name)) : null);
+
+  /** This page as it was built, without anything to open. */
+  const blankPage = () => textOf("single-file/before") + content("orrery-files") + textOf("single-file/after");
+
+  /**
+   * Goes to the address that the page was saved with, and returns the files that it is to open.
+   * After a reload, or if someone followed a link into this file, the address has a run already, and that one counts.
+   * @returns {File[] | string | null}
+   */
+  function applyOpens() {
+    if (content("orrery-opens") === "" || location.hash.length > 1 || history.state !== null) return null;
+    try {
+      /** @type {{ address?: string, run?: string | null, files?: { name: string, text: string }[] }} */
+      const { address = "", run = null, files = [] } = JSON.parse(decoder.decode(fromBase64(content("orrery-opens"))));
+      if (!/^([?#]|$)/.test(address)) throw new Error("The address must be a query or a fragment.");
+      const attached = files.map(({ name, text }) => new File([text], name));
+      try {
+        history.replaceState(run, "", address || location.href);
+      } catch {
+        // A preview in another page may not change its query.
+        location.hash = address.replace(/^[^#]*/, "");
+      }
+      return attached.length > 0 ? attached : null;
+    } catch {
+      return "The run or lesson that was saved in this file is damaged, so it can't be opened. Please ask for a new copy of the file.";
+    }
+  }
+
+  let attached = applyOpens();
+  /** @type {string | undefined} */
+  let workerUrl;
+
+  return {
+    async startProgram() {
+      await unpack().catch((cause) => {
+        throw new Error("This file is damaged, or the browser is too old to unpack it. Download the file again, or use a current browser.", { cause });
+      });
+      await orreryProgram.default({ module_or_path: files.get("single-file/program.wasm") ?? "" });
+      return orreryProgram;
+    },
+    fetch: async (name) => new Response(files.get(name), { status: files.has(name) ? 200 : 404 }),
+    text: async (name) => (name === "orrery.html" ? blankPage() : textOf(name)),
+    keepOffline: async () => true,
+    startWorker() {
+      workerUrl ??= URL.createObjectURL(new Blob([textOf("single-file/worker.js") ?? ""], { type: "text/javascript" }));
+      const worker = new Worker(workerUrl);
+      worker.postMessage(new Map([...files].filter(([name]) => name.startsWith("parts/"))));
+      return worker;
+    },
+    takeAttached() {
+      const taken = attached;
+      attached = null;
+      return taken;
+    },
+  };
+})();

@@ -1,0 +1,185 @@
+// A site that was visited works offline, and it updates itself without mixing the files of two versions.
+
+import assert from "node:assert/strict";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { prepareForOffline } from "../../xtask/site/offline.js";
+import { DIST, launch, open, orrery, press, ready, serve, until } from "./harness.mjs";
+
+const QUESTION = "#question=raft/split-vote/1";
+const NEW_DIGEST = "0123456789abcdef";
+const NEW_WORDS = "Version two asks: ";
+
+const folder = mkdtempSync(join(tmpdir(), "orrery-offline-"));
+const NEXT = join(folder, "next");
+const read = (...path) => readFileSync(join(...path), "utf8");
+const versionIn = (site) => read(site, "version.txt").trim();
+
+/** Makes the next version of the site: its program has another digest, Raft's questions have other words, and it has one more page. */
+function buildNextVersion() {
+  cpSync(DIST, NEXT, { recursive: true });
+  const [, digest] = read(DIST, "index.html").match(/orrery-page-(\w+)\.js/);
+  const [texts] = read(DIST, "index.html").match(/texts-\w+\.json/);
+  const renamed = (text) => text.replaceAll(digest, NEW_DIGEST).replaceAll(texts, `texts-${NEW_DIGEST}.json`);
+  const rewrite = (name, change) => writeFileSync(join(NEXT, name), change(read(NEXT, name)));
+  rewrite("questions/raft.json", (text) => text.replace(/"ask": ?"/g, `$&${NEW_WORDS}`));
+  rewrite(texts, (text) => JSON.stringify({ ...JSON.parse(text), "questions/raft.json": read(NEXT, "questions/raft.json") }));
+  ["index.html", `orrery-page-${digest}.js`].forEach((name) => rewrite(name, renamed));
+  for (const name of readdirSync(NEXT, { recursive: true })) renameSync(join(NEXT, name), join(NEXT, renamed(name)));
+  mkdirSync(join(NEXT, "added/deeply"), { recursive: true });
+  writeFileSync(join(NEXT, "added/deeply/index.html"), "<!doctype html><title>Added</title><h1>An added page</h1>");
+  prepareForOffline(NEXT);
+}
+
+let browser;
+before(async () => {
+  buildNextVersion();
+  browser = await launch();
+});
+after(async () => {
+  await browser?.close();
+  rmSync(folder, { recursive: true });
+});
+
+/** Serves the built page and visits it. `publish` replaces the site, and `stop` takes the server away. */
+async function visit(t, options) {
+  const current = join(mkdtempSync(join(folder, "server-")), "site");
+  const publish = (site) => (rmSync(current, { force: true }), symlinkSync(site, current, "junction"));
+  publish(DIST);
+  const { origin, close: stop } = await serve(current);
+  const opened = await open({ browser, origin }, { keepsOffline: true, ...options });
+  t.after(() => Promise.all([opened.context.close(), stop()]));
+  const openTab = async (path) => {
+    const page = await opened.context.newPage();
+    await page.goto(`${origin}/${path}`);
+    return page;
+  };
+  const openApp = async (path) => {
+    const page = await openTab(path);
+    await ready(page);
+    return page;
+  };
+  return { ...opened, publish, stop, openTab, openApp };
+}
+
+/** The versions that the browser has stored completely. */
+function storedVersions(page) {
+  return page.evaluate(async () => {
+    const names = await caches.keys();
+    const pages = await Promise.all(names.map((cacheName) => caches.match("index.html", { cacheName })));
+    return names.filter((_, index) => pages[index]).map((name) => name.split(" ").pop());
+  });
+}
+
+async function untilStored(page, site) {
+  await until(async () => assert.ok((await storedVersions(page)).includes(versionIn(site))));
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+}
+
+/** The version of the page, whether its program is the new one, and whether its texts are. */
+async function versionsOf(page) {
+  await page.evaluate((question) => (location.hash = question), QUESTION);
+  await page.locator(".answer").first().waitFor();
+  return {
+    page: await page.getAttribute('meta[name="orrery:version"]', "content"),
+    hasNewProgram: (await page.getAttribute('meta[name="orrery:program"]', "content")).includes(NEW_DIGEST),
+    hasNewTexts: (await page.locator("h1").textContent()).includes(NEW_WORDS),
+  };
+}
+const allOf = (site) => ({ page: versionIn(site), hasNewProgram: site === NEXT, hasNewTexts: site === NEXT });
+
+/** Searches for a bug, and fails unless a worker could load the program for that. */
+async function searchInWorker(page) {
+  await orrery(page, "load", { algorithm: "raft", scenario: "half-majority" });
+  const result = await page.evaluate(async () => {
+    const { startWorker } = globalThis.orreryFiles;
+    let answers = 0;
+    globalThis.orreryFiles.startWorker = () => {
+      const worker = startWorker();
+      worker.addEventListener("message", ({ data }) => (answers += data.length));
+      return worker;
+    };
+    return [(await globalThis.orrery.check({ property: "election safety" })).verdict, answers > 0];
+  });
+  assert.deepEqual(result, ["violated", true]);
+}
+
+test("after one visit, links, lessons, source code, and searches work without the server", async (t) => {
+  const { page: first, stop, openApp } = await visit(t, { view: null });
+  await untilStored(first, DIST);
+  await first.close();
+  await stop();
+  const page = await openApp(QUESTION);
+  assert.deepEqual(await versionsOf(page), allOf(DIST));
+  await searchInWorker(page);
+  await press(page, "Shift+R");
+  await page.locator(".is-source li").first().waitFor();
+  await (await openApp("#lesson=snapshots/2")).getByText("2 of").first().waitFor();
+});
+
+test("the next visit gets the new version, an open page keeps the old one, and the new one is then stored", async (t) => {
+  const { page: old, publish, stop, openTab, openApp } = await visit(t, { view: "simple" });
+  await untilStored(old, DIST);
+  publish(NEXT);
+  const next = await openApp(QUESTION);
+  assert.deepEqual(await versionsOf(next), allOf(NEXT));
+  await untilStored(next, NEXT);
+  assert.deepEqual(await versionsOf(old), allOf(DIST));
+  await searchInWorker(old);
+
+  await stop();
+  assert.deepEqual(await versionsOf(await openApp(QUESTION)), allOf(NEXT));
+  await Promise.all(old.context().pages().map((page) => page.close()));
+  // The new worker takes over at some moment when none of the site's pages is open.
+  await until(async () => {
+    const page = await openTab("");
+    const stored = await storedVersions(page);
+    await page.close();
+    assert.deepEqual(stored, [versionIn(NEXT)]);
+  });
+  await (await openTab("added/deeply/")).getByText("An added page").waitFor();
+});
+
+test("a version that is only half uploaded isn't stored", async (t) => {
+  const half = join(folder, "half");
+  cpSync(NEXT, half, { recursive: true });
+  writeFileSync(join(half, `texts-${NEW_DIGEST}.json`), '{"questions/');
+  const { page, publish, stop, openApp } = await visit(t, { view: "simple" });
+  await untilStored(page, DIST);
+  publish(half);
+  const state = await page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    const found = new Promise((done) => (registration.onupdatefound = () => done(registration.installing)));
+    await registration.update();
+    const worker = await found;
+    return new Promise((done) => (worker?.state === "installing" ? (worker.onstatechange = () => done(worker.state)) : done(worker?.state ?? "redundant")));
+  });
+  assert.equal(state, "redundant");
+  await stop();
+  assert.deepEqual(await versionsOf(await openApp(QUESTION)), allOf(DIST));
+});
+
+test("a page that has stored nothing refuses the texts of a newer version, and a reload gets that version", async (t) => {
+  const { page, publish } = await visit(t, { view: "simple", keepsOffline: false });
+  publish(NEXT);
+  await page.evaluate((question) => (location.hash = question), QUESTION);
+  await page.getByText("reload the page").waitFor();
+  await page.reload();
+  await ready(page);
+  assert.deepEqual(await versionsOf(page), allOf(NEXT));
+});
+
+test("a teacher's change to the challenges shows although the site is stored", async (t) => {
+  const edited = join(folder, "edited");
+  cpSync(DIST, edited, { recursive: true });
+  const challenges = JSON.parse(read(edited, "lessons/challenges.json"));
+  challenges[0].task.ask = "Reach the teacher's own goal.";
+  writeFileSync(join(edited, "lessons/challenges.json"), JSON.stringify(challenges));
+  const { page, publish, openApp } = await visit(t);
+  await untilStored(page, DIST);
+  publish(edited);
+  const later = await openApp(`#challenge=${challenges[0].id}`);
+  await later.getByText("Reach the teacher's own goal.").first().waitFor();
+});

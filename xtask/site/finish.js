@@ -1,0 +1,25 @@
+// The last steps of the build. They work on whatever is in the folder, so every step that adds files has to come before them.
+//
+// Usage: node finish.js FOLDER [--quick]
+
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { extname, join } from "node:path";
+import { transformSync } from "esbuild";
+import { PAGE } from "./folder.js";
+import { prepareForOffline } from "./offline.js";
+import { writeSingleFile } from "./single-file.js";
+
+const [folder] = process.argv.slice(2);
+const isQuick = process.argv.includes("--quick");
+
+/** Half of what wasm-bindgen writes is comments and white space, and Trunk's own minifier can't read it. */
+function minify(/** @type {string} */ name) {
+  const rewrite = (/** @type {(text: string) => string} */ change) => writeFileSync(join(folder, name), change(readFileSync(join(folder, name), "utf8")));
+  if (name === PAGE) rewrite((html) => html.replace(/<!--.*?-->/gs, "").replace(/^\s+/gm, ""));
+  if (extname(name) === ".js") rewrite((script) => transformSync(script, { minify: true, format: name.startsWith("orrery-page") ? "esm" : undefined }).code);
+  if (extname(name) === ".css") rewrite((style) => transformSync(style, { minify: true, loader: "css" }).code);
+}
+
+if (!isQuick) readdirSync(folder).forEach(minify);
+prepareForOffline(folder);
+writeSingleFile(folder, { isQuick });

@@ -1,0 +1,110 @@
+// Packs the built page into orrery.html, which runs without a server. `static/single-file.js` unpacks it.
+//
+// Scripts and styles are inline, and the security policy allows exactly those by their checksums. All other files are in one
+// compressed archive, inside an element that the browser doesn't interpret.
+
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { transformSync } from "esbuild";
+import { PAGE, SINGLE_FILE, checksum, isOnlyForLinks, meta, read, readFolder, staticScript } from "./folder.js";
+
+/** @typedef {import("./folder.js").Files} Files */
+
+/** Share and `orrery export` fill in this element. The file must contain it exactly once. */
+const OPENS = '<script type="application/octet-stream" id="orrery-opens"></script>';
+
+/** What the page shows if its script hasn't run after some seconds. */
+const STILL_LOADING = "If Orrery doesn't start, this file is incomplete or this viewer blocks scripts. Download the file, and open it in a browser.";
+
+/** Runs in a worker before `static/worker.js`. The worker's first message has the parts of the program. */
+const WORKER_START = `{
+  const parts = new Promise((done) => addEventListener("message", (event) => (event.stopImmediatePropagation(), done(event.data)), { once: true }));
+  globalThis.orreryFiles = { fetch: async (name) => new Response((await parts).get(name)) };
+}`;
+
+function minify(/** @type {string} */ script) {
+  const { code } = transformSync(script, { minify: true });
+  if (/<\/script|<!--/i.test(code)) throw new Error("A script contains text that would end its element.");
+  return code;
+}
+
+const dataUrl = (/** @type {string} */ type, /** @type {Buffer} */ bytes) => `data:${type};base64,${bytes.toString("base64")}`;
+
+/** The files that the page's elements of one kind name. */
+const namedBy = (/** @type {string} */ html, /** @type {RegExp} */ element) => [...html.matchAll(element)].map(([, name]) => name);
+
+function archive(/** @type {Files} */ files, /** @type {number} */ level) {
+  const list = JSON.stringify([...files].map(([name, bytes]) => [name, bytes.length]));
+  return base85(gzipSync(Buffer.concat([Buffer.from(`${list}\n`), ...files.values()]), { level, memLevel: 9 }));
+}
+
+/**
+ * Five characters from "(" to "|" stand for four bytes, which is 6% shorter than base64. "~" takes the place of "<", so the text can't
+ * end its element. The first character is a digit that tells how many zeros fill up the last group.
+ */
+function base85(/** @type {Buffer} */ bytes) {
+  const padding = -bytes.length & 3;
+  const padded = Buffer.concat([bytes, Buffer.alloc(padding)]);
+  const letters = Buffer.alloc((padded.length / 4) * 5);
+  for (let group = 0; group < padded.length / 4; group++) {
+    let value = padded.readUInt32BE(group * 4);
+    for (let place = 4; place >= 0; place--, value = Math.floor(value / 85)) letters[group * 5 + place] = 40 + (value % 85);
+  }
+  return padding + letters.toString("latin1").replaceAll("<", "~");
+}
+
+function policy(/** @type {string[]} */ scripts, /** @type {string} */ style) {
+  return [
+    "default-src 'none'",
+    `script-src ${scripts.map((script) => `'${checksum(script)}'`).join(" ")} 'wasm-unsafe-eval'`,
+    `style-src '${checksum(style)}'`,
+    "font-src data:",
+    "img-src data: blob:",
+    "worker-src blob:",
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join("; ");
+}
+
+export function writeSingleFile(/** @type {string} */ folder, /** @type {{ isQuick: boolean }} */ { isQuick }) {
+  const files = readFolder(folder);
+  const html = String(read(files, PAGE));
+  /** Removes a file from those that go into the archive, and returns it. */
+  const take = (/** @type {string} */ name) => {
+    const bytes = read(files, name);
+    files.delete(name.replace(/^\.?\//, ""));
+    return bytes;
+  };
+  const [programScript, workerScript, texts] = ["program", "worker", "texts"].map((name) => meta(files, name));
+  // The archive has each text by itself.
+  [PAGE, texts, ...[...files.keys()].filter(isOnlyForLinks)].forEach(take);
+
+  const styles = namedBy(html, /<link rel="stylesheet" href="([^"]*)"/g).map(take).join("\n");
+  const withFonts = styles.replace(/url\("?(fonts\/[^")]*)"?\)/g, (_, name) => `url(${dataUrl("font/woff2", take(name))})`);
+  const style = transformSync(withFonts, { loader: "css", minify: true }).code;
+  const icon = dataUrl("image/svg+xml", take(namedBy(html, /<link rel="icon" href="([^"]*)"/g)[0]));
+
+  // A page that is a file can't load modules, so the program's script becomes a classic one.
+  const asClassic = transformSync(take(programScript), { format: "iife", globalName: "orreryProgram", logLevel: "error" }).code;
+  namedBy(html, /<script[^>]* src="([^"]*)"/g).forEach(take);
+  const theme = minify(staticScript("theme.js"));
+  const script = minify([asClassic, ...["rescue.js", "single-file.js", "boot.js"].map(staticScript)].join("\n"));
+  files.set("single-file/program.wasm", take(namedBy(html, /data-wasm="([^"]*)"/g)[0]));
+  files.set("single-file/worker.js", Buffer.from(minify([asClassic, WORKER_START, take(workerScript)].join("\n"))));
+
+  const before = [
+    '<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="${policy([theme, script], style)}">`,
+    ...(html.match(/<meta name="(?!orrery:)[^>]*>|<title>.*?<\/title>/g) ?? []),
+    '<meta name="orrery:program" content="">',
+    `<link rel="icon" href="${icon}">\n<script>${theme}</script>\n<style>${style}</style>\n</head>`,
+    html.slice(html.indexOf("<body>"), html.indexOf("</body>")).replace(/(id="boot-status"[^>]*>)[^<]*/, `$1${STILL_LOADING}`),
+    OPENS,
+    '<script type="application/octet-stream" id="orrery-files">',
+  ].join("\n");
+  const after = `</script>\n<script>${script}</script>\n</body>\n</html>\n`;
+  // With these two, the page can save a copy of itself.
+  files.set("single-file/before", Buffer.from(before)).set("single-file/after", Buffer.from(after));
+  writeFileSync(join(folder, SINGLE_FILE), before + archive(files, isQuick ? 1 : 9) + after);
+}
