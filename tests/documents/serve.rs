@@ -212,6 +212,7 @@ fn with_a_host_the_page_is_served_there_too_and_learns_that_address() {
     let server = Server::start("host", &["serve", "--host", "127.0.0.2"]);
     let shared = server.socket.replace("127.0.0.1", "127.0.0.2");
     assert!(server.printed.contains(&format!("Others on your network can open http://{shared}/")));
+    assert!(server.printed.contains("127.0.0.2 is a loopback address"));
     let meta = format!(r#"<meta name="orrery:share-base" content="http://{shared}/"></head>"#);
     assert!(server.get("/").text().contains(&meta));
     assert!(ask(&shared, &format!("GET / HTTP/1.1\r\nHost: {shared}")).text().contains(&meta));

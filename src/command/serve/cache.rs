@@ -37,7 +37,7 @@ pub fn page(source: &Path, executable: &Path) -> Result<Site, ServeError> {
         return Ok(site);
     }
     print_stderr("Orrery was installed from its source code, so it has to build its page once.");
-    print_stderr("That takes 10 to 20 minutes. If you interrupt it, it continues where it stopped the next time.");
+    print_stderr("That can take 20 minutes. If you interrupt it, it continues where it stopped the next time.");
     let workspace = folder.join(format!("{name}-building"));
     copy_source(source, &workspace, &NOT_SOURCE).map_err(cache_error)?;
     build(&workspace, is_quick)?;

@@ -38,6 +38,9 @@ impl Listening {
 /// Listens on the loopback address, and also on the address that `--host` names.
 pub fn listen(options: &ServerArguments) -> Result<Listening, ServeError> {
     let shared = options.host.as_deref().map(resolve_host).transpose()?;
+    if let Some(host) = shared.as_ref().filter(|host| host.address.is_loopback()) {
+        print_stderr(&format!("orrery: warning: {} is a loopback address, so other devices can't reach it", host.name));
+    }
     if let Some(port) = options.port {
         return bind(port, shared.as_ref());
     }

@@ -105,6 +105,7 @@ struct Page {
 
 impl Page {
     async fn open(self, key: String) {
+        Followed::store(None);
         let answer = fetch(&format!("local/{key}/files")).await.flatten();
         let Some(Named { files, follows }) = answer.and_then(|text| serde_json::from_str(&text).ok()) else {
             return self.say("The files are no longer available. Run “orrery open” again.".to_owned());
