@@ -387,7 +387,7 @@ fn a_message_needs_a_link() {
     let mut run = Run::new(entry("lamport-clock"), &plan("lamport-clock"));
     for to in [0, 3, 5] {
         let refused = run.apply(&request(0, to)).map_err(|refusal| refusal.to_string());
-        assert_eq!(refused, Err("there is no link to that process".to_owned()));
+        assert_eq!(refused, Err("it has no link to that process".to_owned()));
     }
     assert!(run.apply(&request(0, 7)).is_err());
     run.apply(&request(0, LOCAL)).expect("it may");

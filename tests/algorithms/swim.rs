@@ -165,7 +165,7 @@ fn heavy_loss_removes_members_that_are_up_and_breaks_no_promise() {
         let mut run = Run::new(entry(), &plan(5).seed(*seed).network(Network { loss: 700, ..wifi }));
         while run.world.now().0 < 60 * PERIOD && run.advance() {}
         match run.world.property_status(ACCURACY as u8) {
-            PropertyStatus::Blocked(why) => why.ends_with("which has not crashed"),
+            PropertyStatus::Blocked(why) => why.ends_with("hasn’t crashed"),
             status => panic!("seed {seed}: {status:?}"),
         }
     });

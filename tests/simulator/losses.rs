@@ -38,7 +38,7 @@ fn a_client_whose_answers_are_all_lost_waits() {
     let silent = Network { loss: 1_000, ..plan.network };
     let from_server = plan.clone().link(LinkOverride { from: B, to: A, both: false, network: Some(silent) });
     for plan in [from_server, plan.network(silent)] {
-        assert_blocked(&at_the_end("ntp-offset", &plan, "the time is found"), "only when its user says so");
+        assert_blocked(&at_the_end("ntp-offset", &plan, "the time is found"), "periodic polling is turned off");
     }
 }
 
@@ -55,7 +55,7 @@ fn where_nothing_ever_arrives_nothing_is_promised() {
 #[test]
 fn who_is_never_asked_to_read_the_time_waits() {
     let plan = plan("cristian", "by-hand");
-    assert_blocked(&at_the_end("cristian", &plan, "every client reads the time"), "C has accepted no answer yet");
+    assert_blocked(&at_the_end("cristian", &plan, "every client reads the time"), "C hasn’t accepted a reply yet");
 }
 
 /// Ricart and Agrawala assume that no message is lost, and send none again.

@@ -37,17 +37,17 @@ impl Ghost {
 pub fn all() -> &'static [Property<RemoteCall>] {
     const {
         &[
-            Property::always("executed at most once", "The server executes no call twice.", executed_at_most_once)
+            Property::always("executed at most once", "The server never executes a call twice.", executed_at_most_once)
                 .with_label("no call is executed twice"),
             Property::always(
                 "the answer is to this call",
-                "Whoever has an answer has had this very call executed.",
+                "When a client receives a result, the server has executed that same call.",
                 the_answer_is_to_this_call,
             )
             .with_label("each result matches its call"),
             Property::eventually(
                 "every call is answered",
-                "A client that stays up has an answer some day, if the server comes back.",
+                "Every client that stays up eventually gets a result, as long as the server recovers.",
                 every_call_is_answered,
             )
             .with_label("every call gets a result")

@@ -26,19 +26,23 @@ pub fn all() -> &'static [Property<Echo>] {
         &[
             Property::always(
                 "all have heard",
-                "When a process decides, everybody whom its wave can reach has heard of it.",
+                "When an initiator decides, its wave has reached every reachable node.",
                 all_have_heard,
             )
             .with_label("the wave reaches every node first"),
             Property::always(
                 "the parents form a tree",
-                "From each process the parents lead to the one who started the wave.",
+                "Following the parents from any node leads to the initiator.",
                 parents_form_tree,
             )
             .with_label("the parents form a tree"),
-            Property::eventually("the wave returns", "Whoever starts a wave decides, if nobody crashes.", wave_returns)
-                .with_label("the initiator decides")
-                .within(|view, delay| 2 * u64::from(view.count()) * delay),
+            Property::eventually(
+                "the wave returns",
+                "If no node crashes, every initiator eventually decides.",
+                wave_returns,
+            )
+            .with_label("the initiator decides")
+            .within(|view, delay| 2 * u64::from(view.count()) * delay),
         ]
     }
 }

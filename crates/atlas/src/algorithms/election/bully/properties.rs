@@ -8,22 +8,23 @@ pub fn all() -> &'static [Property<Bully>] {
         &[
             Property::always(
                 "one leader",
-                "At most one process takes itself for the leader. Only a process that recovers may do so beside its \
-                 predecessor, until its announcement arrives.",
+                "At most one process believes that it is the coordinator. The only exception is a recovered process, \
+                 until its announcement reaches its predecessor.",
                 one_leader,
             )
             .with_label("there is at most one coordinator")
             .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.is_leader() && b.is_leader())),
             Property::always(
                 "no higher process is passed over",
-                "Nobody leads while a higher process is up that has never crashed.",
+                "No process is the coordinator while a higher process that has never crashed is up.",
                 nobody_passed_over,
             )
             .with_label("no higher process is passed over")
             .with_evidence(passed_over_evidence),
             Property::eventually(
                 "everybody follows the highest",
-                "Once the crash of a leader is noticed, all processes that are up follow the highest of them.",
+                "Once the coordinator’s crash is noticed, every live process eventually follows the one with the \
+                 highest ID.",
                 everybody_follows_the_highest,
             )
             .with_label("the highest process is elected")

@@ -28,24 +28,20 @@ impl Ghost {
 pub fn all() -> &'static [Property<ChangRoberts>] {
     const {
         &[
-            Property::always("one leader", "At most one process ever takes itself for the leader.", one_leader)
+            Property::always("one leader", "At most one process ever believes that it is the leader.", one_leader)
                 .with_label("there is at most one leader")
                 .with_evidence(|view| Evidence::between(view.ghost().first_leader.zip(view.ghost().second_leader))),
-            Property::always(
-                "the greatest leads",
-                "Whoever is announced as the leader has the greatest identifier of all.",
-                the_greatest_leads,
-            )
-            .with_label("the highest ID wins"),
+            Property::always("the greatest leads", "The announced leader has the highest ID.", the_greatest_leads)
+                .with_label("the highest ID wins"),
             Property::always(
                 "few messages",
-                "One election costs at most N(N+1)/2 ELECTION messages, if the links keep order.",
+                "One election costs at most N(N+1)/2 ELECTION messages, if the channels are FIFO.",
                 few_messages,
             )
             .with_label("the message count is bounded"),
             Property::eventually(
                 "everyone knows the leader",
-                "Once an election has started, every process learns who leads, if nobody crashes.",
+                "Once an election has started, every process learns the leader, as long as no process crashes.",
                 everyone_knows_the_leader,
             )
             .with_label("every process learns the leader")

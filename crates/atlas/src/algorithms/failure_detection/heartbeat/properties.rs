@@ -9,7 +9,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
         &[
             Property::always(
                 "strong accuracy",
-                "P: nobody is suspected who has not crashed. ◇P: the same from some time on.",
+                "With P, a process is only suspected after it has crashed. With ◇P, this eventually holds.",
                 strong_accuracy,
             )
             .with_label("no live process is suspected")
@@ -17,7 +17,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
             .unless(accuracy_exemption),
             Property::eventually(
                 "strong completeness",
-                "Whoever crashes is suspected by every correct process some day, and from then on for ever.",
+                "Every crashed process is eventually suspected permanently by every correct process.",
                 strong_completeness,
             )
             .with_label("every crash is detected")
@@ -25,7 +25,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
             .within(detection_bound),
             Property::eventually(
                 "eventual strong accuracy",
-                "From some time on no correct process is suspected by any other.",
+                "Eventually, no correct process is suspected by any other.",
                 eventual_strong_accuracy,
             )
             .with_label("false suspicions eventually end")

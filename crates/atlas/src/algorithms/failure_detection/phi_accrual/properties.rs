@@ -8,14 +8,14 @@ pub fn all() -> &'static [Property<PhiAccrual>] {
         &[
             Property::eventually(
                 "strong completeness",
-                "Whoever crashes is suspected by all who are up, soon after its heartbeats stop.",
+                "Every live process suspects a crashed process soon after its heartbeats stop.",
                 completeness,
             )
             .with_label("every crash is detected")
             .within(|view, delay| 4 * (view.options().period + delay) + 9 * view.options().deviation.max(delay)),
             Property::eventually(
                 "eventual accuracy",
-                "Once the links are steady, nobody who is up is suspected.",
+                "Once the links are stable, no live process is suspected.",
                 accuracy,
             )
             .with_label("false suspicions eventually end")

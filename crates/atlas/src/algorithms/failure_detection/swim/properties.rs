@@ -8,27 +8,31 @@ pub fn all() -> &'static [Property<Swim>] {
         &[
             Property::always(
                 "accuracy",
-                "While every answer comes within a period, nobody is removed who has not crashed.",
+                "As long as every reply arrives within a protocol period, only crashed members are removed.",
                 accuracy,
             )
             .with_label("only crashed members are removed")
             .unless(accuracy_exemption),
             Property::always(
                 "own incarnation",
-                "Nobody knows a greater incarnation number of a member than the member itself.",
+                "No member has a higher incarnation number for another member than that member itself.",
                 own_incarnation,
             )
             .with_label("incarnations come from the owner")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::eventually(
                 "strong completeness",
-                "Whoever crashes is removed by every other member some day.",
+                "Every crashed member is eventually removed by every other member.",
                 strong_completeness,
             )
             .with_label("every crashed member is removed")
             .within(detection_bound),
-            Property::eventually("suspicions end", "Whoever is up is trusted by all members some day.", suspicions_end)
-                .with_label("every live member is trusted"),
+            Property::eventually(
+                "suspicions end",
+                "Every live member is eventually trusted by all members.",
+                suspicions_end,
+            )
+            .with_label("every live member is trusted"),
         ]
     }
 }

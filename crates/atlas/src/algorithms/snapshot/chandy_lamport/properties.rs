@@ -69,26 +69,26 @@ pub fn all() -> &'static [Property<ChandyLamport>] {
         &[
             Property::always(
                 "consistent cut",
-                "No payment is received before the snapshot and made after it.",
+                "No payment is received before the cut but sent after it.",
                 consistent_cut,
             )
             .with_label("the cut is consistent"),
             Property::always(
                 "channel states",
-                "A channel's recorded state is exactly what was paid before the payer's recording and received after \
-                 the receiver's.",
+                "Each channel’s recorded state holds exactly the payments that were sent before the cut and received \
+                 after it.",
                 channel_states,
             )
             .with_label("channel states are correct"),
             Property::always(
                 "money is conserved",
-                "In every complete snapshot there is as much money as in the whole system.",
+                "Every complete snapshot adds up to the total amount of money in the system.",
                 money_is_conserved,
             )
             .with_label("the snapshot’s total is correct"),
             Property::eventually(
                 "every snapshot completes",
-                "Once somebody has started a snapshot, everybody has its part some day, if nobody crashes.",
+                "If no process crashes, every process eventually completes its part of each snapshot.",
                 every_snapshot_completes,
             )
             .with_label("every snapshot completes")

@@ -29,13 +29,17 @@ pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
 pub fn all() -> &'static [Property<ChandyMisraHaas>] {
     const {
         &[
-            Property::always("no false alarm", "Whoever reports a deadlock is on a circle of waits.", no_false_alarm)
-                .with_label("no phantom deadlock is reported"),
-            Property::always("probes come to rest", "No process passes the same probe on twice.", no_probe_repeated)
+            Property::always(
+                "no false alarm",
+                "Every process that reports a deadlock is on a cycle of the wait-for graph.",
+                no_false_alarm,
+            )
+            .with_label("no phantom deadlock is reported"),
+            Property::always("probes come to rest", "No process forwards the same probe twice.", no_probe_repeated)
                 .with_label("no probe is forwarded twice"),
             Property::eventually(
                 "every deadlock is found",
-                "Whoever sends out a probe while it is on a circle of waits learns of it.",
+                "Every process that initiates a probe while it is on a cycle eventually detects the deadlock.",
                 deadlock_found,
             )
             .with_label("every deadlock is detected")

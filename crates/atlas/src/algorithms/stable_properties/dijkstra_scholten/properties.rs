@@ -8,15 +8,19 @@ pub fn all() -> &'static [Property<DijkstraScholten>] {
         &[
             Property::always(
                 "the end is the end",
-                "When the end is announced, nobody works and no message of the computation is on its way.",
+                "When the root announces termination, every process is passive and no task is in flight.",
                 no_false_termination,
             )
             .with_label("no false termination"),
-            Property::always("one tree", "Whoever takes part has a parent that takes part, except the root.", one_tree)
+            Property::always("one tree", "Every engaged process except the root has an engaged parent.", one_tree)
                 .with_label("engaged processes form a tree"),
-            Property::eventually("the end is announced", "Once all is over, the root says so.", end_is_announced)
-                .with_label("termination is detected")
-                .within(|view, delay| MAX_TASKS * (view.options().work + 2 * delay)),
+            Property::eventually(
+                "the end is announced",
+                "Once the computation has terminated, the root eventually announces it.",
+                end_is_announced,
+            )
+            .with_label("termination is detected")
+            .within(|view, delay| MAX_TASKS * (view.options().work + 2 * delay)),
         ]
     }
 }

@@ -11,20 +11,20 @@ pub fn all() -> &'static [Property<Berkeley>] {
         &[
             Property::always(
                 "precision",
-                "When a round is over, two clocks that took part differ by at most the errors with which they were \
-                 read, RTT/2 − d_min each, and their drift since.",
+                "After a round, any two clocks that took part differ by at most their reading errors (RTT/2 − d_min \
+                 each) plus their drift since then.",
                 precision,
             )
             .with_label("clocks agree after a round"),
             Property::always(
                 "outliers do not count",
-                "No clock of the largest set of clocks that agree within γ is changed by more than γ.",
+                "In the largest set of clocks that agree within γ, no clock is adjusted by more than γ.",
                 outliers_do_not_count,
             )
             .with_label("outliers are ignored"),
             Property::eventually(
                 "every clock is adjusted",
-                "Some round reaches every process.",
+                "Every process eventually receives an adjustment.",
                 every_clock_is_adjusted,
             )
             .with_label("every clock is adjusted"),

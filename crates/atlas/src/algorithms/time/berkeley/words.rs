@@ -14,7 +14,8 @@ pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
         StepCause::Start => {
             return Some(Narration::new(
                 format!("{MASTER} is the coordinator, and the other processes are members."),
-                "No clock is known to be correct, so the goal is only to make the clocks agree with each other.",
+                "No clock is known to be correct, so the goal is internal synchronization: making the clocks agree \
+                 with each other.",
             ));
         }
         StepCause::Recovery => {

@@ -11,8 +11,8 @@ pub fn all() -> &'static [Property<Cristian>] {
         &[
             Property::always(
                 "reading within its error",
-                "When an answer is accepted, the reading is at most RTT/2 − d_min (and 2ρ·RTT for drift) from what \
-                 the server's clock shows.",
+                "When a client accepts a reply, its estimate is within RTT/2 − d_min of the server’s clock, plus \
+                 2ρ·RTT for drift.",
                 within_error,
             )
             .with_label("error stays within its bound"),
@@ -20,7 +20,7 @@ pub fn all() -> &'static [Property<Cristian>] {
                 .with_label("no clock is set back"),
             Property::eventually(
                 "every client reads the time",
-                "Every client accepts an answer some day.",
+                "Every client eventually accepts a reply.",
                 every_client_reads,
             )
             .with_label("every client gets the time"),

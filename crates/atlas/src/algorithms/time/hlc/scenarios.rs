@@ -54,8 +54,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "Ordering events by physical time",
             headline: "In this scenario, timestamps are just physical time. A sends at 15 ms by its clock, and B \
                        receives at 10 ms by its own. Which event has the lower timestamp?",
-            look: "Physical clocks can’t order events when the clock skew is larger than the message delay. With a \
-                   hybrid clock, B’s receive event would get (15 ms, 1).",
+            look: "Physical clocks can’t order events when the clock skew is larger than the message delay. Hybrid \
+                   timestamps respect causality, so B’s receive event would get (15 ms, 1).",
             ..send(skewed().variant("pt-only"), 0, A, B).shows(1..3, ExpectedOutcome::Violates("causality"))
         },
         BuiltinScenario {

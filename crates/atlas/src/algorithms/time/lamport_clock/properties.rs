@@ -8,19 +8,19 @@ pub fn all() -> &'static [Property<LamportClock>] {
         &[
             Property::always(
                 "clock condition",
-                "If e happened before f, then C(e) < C(f). The converse is not promised.",
+                "If e happened before f, then C(e) < C(f). The converse isn’t guaranteed.",
                 clock_condition,
             )
             .with_label("causes have lower timestamps"),
             Property::always(
                 "the clock only advances",
-                "Of two events of one process, the later has the greater stamp.",
+                "Within a process, later events have higher timestamps.",
                 only_advances,
             )
             .with_label("each clock only moves forward"),
             Property::always(
                 "unique stamps",
-                "No two events have the same (C, process), so these pairs put all events in one order.",
+                "No two events have the same (C, process), so these pairs define a total order.",
                 unique_stamps,
             )
             .with_label("timestamps are unique"),

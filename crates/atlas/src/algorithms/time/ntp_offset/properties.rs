@@ -14,14 +14,14 @@ pub fn all() -> &'static [Property<NtpOffset>] {
         &[
             Property::always(
                 "offset within half the delay",
-                "When a sample is taken, the offset between the two clocks is at most δ/2 from θ, and their drift in \
-                 between.",
+                "When a sample is taken, the true offset is within δ/2 of θ, plus the clocks’ drift during the \
+                 exchange.",
                 within_half_the_delay,
             )
             .with_label("error is at most half the delay"),
             Property::always(
                 "most servers are believed",
-                "While more than half of the servers tell the truth, the true time is within the interval that the \
+                "As long as a majority of the servers is correct, the true time is within the interval that the \
                  client has chosen.",
                 majority_is_believed,
             )

@@ -13,8 +13,8 @@ pub fn narrate(step: &StepView<'_, NtpOffset>) -> Option<Narration> {
     Some(match (&step.cause, step.sent().next()) {
         (StepCause::Start, _) => Narration::new(
             format!("{CLIENT} is the client, and every other process is a time server."),
-            "The client wants to know its offset from the true time. Message delays vary, and some of the servers may \
-             be wrong.",
+            "The client wants to know its clock’s offset. The servers are one stratum closer to a reference clock, \
+             but some of them may be wrong.",
         ),
         (StepCause::Recovery, _) => Narration::new(
             format!("{me} recovers, and its clock has kept running."),

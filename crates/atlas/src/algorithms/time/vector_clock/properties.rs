@@ -15,13 +15,13 @@ pub fn all() -> &'static [Property<VectorClocks>] {
             .with_label("vector order matches causality"),
             Property::always(
                 "own entry counts own events",
-                "In a stamp of process i, entry i is the number of events that i has had.",
+                "In each timestamp of process i, entry i is the number of events that i has had.",
                 own_entry_counts,
             )
             .with_label("own entry counts own events"),
             Property::always(
                 "nobody knows more of me than I do",
-                "Entry i of no process's vector is greater than entry i of process i's own.",
+                "No process has a higher value in entry i than process i itself.",
                 nobody_knows_more,
             )
             .with_label("no entry exceeds its owner’s"),
