@@ -1,15 +1,16 @@
 //! The replicated growable array: random edits in any order, the published example, and the numbers of the card.
 
 use crate::support::schedules::{Mix, QUIET, cost, is_broken, nothing_breaks, says};
-use crate::support::steps::sentences;
 use crate::support::{Dice, Run};
 use orrery::algorithms::replicated_data::crdt_rga::Request::{self, Delete, Insert};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{ProcessId, Time};
-use orrery::sim::prelude::{A, B, C, HeldCell, MessageId, ms};
+use orrery::sim::prelude::{A, B, C, MessageId, Value, ms};
 use orrery::sim::{Action, Plan};
+use orrery::trace::Recording;
+use orrery_scene::internal::narration;
 
 const SEEDS: u64 = 2_000;
 
@@ -27,13 +28,27 @@ fn edit(process: ProcessId, request: Request) -> Action {
     Action::Request { process, offer, argument }
 }
 
+/// An entry of a replica's list. A tombstone has no letter.
+#[derive(PartialEq)]
+struct Entry {
+    id: String,
+    letter: Option<char>,
+}
+
 /// Letters and tombstones of a replica, named by their timestamps.
-fn list(run: &Run, replica: ProcessId) -> Vec<HeldCell> {
-    run.world.holdings(replica).expect("it is up").cells
+fn list(run: &Run, replica: ProcessId) -> Vec<Entry> {
+    let list = run.world.variables(replica).into_iter().find(|variable| variable.name == "list");
+    let Some(Value::List(entries)) = list.map(|variable| variable.value) else { panic!("{replica} has no list") };
+    let parse = |entry: &Value| {
+        let text = entry.to_string();
+        let (letter, id) = text.split_once('·').expect("an entry has a letter and an ID");
+        Entry { id: id.to_owned(), letter: letter.chars().find(|letter| *letter != '×') }
+    };
+    entries.iter().map(parse).collect()
 }
 
 fn text(run: &Run, replica: ProcessId) -> String {
-    list(run, replica).into_iter().filter(|cell| cell.settled).map(|cell| cell.value).collect()
+    list(run, replica).into_iter().filter_map(|entry| entry.letter).collect()
 }
 
 /// Edits and deliveries at random, with a call of `delivered` after each of these deliveries; then all the rest arrives.
@@ -68,12 +83,12 @@ fn all_end_with_one_list_and_nobody_saw_its_letters_in_another_order() {
             seen.push(list(run, run.step.row.process));
         });
         let last = list(&run, A);
-        tombstones += last.iter().filter(|cell| !cell.settled).count() as u64;
+        tombstones += last.iter().filter(|entry| entry.letter.is_none()).count() as u64;
         assert!(ProcessId::all(plan.processes).all(|replica| list(&run, replica) == last), "seed {seed}");
         assert!(entry().card.variants.iter().all(|variant| !is_broken(&run, variant.breaks)), "seed {seed}");
         for earlier in seen {
             let mut rest = last.iter();
-            assert!(earlier.iter().all(|cell| rest.any(|later| later.name == cell.name)), "seed {seed}");
+            assert!(earlier.iter().all(|entry| rest.any(|later| later.id == entry.id)), "seed {seed}");
         }
     }
     assert!(not_applied > SEEDS && tombstones > SEEDS, "{not_applied} not applied on arrival, {tombstones} tombstones");
@@ -148,6 +163,9 @@ fn a_copy_changes_nothing_whether_its_edit_is_applied_or_waits() {
 #[test]
 fn a_tombstone_is_not_told_as_if_its_letter_were_still_there() {
     let plan = Plan::new(entry().card).processes(2).at(0).request(A, Insert(1));
-    let said = sentences(entry(), 30, plan.at(ms(1)).request(B, Insert(1)).at(ms(2)).request(B, Delete(1)));
+    let plan = plan.at(ms(1)).request(B, Insert(1)).at(ms(2)).request(B, Delete(1));
+    let mut recording = Recording::new(entry().algorithm(&plan), plan.into(), Vec::new());
+    recording.record_to(30);
+    let said: String = (0..recording.len()).map(|event| narration(&recording, event).reason + "\n").collect();
     assert!(said.contains("the tombstone stays ahead"), "{said}");
 }
