@@ -3,8 +3,28 @@
 use super::*;
 
 impl Appearance for ConsistentHashing {
-    const TAKEAWAY: &'static str = "When a node joins or leaves the ring, only the keys beside it have to move.";
+    const TAKEAWAY: &'static str =
+        "When a node joins or leaves the hash ring, only about 1/N of the keys have to move.";
     const NEXT: &'static str = "chord";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("keys"),
+            StateColumn::new("tokens").shown_as("ring position").short("position"),
+            StateColumn::new("ring").shown_as("known members").short("members"),
+        ])
+        .messages(&[
+            MessageLabel::new("PUT", "key {key}"),
+            MessageLabel::new("JOIN", ""),
+            MessageLabel::new("LEAVE", "").like("JOIN"),
+            MessageLabel::new("TRANSFER", "{keys}"),
+        ])
+        .phases(&[&[words::HASHING, words::STORING], &[words::CHANGING, words::TRANSFERRING]])
+        .meanings(&[
+            ("keys", "the hashes of the keys"),
+            ("key", "the key’s hash, a position from 0 to 359"),
+            ("tokens", "this node’s positions on the hash ring"),
+            ("ring", "the nodes that it knows to be members"),
+        ]);
     const CHARTED: &'static [&'static str] = &["keys"];
 
     fn role(&self) -> Role {
@@ -15,8 +35,19 @@ impl Appearance for ConsistentHashing {
         }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+        let positions: Vec<u32> =
+            self.ring.tokens().filter(|token| token.node == self.me).map(|token| token.place).collect();
+        let row = if positions.is_empty() { StateRow::new("node").note("not a member") } else { StateRow::new("node") };
+        let tokens = match positions.len() {
+            count @ 4.. => StateCell::noted(count, "virtual nodes"),
+            _ => StateCell::list(positions),
+        };
+        row.cell("tokens", (!options.modulo).then_some(tokens))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -32,6 +63,9 @@ impl Appearance for ConsistentHashing {
 
     /// The ring with all keys, and with the tokens known to the node that took the last step.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
+        if view.options().modulo {
+            return None;
+        }
         let ring = &view.touched().or_else(|| view.live().next())?.1.ring;
         let node = |token: ring::Token| RingNode {
             process: token.node,

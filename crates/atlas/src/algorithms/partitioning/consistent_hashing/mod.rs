@@ -33,6 +33,8 @@ pub struct ConsistentHashing {
     ring: Ring,
     /// Keys that are stored here.
     keys: Set<u32>,
+    /// A copy of the options for the narration, which can't read them.
+    options: Unhashed<Options>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -75,7 +77,7 @@ pub enum Indication {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Keys(pub Set<u32>);
 
-#[derive(Clone, Copy, Debug, Options)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Options)]
 pub struct Options {
     /// Number of nodes on the ring at first.
     on_ring: u16,
@@ -125,7 +127,7 @@ impl Algorithm for ConsistentHashing {
         for node in ctx.all().take(usize::from(ctx.options().on_ring)) {
             ring.join(node, ctx.options().token_positions(node));
         }
-        ConsistentHashing { me: ctx.me(), ring, keys: Set::new() }
+        ConsistentHashing { me: ctx.me(), ring, keys: Set::new(), options: Unhashed(*ctx.options()) }
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {

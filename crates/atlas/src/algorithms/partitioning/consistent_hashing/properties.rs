@@ -29,19 +29,19 @@ pub fn all() -> &'static [Property<ConsistentHashing>] {
         &[
             Property::always(
                 "only to the newcomer",
-                "When a node joins, keys move to it and to nobody else.",
+                "When a node joins, keys move only to that node.",
                 only_to_the_newcomer,
             )
-            .with_label("keys move only to who is new"),
+            .with_label("keys move only to the new node"),
             Property::eventually(
                 "each key at its owner",
-                "Every key that was put comes to its owner, and is stored nowhere else.",
+                "Every key eventually reaches its owner and is stored nowhere else.",
                 each_key_at_its_owner,
             )
-            .with_label("each key is where it belongs")
+            .with_label("each key reaches its owner")
             .within(|_, delay| 4 * delay),
-            Property::eventually("one ring", "All nodes come to know the same ring.", one_ring)
-                .with_label("all know the same ring")
+            Property::eventually("one ring", "All nodes eventually agree on the members of the ring.", one_ring)
+                .with_label("all nodes agree on the ring")
                 .within(|_, delay| 2 * delay),
         ]
     }
@@ -51,7 +51,7 @@ type Global<'a> = GlobalState<'a, ConsistentHashing>;
 
 fn only_to_the_newcomer(view: &Global<'_>) -> Option<Violation> {
     let (from, to) = view.ghost().needless_move?;
-    let sentence = format!("{from} had to hand keys over to {to}, which was there before");
+    let sentence = format!("{from} had to transfer keys to {to}, which isn't the new node");
     Some(Violation { process: Some(from), variable: "keys", sentence })
 }
 
@@ -67,7 +67,7 @@ fn true_ring(view: &Global<'_>) -> Ring {
 /// Blocked progress, if a node has crashed.
 fn blocked_by_crash(view: &Global<'_>) -> Option<LivenessProgress> {
     let down = ProcessId::all(view.count()).find(|&node| !view.is_up(node))?;
-    Some(LivenessProgress::Blocked(format!("{down} is crashed")))
+    Some(LivenessProgress::Blocked(format!("{down} is down")))
 }
 
 fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {
@@ -77,14 +77,14 @@ fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {
     let ring = true_ring(view);
     for key in &view.ghost().keys {
         let Some(owner) = view.options().owner(&ring, *key) else {
-            return LivenessProgress::Blocked("all have left the ring, where somebody is to stay".to_owned());
+            return LivenessProgress::Blocked("every node has left the ring".to_owned());
         };
         let has_key = |node: ProcessId| view.process(node).is_some_and(|process| process.keys.contains(key));
         if let Some(other) = ProcessId::all(view.count()).find(|&node| node != owner && has_key(node)) {
             return LivenessProgress::NotYet(format!("{other} has key {key}, which belongs to {owner}"));
         }
         if !has_key(owner) {
-            return LivenessProgress::NotYet(format!("key {key} has not come to {owner} yet"));
+            return LivenessProgress::NotYet(format!("key {key} hasn't reached {owner} yet"));
         }
     }
     LivenessProgress::Reached
@@ -97,6 +97,6 @@ fn one_ring(view: &Global<'_>) -> LivenessProgress {
     let ring = true_ring(view);
     match view.live().find(|(_, process)| process.ring != ring) {
         None => LivenessProgress::Reached,
-        Some((node, _)) => LivenessProgress::NotYet(format!("{node} does not know yet who is on the ring")),
+        Some((node, _)) => LivenessProgress::NotYet(format!("{node} has an outdated view of the ring")),
     }
 }

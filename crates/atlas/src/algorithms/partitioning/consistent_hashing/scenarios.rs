@@ -10,56 +10,64 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "a-node-joins",
-            title: "A node joins the ring",
-            headline: "Eight keys are shared out among A, B and C, and D joins at 86: which of them move?",
-            look: "55 and 80, from A. D takes the part of the ring between B's token at 27 and its own, and that was A's. All \
-                   other keys stay: for them the next token is the same as before.",
+            title: "Rebalancing when a node joins",
+            headline: "A, B, and C store eight keys on a hash ring. D joins at position 86. How many keys have to \
+                   move?",
+            look: "D takes over the arc between B’s position, 27, and its own. That arc belonged to A, so keys 55 and \
+                   80 move. Every other key has the same successor as before.",
             ..joins(Plan::new(&CARD)).shows(14..20, SETTLED)
         },
         BuiltinScenario {
             id: "virtual-nodes",
             title: "Virtual nodes",
-            headline: "Every node has eight tokens, and D joins: from whom does it get its keys now?",
-            look: "From several nodes, a little from each, because its eight tokens stand in eight places. With one token, one \
-                   node would have given all of them.",
+            headline: "A, B, and C store eight keys, and each has eight virtual nodes on the ring. D joins. Which \
+                   nodes give keys to D?",
+            look: "Each of D’s virtual nodes takes over a small arc, so several nodes each give up a few keys. This \
+                   improves load balancing. With one position per node, a single node would supply all of D’s keys.",
             ..virtual_nodes().shows(14..22, SETTLED)
         },
         BuiltinScenario {
             id: "a-node-leaves",
-            title: "A node leaves the ring",
-            headline: "A leaves, and tells everybody: who gets its keys?",
-            look: "C does: its token is the next one after A's. B notices nothing but that A is gone.",
+            title: "Rebalancing when a node leaves",
+            headline: "A, B, and C store eight keys on a hash ring. A leaves. Which node gets A’s keys?",
+            look: "C is the next node clockwise from A, so it takes over A’s whole arc. B only updates its list of \
+                   members.",
             ..keys(Plan::new(&CARD)).at(ms(40)).request(A, Leave).shows(14..20, SETTLED)
         },
         BuiltinScenario {
             id: "key-on-the-way",
-            title: "A key on its way to an old owner",
-            headline: "C sends key 60 to A, and meanwhile D joins and takes over that part of the ring: is the key lost?",
-            look: "No. A has heard of D when the key arrives, finds that it belongs to D by now, and sends it on. For a moment two \
-                   nodes are taken for its owner, and afterwards it is at one of them.",
+            title: "Forwarding a key to its new owner",
+            headline: "C sends key 60 to A. Meanwhile, D joins and takes over that part of the ring. Is the key lost?",
+            look: "C’s view of the ring is briefly out of date. A already knows about D when the key arrives, so it \
+                   forwards the key.",
             ..on_the_way(Plan::new(&CARD)).shows(3..8, SETTLED)
         },
         BuiltinScenario {
             id: "modulo",
-            title: "Hash modulo number of nodes",
-            headline: "The same eight keys, but a key belongs to node number “key modulo 3”: what happens when D joins?",
-            look: "Now it is “key modulo 4”, and seven of the eight have to move, also between nodes that were there before. On \
-                   the ring two of them moved, both to D.",
+            title: "Hashing modulo N",
+            headline: "In this run, a key’s owner is its hash modulo the number of nodes. D joins A, B, and C. How \
+                   many of the eight keys have to move?",
+            look: "Almost every key gets a new owner, and keys move even between the old nodes. On the hash ring, \
+                   only two of the same keys move, both to D.",
             ..joins(Plan::new(&CARD).variant("modulo")).shows(16..26, ExpectedOutcome::Violates("only to the newcomer"))
         },
         BuiltinScenario {
             id: "keep-all",
-            title: "Storing whatever comes",
-            headline: "Key 60 reaches A, and it belongs to D by now: who will find it?",
-            look: "Nobody. A stores it, and everybody looks for it at D. With the rule on, A sends it on.",
+            title: "Storing a key at the wrong node",
+            headline: "In this run, a node stores every key that it receives. Key 60 reaches A just after D has taken \
+                   over that part of the ring. Can a lookup still find the key?",
+            look: "A stores the key, but every lookup would go to D. Normally A would forward the key to its new \
+                   owner.",
             ..on_the_way(Plan::new(&CARD).variant("keep-all"))
                 .shows(3..8, ExpectedOutcome::Violates("each key at its owner"))
         },
         BuiltinScenario {
             id: "untold",
-            title: "Two views of the ring",
-            headline: "D joins and tells only A, from which it takes keys: whom will B ask for them?",
-            look: "A, for ever. B and C do not know of D, so the nodes have two rings in mind. With the rule on, D tells them all.",
+            title: "Inconsistent views of the ring",
+            headline: "In this run, D sends JOIN only to its successor, A, and takes over two of A’s keys. Where do B \
+                   and C look for those keys?",
+            look: "The nodes now disagree about the members of the ring, and therefore about the owners of some keys. \
+                   Normally D would send JOIN to every node.",
             ..joins(Plan::new(&CARD).variant("untold")).shows(14..18, ExpectedOutcome::Violates("one ring"))
         },
     ]

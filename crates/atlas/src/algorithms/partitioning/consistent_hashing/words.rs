@@ -1,124 +1,159 @@
-//! Steps of consistent hashing in words, for somebody who watches a run.
+//! The narration of consistent hashing’s steps.
 
 use super::*;
-use crate::algorithms::words::join_with_and;
+use crate::algorithms::words::{join_with_and, names};
 
-/// Sentence that describes a step; `None` where the generic description is enough.
-pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let transfers: Vec<(ProcessId, &Set<u32>)> = step
-        .sent()
-        .filter_map(|(to, message)| match message {
-            Message::Transfer(keys) => Some((to, keys)),
-            _ => None,
-        })
-        .collect();
-    let sent_key_count: usize = transfers.iter().map(|(_, keys)| keys.len()).sum();
-    let nodes = after.ring.nodes();
-    // Whether keys are assigned modulo the number of nodes instead of by the ring.
-    let uses_modulo = transfers.iter().any(|(to, keys)| keys.iter().any(|key| after.ring.owner(*key) != Some(*to)));
-    Some(match &step.cause {
+pub const HASHING: &str = "Hash the key";
+pub const STORING: &str = "Store at the owner";
+pub const CHANGING: &str = "Join or leave";
+pub const TRANSFERRING: &str = "Transfer keys";
+
+type Step<'a> = StepView<'a, ConsistentHashing>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    Some(match step.cause {
         _ if step.ignore_reason().is_some() => return None,
-        StepCause::Request(Request::Put(key)) => tell_put(step, *key),
-        StepCause::Request(Request::Join) => {
-            let positions: Vec<u32> =
-                after.ring.tokens().filter(|token| token.node == me).map(|token| token.place).collect();
-            let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
-            match (&told[..], &positions[..]) {
-                ([told], _) if step.process_count > 2 => format!("{me} joins the ring and tells only {told}."),
-                (_, [position]) => format!("{me} joins the ring at place {position} and tells all others."),
-                (_, positions) => format!("{me} joins the ring at {} places and tells all others.", positions.len()),
-            }
-        }
-        StepCause::Request(Request::Leave) => match &transfers[..] {
-            [] => format!("{me} leaves the ring, and has no keys to give away."),
-            _ if uses_modulo => format!("{me} leaves, so the remainders change: {me} gives away all its keys."),
-            [(to, keys)] if keys.len() <= 4 => {
-                format!("{me} leaves, and {to} comes next: {me} gives {to} its {}.", keys_text(keys))
-            }
-            _ => format!("{me} leaves: {me} gives each of its keys to the node that comes next after the key."),
-        },
-        StepCause::Message { from, message: Message::Join } => match &transfers[..] {
-            [] => format!("{from} has joined, but none of {me}’s keys belongs to {from}: {me} keeps what it has."),
-            _ if uses_modulo => {
-                let nodes = nodes.len();
-                format!(
-                    "There are {nodes} nodes now, so the remainders change: {me} gives away {sent_key_count} of its keys."
-                )
-            }
-            [(_, keys)] if sent_key_count <= 4 => {
-                let (keys, them) = (keys_text(keys), if sent_key_count == 1 { "the key" } else { "them" });
-                format!("{from} now comes next after {keys}, and no longer {me}: {me} sends {them} to {from}.")
-            }
-            _ => format!(
-                "{from} now comes next after {sent_key_count} of {me}’s keys, no longer {me}: {me} sends them to {from}."
-            ),
-        },
-        StepCause::Message { from, message: Message::Leave } => {
-            format!("{from} has left: {me} no longer counts {from} as a node of the ring.")
-        }
-        StepCause::Message { from, message: Message::Put(key) } => {
-            let owner = after.ring.owner(*key)?;
-            let modulo_owner = nodes.iter().nth(*key as usize % nodes.len().max(1)).copied();
-            match step.ran_line(label::STORE) {
-                true if owner != me && modulo_owner != Some(me) => {
-                    format!("Key {key} belongs to {owner} by now, but {me} stores whatever comes.")
+        StepCause::Request(Request::Put(key)) => put(step, key),
+        StepCause::Request(Request::Join) => join(step).phase(CHANGING).caption("joins"),
+        StepCause::Request(Request::Leave) => {
+            let headline = match transferred(step) {
+                (keys, _) if keys.is_empty() => format!("{me} broadcasts LEAVE and has no keys to transfer."),
+                (keys, to) => format!("{me} broadcasts LEAVE and transfers {} to {to}.", keys_text(&keys)),
+            };
+            let reason = match step.after.options.modulo {
+                true => "With hashing modulo N, removing a node changes the owner of most keys.",
+                false => {
+                    "Each key of the departing node goes to its next successor on the ring. No other key has to move."
                 }
-                true => format!("{from} sends {me} key {key}, which belongs to {me}: {me} stores the key."),
-                false => format!(
-                    "Key {key} reaches {me}, but belongs to {} by now: {me} sends the key on.",
-                    transfers.first()?.0
-                ),
-            }
+            };
+            Narration::new(headline, reason).phase(CHANGING).caption("leaves")
+        }
+        StepCause::Message { from, message: Message::Join } => rebalance(step, from),
+        StepCause::Message { from, message: Message::Leave } => Narration::new(
+            format!("{me} receives LEAVE and removes {from} from its list of members."),
+            format!("From now on, {me} won’t send any keys to {from}."),
+        ),
+        StepCause::Message { from, message: Message::Put(key) } => {
+            receive(step, &format!("{from}’s PUT"), &[*key]).phase(STORING)
         }
         StepCause::Message { from, message: Message::Transfer(keys) } => {
-            match (step.ran_line(label::STORE), keys.len()) {
-                (true, 1..=4) if sent_key_count == 0 => {
-                    format!("{from} hands over what now belongs to {me}: {me} stores {}.", keys_text(keys))
-                }
-                (true, _) => {
-                    format!(
-                        "{from} hands over what now belongs to {me}: {me} stores {} keys.",
-                        keys.len() - sent_key_count
-                    )
-                }
-                (false, 1) => {
-                    let (key, owner) = (keys_text(keys), transfers.first()?.0);
-                    format!("{from} sends {key}, which belongs to {owner} by now: {me} sends the key on.")
-                }
-                (false, key_count) => {
-                    format!("{key_count} keys reach {me}, but belong to other nodes by now: {me} sends them on.")
-                }
-            }
+            let keys: Vec<u32> = keys.iter().copied().collect();
+            receive(step, &format!("{from}’s TRANSFER"), &keys).phase(TRANSFERRING).key(format!("Keys reach {me}"))
         }
-        _ => return None,
+        _ => Narration::new(
+            format!("{me} starts with no keys."),
+            "Nodes and keys are hashed to positions on a hash ring. Each key belongs to its successor, the first node clockwise from it.",
+        ),
     })
 }
 
-/// The keys as a phrase: “key 60”, “keys 60 and 75”.
-fn keys_text(keys: &Set<u32>) -> String {
-    let numbers = join_with_and(&keys.iter().map(u32::to_string).collect::<Vec<_>>());
-    format!("{} {numbers}", if keys.len() == 1 { "key" } else { "keys" })
+/// “key 60,” “keys 60 and 75,” or “5 keys.”
+fn keys_text(keys: &[u32]) -> String {
+    match keys {
+        [key] => format!("key {key}"),
+        [_, _] | [_, _, _] => format!("keys {}", join_with_and(&keys.iter().map(u32::to_string).collect::<Vec<_>>())),
+        _ => format!("{} keys", keys.len()),
+    }
 }
 
-/// Sentence for a client's request to put a key.
-fn tell_put(step: &StepView<'_, ConsistentHashing>, key: u32) -> String {
-    let (me, ring) = (step.me, &step.after.ring);
-    let owner = step.sent().next().map_or(me, |(to, _)| to);
-    let node_count = ring.nodes().len().max(1);
-    let remainder = key as usize % node_count;
-    match (ring.owner(key) == Some(owner), owner == me) {
-        (true, true) => format!("{me} comes next on the ring after {key}: {me} stores key {key} itself."),
-        (true, false) => format!("{owner} comes next on the ring after {key}: {me} sends key {key} to {owner}."),
-        (false, true) => {
-            format!(
-                "{key} divided by {node_count} leaves {remainder}, and that is {me}’s own number: {me} stores key {key}."
-            )
-        }
-        (false, false) => {
-            format!(
-                "{key} divided by {node_count} leaves {remainder}: that is {owner}’s number, and {owner} gets the key."
-            )
+/// The keys that the step sends in TRANSFER messages, and the names of their receivers.
+fn transferred(step: &Step<'_>) -> (Vec<u32>, String) {
+    let (mut all_keys, mut receivers) = (Vec::new(), Vec::new());
+    for (to, message) in step.sent() {
+        if let Message::Transfer(keys) = message {
+            all_keys.extend(keys.iter().copied());
+            receivers.push(to);
         }
     }
+    all_keys.sort_unstable();
+    (all_keys, names(receivers))
+}
+
+/// Why the key belongs to its owner, as far as the process knows.
+fn ownership_rule(state: &ConsistentHashing, key: u32) -> String {
+    let owner = state.owner(key, &state.options);
+    if state.options.modulo {
+        let count = state.ring.nodes().len().max(1);
+        return format!(
+            "In this run, the owner is the hash modulo the number of nodes. {key} mod {count} = {}, which selects {owner}.",
+            key as usize % count
+        );
+    }
+    match state.ring.tokens().find(|token| token.place >= key).or(state.ring.tokens().next()) {
+        Some(token) => {
+            format!("The first node clockwise from {key} on the hash ring is {owner}, at position {}.", token.place)
+        }
+        None => "The ring has no members, so the key stays where it is.".to_owned(),
+    }
+}
+
+fn put(step: &Step<'_>, key: u32) -> Narration {
+    let headline = match step.sent().next() {
+        Some((owner, _)) => format!("{} sends key {key} to its owner, {owner}, in a PUT.", step.me),
+        None => format!("{} owns key {key}, so it stores the key itself.", step.me),
+    };
+    Narration::new(headline, ownership_rule(step.after, key)).phase(HASHING)
+}
+
+fn join(step: &Step<'_>) -> Narration {
+    let (me, options) = (step.me, *step.after.options);
+    let positions: Vec<u32> = options.token_positions(me).collect();
+    let place = match positions[..] {
+        _ if options.modulo => "the cluster".to_owned(),
+        [position] => format!("the ring at position {position}"),
+        _ => format!("with {} virtual nodes", positions.len()),
+    };
+    let reason = match positions.len() {
+        _ if options.untold => {
+            "In this run, the new node notifies only its successor, so the other nodes keep using the old ring."
+        }
+        _ if options.modulo => {
+            "The number of nodes changes, so every node has to recompute the owner of each of its keys."
+        }
+        1 => "The new node becomes responsible for the keys between its predecessor’s position and its own.",
+        _ => "Each virtual node takes over a small arc of the ring, which improves load balancing.",
+    };
+    Narration::new(format!("{me} joins {place} and sends JOIN to {}.", names(step.sent().map(|(to, _)| to))), reason)
+}
+
+fn rebalance(step: &Step<'_>, newcomer: ProcessId) -> Narration {
+    let (me, (keys, to)) = (step.me, transferred(step));
+    if keys.is_empty() {
+        return Narration::new(
+            format!("{me} receives {newcomer}’s JOIN and has no keys to transfer."),
+            format!("{me} adds {newcomer} to its list of members, but none of the keys that it stores changes owner."),
+        );
+    }
+    let reason = match step.after.options.modulo {
+        true => format!(
+            "Owners are now computed modulo {}, so most keys move, even between nodes that were already members.",
+            step.after.ring.nodes().len()
+        ),
+        false => {
+            format!("Rebalancing moves only the keys whose successor on the ring is now {newcomer} instead of {me}.")
+        }
+    };
+    Narration::new(format!("{me} receives JOIN and sends {} to {to} in a TRANSFER.", keys_text(&keys)), reason)
+        .phase(TRANSFERRING)
+}
+
+fn receive(step: &Step<'_>, source: &str, keys: &[u32]) -> Narration {
+    let (me, state, (forwarded, to)) = (step.me, step.after, transferred(step));
+    if let Some(key) = forwarded.first() {
+        let reason = format!("The sender’s view of the members differed from {me}’s. {}", ownership_rule(state, *key));
+        return Narration::new(format!("{me} forwards {} from {source} to {to}.", keys_text(&forwarded)), reason)
+            .key("Key forwarded");
+    }
+    let reason = match (keys.iter().find(|key| state.owner(**key, &state.options) != me), keys) {
+        (Some(key), _) => format!(
+            "{me} knows that key {key} now belongs to {}, but in this run it stores whatever it receives.",
+            state.owner(*key, &state.options)
+        ),
+        (None, [key]) => ownership_rule(state, *key),
+        (None, _) => {
+            format!("{me} checks each key against its own list of members and finds that it owns all of them.")
+        }
+    };
+    Narration::new(format!("{me} stores {} from {source}.", keys_text(keys)), reason)
 }
