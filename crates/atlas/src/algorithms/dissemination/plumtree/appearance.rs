@@ -4,15 +4,44 @@ use super::*;
 
 impl Appearance for Plumtree {
     const TAKEAWAY: &'static str =
-        "A tree brings each message to everybody with few copies, and short notices repair it.";
+        "Eager push along a spanning tree is cheap, and lazy push on the other links repairs it.";
     const NEXT: &'static str = "swim";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("eager").shown_as("eager peers").short("eager").note("get GOSSIP"),
+            StateColumn::new("lazy").shown_as("lazy peers").short("lazy").note("get IHAVE"),
+            StateColumn::new("received"),
+        ])
+        .messages(&[
+            MessageLabel::new("GOSSIP", "{message} · hop {round}"),
+            MessageLabel::new("IHAVE", "{message} · hop {round}"),
+            MessageLabel::new("PRUNE", ""),
+            MessageLabel::new("GRAFT", "{message}"),
+        ])
+        .phases(&[&[words::PUSHING, words::PRUNING], &[words::ANNOUNCING, words::GRAFTING]])
+        .meanings(&[
+            ("eager", "the neighbors that get the full message"),
+            ("lazy", "the neighbors that get only its ID"),
+            ("received", "the delivered messages, with their hop counts"),
+            ("missing", "announced messages, and who has them"),
+            ("sent", "the number of its own broadcasts"),
+            ("message", "the message’s source and number"),
+            ("round", "the number of hops from the source"),
+        ]);
 
     fn role(&self) -> Role {
         Role { name: "member", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+        let received = self.received.keys().map(|key| CellItem::new(broadcast_name(*key)));
+        let missing = self.missing.keys().map(|key| CellItem::new(broadcast_name(*key)).note("missing").pending(true));
+        StateRow::new(if self.sent > 0 { "source" } else { "node" })
+            .cell("received", StateCell::queue(received.chain(missing)))
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     /// The network, rooted at the process that has broadcast most. A link belongs to the tree while it is eager at

@@ -12,16 +12,17 @@ pub fn all() -> &'static [Property<Plumtree>] {
             .with_label("no message is delivered twice"),
             Property::<Plumtree>::always(
                 "no creation",
-                "What is delivered was broadcast by the process that it names.",
+                "Every delivered message was broadcast by the process that it names.",
                 |view| view.ghost().creation(),
             )
             .with_label("no message is made up"),
             Property::eventually(
                 "everybody delivers",
-                "What one process has that stays up, all get to whom links lead over others that stay up.",
+                "If a correct process has a message, so eventually does every process that is connected to it through \
+                 correct processes.",
                 everybody_delivers,
             )
-            .with_label("what one has, all get")
+            .with_label("every node gets every message")
             .within(|view, delay| u64::from(view.count()) * (2 * view.options().patience + 3 * delay)),
         ]
     }
@@ -37,7 +38,7 @@ fn everybody_delivers(view: &Global<'_>) -> LivenessProgress {
                 |other: &Plumtree| process.received.keys().find(|key| !other.received.contains_key(key)).copied();
             if let Some(key) = member(*neighbour).and_then(first_missing) {
                 return LivenessProgress::NotYet(format!(
-                    "{neighbour} has not got {}, and its neighbour {id} has",
+                    "{neighbour} doesn't have {}, but its neighbor {id} does",
                     broadcast_name(key)
                 ));
             }

@@ -13,42 +13,48 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "a-tree-is-found",
-            title: "The first message finds a tree",
-            headline: "A's first message goes over every link: how will the second one go?",
-            look: "Over five links only, one to each process. Each copy that came too much has made its link lazy, and over those goes \
-                   only word that there is a message.",
+            title: "Pruning a flood into a spanning tree",
+            headline: "A’s first broadcast floods all nine links, and several nodes get duplicates. Then A broadcasts \
+                   again. How many links carry the second message in full?",
+            look: "Every duplicate causes a PRUNE, which makes that link lazy. The five remaining eager links form a \
+                   spanning tree, and the lazy links carry only IHAVE.",
             ..broadcast(broadcast(mesh(), 0, A), 200, A).shows(5..37, DELIVERS)
         },
         BuiltinScenario {
             id: "a-branch-breaks",
-            title: "A process of the tree crashes",
-            headline: "B, over which C and F get their messages, is down: how will they hear of the next one?",
-            look: "From others, who only tell them that there is one. When it does not come in time, they ask for it, and the link \
-                   belongs to the tree from then on.",
+            title: "Repairing the tree with GRAFT",
+            headline: "C and F get their messages through B. B crashes, and then A broadcasts again. How do C and F \
+                   get the message?",
+            look: "Lazy push tells the cut-off nodes that a message exists. When it doesn’t arrive in time, they send \
+                   GRAFT, which fetches the message and adds the link to the tree.",
             ..broadcast(broadcast(mesh(), 0, A).at(ms(150)).crash(B), 200, A).shows(27..41, DELIVERS)
         },
         BuiltinScenario {
             id: "a-shorter-way",
-            title: "A long way through the tree",
-            headline: "D gets A's messages over B and C, and has a link to A itself: will the tree change?",
-            look: "Yes. The direct link was slow at first, and so it was left out. Now D hears from A of the message before it comes the \
-                   long way, takes A's link into the tree, and leaves C's out.",
+            title: "Optimizing the tree",
+            headline: "D gets A’s messages through B and C, because its direct link to A was slow during the first \
+                   broadcast. Which path do later messages take?",
+            look: "A’s IHAVE reaches D after one hop, while the full message takes three. So D sends GRAFT to A and \
+                   PRUNE to C.",
             ..detour().shows(12..24, DELIVERS)
         },
         BuiltinScenario {
             id: "no-announcements",
-            title: "Only the tree",
-            headline: "B is down, and nobody tells C and F that there is a message: when do they get it?",
-            look: "Never. A tree alone is cheap, and one crash cuts off everybody behind it. With the rule on, they hear of the message \
-                   over the lazy links.",
+            title: "Without lazy push",
+            headline: "In this run, nodes don’t send IHAVE. C and F get their messages through B, and B crashes. Do C \
+                   and F get the next broadcast?",
+            look: "The tree alone is cheap, but one crash cuts off a whole subtree. Normally IHAVE messages on the \
+                   lazy links would reveal the gap.",
             ..broadcast(broadcast(mesh().variant("no-announcements"), 0, A).at(ms(150)).crash(B), 200, A)
                 .shows(24..28, ExpectedOutcome::Violates("everybody delivers"))
         },
         BuiltinScenario {
             id: "ask-once",
-            title: "Only the first one is asked",
-            headline: "B and D have told E of a message, and E asks B, which has crashed: whom does it ask next?",
-            look: "Nobody, although D has the message too. With the rule on, E asks one after the other.",
+            title: "Sending GRAFT only once",
+            headline: "In this run, a node sends only one GRAFT per message. B and D both announce A2 to E, and E \
+                   picks B, which has crashed. Does E get the message?",
+            look: "D also has the message, but E never asks for it. Normally E would send GRAFT to each announcer in \
+                   turn.",
             ..two_crashes(mesh().variant("ask-once")).shows(34..37, ExpectedOutcome::Violates("everybody delivers"))
         },
     ]

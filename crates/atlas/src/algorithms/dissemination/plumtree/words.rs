@@ -1,83 +1,113 @@
-//! Steps of Plumtree in words, for somebody who watches a run.
+//! The narration of Plumtree’s steps.
 
 use super::*;
-use crate::algorithms::words::{neighbour_names, timer_duration};
+use crate::algorithms::words::names;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
-    let (me, after) = (step.me, step.after);
-    let receivers = |eager: bool| -> Vec<ProcessId> {
-        let sent = step.sent().filter(|(_, message)| match message {
-            Message::Gossip { .. } => eager,
-            Message::IHave { .. } => !eager,
-            _ => false,
-        });
-        sent.map(|(to, _)| to).collect()
-    };
-    let (sent, ihave_receivers) = (receivers(true), receivers(false));
-    let (eager, lazy) = (neighbour_names(&sent), neighbour_names(&ihave_receivers));
-    let graft_receiver = step.sent().find(|(_, message)| matches!(message, Message::Graft { .. })).map(|(to, _)| to);
-    Some(match &step.cause {
-        StepCause::Start => "At first everybody sends whole messages to all its neighbours.".to_owned(),
+pub const PUSHING: &str = "Eager push";
+pub const PRUNING: &str = "Prune";
+pub const ANNOUNCING: &str = "Lazy push";
+pub const GRAFTING: &str = "Graft";
+
+type Step<'a> = StepView<'a, Plumtree>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    Some(match step.cause {
+        StepCause::Start | StepCause::Recovery => Narration::new(
+            format!("{me} starts with all of its neighbors as eager peers."),
+            "The first broadcast floods the network. Links that carry duplicates are then pruned, which leaves a spanning tree.",
+        ),
         StepCause::Request(_) => {
-            let m = broadcast_name((me, after.sent));
-            match ihave_receivers.is_empty() {
-                true => format!("{me} has a new message, {m}: {me} sends {m} to its neighbours {eager}."),
-                false => format!("{me} sends its new {m} to {eager}, and tells {lazy} only that there is {m}."),
-            }
+            let reason = match step.after.lazy.is_empty() {
+                true => format!("With eager push, a node sends the full message right away. All of {me}’s neighbors are eager peers."),
+                false => "Eager peers get the full message. With lazy push, the other neighbors normally get only its ID, in an IHAVE.".to_owned(),
+            };
+            let name = broadcast_name((me, step.after.sent));
+            Narration::new(format!("{me} broadcasts {name}{}.", forwarding(step)), reason).phase(PUSHING)
         }
-        StepCause::Message { from, message: Message::Gossip { data, .. } } => {
-            let m = broadcast_name(data.key);
-            match (graft_receiver, sent.is_empty(), ihave_receivers.is_empty()) {
-                _ if step.ran_line(label::PRUNE) => {
-                    format!("{me} has {m} already: {me} asks {from} to send no whole messages from now on.")
-                }
-                (Some(q), ..) => {
-                    format!(
-                        "{m} came by a long way, and {q} is nearer: {me} wants the next ones from {q}, not from {from}."
-                    )
-                }
-                (_, true, true) => {
-                    format!("{m} is new to {me}: {me} delivers {m}, and nobody else gets {m} from {me}.")
-                }
-                (_, false, true) => format!("{m} is new to {me}: {me} delivers {m} and sends it on to {eager}."),
-                (_, true, false) => {
-                    format!("{m} is new to {me}: {me} delivers {m}, and tells {lazy} only that there is {m}.")
-                }
-                (_, false, false) => {
-                    format!("{me} delivers {m}, sends it on to {eager}, and tells {lazy} only that there is {m}.")
-                }
-            }
-        }
-        StepCause::Message { from, message: Message::Prune } => {
-            format!("{from} wants no whole messages from {me}: {me} will only tell {from} when there is one.")
-        }
-        StepCause::Message { from, message: Message::IHave { key, .. } } => {
-            let m = broadcast_name(*key);
-            match step.before?.missing.contains_key(key) {
-                _ if step.ignore_reason().is_some() => {
-                    format!("{from} tells {me} that there is {m}, but {me} has {m} already: nothing to do.")
-                }
-                true => format!("{from} tells {me} too that there is {m}: {me} could ask {from} as well."),
-                false => format!("{from} tells {me} that there is {m}: {me} waits a while for {m} to come."),
-            }
-        }
-        StepCause::Message { from, message: Message::Graft { key } } => match key {
-            Some(key) if !sent.is_empty() => {
-                let m = broadcast_name(*key);
-                format!("{from} has missed {m}: {me} sends {m}, and from now on all messages whole.")
-            }
-            _ => format!("{from} wants whole messages from {me} again: {me} will send the next ones whole."),
+        StepCause::Message { from, message } => receive(step, from, message)?,
+        StepCause::Timer { timer: Timer(key), .. } => match step.sent().next() {
+            Some((to, _)) => Narration::new(
+                format!("{me} times out waiting for {} and sends GRAFT to {to}.", broadcast_name(key)),
+                format!("The message was announced but hasn’t arrived, so the tree may be broken. GRAFT requests it from {to} and makes that link eager."),
+            )
+            .phase(GRAFTING)
+            .key(format!("{me} grafts {to}"))
+            .caption("grafts"),
+            None => Narration::new(
+                format!("{me} stops waiting for {}.", broadcast_name(key)),
+                "It has already sent GRAFT to every neighbor that announced the message.",
+            ),
         },
-        StepCause::Timer { timer: Timer(key), .. } => {
-            let (m, timeout) = (broadcast_name(*key), timer_duration(step));
-            match graft_receiver {
-                Some(q) => {
-                    format!("{m} has not come within {timeout}: {me} asks {q} for {m}, and for all next messages too.")
-                }
-                None => format!("{m} has not come to {me}, and {me} knows nobody else to ask."),
-            }
+    })
+}
+
+/// The end of a headline that lists the GOSSIP and IHAVE messages of the step.
+fn forwarding(step: &Step<'_>) -> String {
+    let receivers = |is_kind: fn(&Message) -> bool| {
+        let receivers: Vec<ProcessId> = step.sent().filter(|(_, message)| is_kind(message)).map(|(to, _)| to).collect();
+        if receivers.len() > 3 { format!("{} peers", receivers.len()) } else { names(receivers) }
+    };
+    let eager = receivers(|message| matches!(message, Message::Gossip { .. }));
+    let lazy = receivers(|message| matches!(message, Message::IHave { .. }));
+    match (eager.is_empty(), lazy.is_empty()) {
+        (true, true) => " and doesn’t forward it".to_owned(),
+        (false, true) => format!(" and sends GOSSIP to {eager}"),
+        (true, false) => format!(" and sends IHAVE to {lazy}"),
+        (false, false) => format!(", sending GOSSIP to {eager} and IHAVE to {lazy}"),
+    }
+}
+
+fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let me = step.me;
+    Some(match message {
+        Message::Gossip { data, .. } if step.ran_line(label::PRUNE) => Narration::new(
+            format!("{me} gets a duplicate of {} from {from} and replies with PRUNE.", broadcast_name(data.key)),
+            format!("The message already reached {me} by another path, so this link isn’t needed in the spanning tree. {me} makes {from} a lazy peer."),
+        )
+        .phase(PRUNING)
+        .caption("prunes"),
+        Message::Gossip { data, round } if step.ran_line(label::SHORTEN) => {
+            let (closer, _) = step.sent().find(|(_, message)| matches!(message, Message::Graft { .. }))?;
+            Narration::new(
+                format!("{me} delivers {}, sends GRAFT to {closer}, and sends PRUNE to {from}.", broadcast_name(data.key)),
+                format!("The message took {round} hops through the tree, but {closer}’s IHAVE showed a much shorter path. {me} swaps the two links."),
+            )
+            .phase(GRAFTING)
+            .key("Shorter path")
         }
-        StepCause::Recovery => return None,
+        Message::Gossip { data, .. } => {
+            let name = broadcast_name(data.key);
+            let was_missing = step.before?.missing.contains_key(&data.key);
+            let narration = Narration::new(
+                format!("{me} delivers {name} from {from}{}.", forwarding(step)),
+                format!("This is the first GOSSIP with {name} to reach {me}, so the link from {from} belongs to the spanning tree."),
+            );
+            if was_missing { narration.key(format!("{me} gets {name}")) } else { narration }.phase(PUSHING)
+        }
+        Message::Prune => Narration::new(
+            format!("{me} receives PRUNE and treats {from} as a lazy peer."),
+            format!("{me} won’t push full messages to {from} anymore, but the link remains available for repairing the tree."),
+        )
+        .phase(PRUNING),
+        Message::IHave { key, .. } if step.ignore_reason().is_some() => {
+            Narration::routine(format!("{me} ignores {from}’s IHAVE because it already has {}.", broadcast_name(*key)))
+        }
+        Message::IHave { key, .. } => Narration::new(
+            format!("{me} learns from {from}’s IHAVE that it is missing {}.", broadcast_name(*key)),
+            match step.before?.missing.contains_key(key) {
+                true => format!("{me} is already waiting for this message. It records {from} as another neighbor that has it."),
+                false => format!("{me} starts a timer instead of requesting the message right away, because it may still arrive through the tree."),
+            },
+        )
+        .phase(ANNOUNCING),
+        Message::Graft { key } => Narration::new(
+            match key.filter(|_| step.sent().next().is_some()) {
+                Some(key) => format!("{me} receives {from}’s GRAFT and replies with GOSSIP for {}.", broadcast_name(key)),
+                None => format!("{me} receives GRAFT and makes {from} an eager peer."),
+            },
+            format!("The link is now part of the spanning tree, so {me} will push future messages to {from} in full."),
+        )
+        .phase(GRAFTING),
     })
 }
