@@ -4,16 +4,71 @@ use orrery_core::internal::versions_value;
 
 use super::*;
 
+/// The columns that show the top levels of the tree, starting with the root.
+pub(super) const LEVELS: [&str; 4] = ["root", "Level 1", "Level 2", "Level 3"];
+
 impl Appearance for Merkle {
-    const TAKEAWAY: &'static str = "Hashes compared from the top down lead to the few entries that differ.";
+    const TAKEAWAY: &'static str =
+        "Comparing Merkle trees from the root down finds a differing key range in O(log N) steps.";
     const NEXT: &'static str = "crdt-counters";
+    const VIEW: ViewSpec = ViewSpec::new()
+        .columns(&[
+            StateColumn::new("root").shown_as("root hash").short("root"),
+            StateColumn::new("store").note("key:version"),
+            StateColumn::new(LEVELS[1]).note("16 keys per hash"),
+            StateColumn::new(LEVELS[2]).note("8 keys per hash"),
+            StateColumn::new(LEVELS[3]).note("4 keys per hash"),
+        ])
+        .messages(&[
+            MessageLabel::new("NODES", "{ranges}"),
+            MessageLabel::new("SAME", "").reply().like("NODES"),
+            MessageLabel::new("LEAF", "{entries} · range {range}"),
+            MessageLabel::new("NEWER", "{entries}").reply(),
+        ])
+        .phases(&[&[words::COMPARING, words::DESCENDING, words::EXCHANGING]])
+        .meanings(&[
+            ("root", "the hash of the whole Merkle tree"),
+            ("store", "the keys with their versions"),
+            ("ranges", "the keys that the hashes cover"),
+            ("nodes", "tree nodes with their hashes"),
+            ("range", "the key range of the leaf"),
+            ("entries", "keys with their versions"),
+        ])
+        .scenarios(&[ScenarioView::of(&["one-key-differs", "no-difference", "no-versions"]).starts_at(17)]);
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &StepView<'_, Self>) -> Option<String> {
-        super::words::tell(step)
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+        let mut row = StateRow::new("replica").cell("store", StateCell::value(entries_text(&self.store)));
+        for (column, level) in LEVELS.into_iter().zip(0..=options.depth).skip(1) {
+            let hashes = (1 << level..2 << level).map(|node| CellItem::new(&short_hash(self.hashes.at(node))[..2]));
+            row = row.cell(column, StateCell::queue(hashes));
+        }
+        row
+    }
+
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        match message {
+            Message::Nodes(nodes) => {
+                let ranges = match nodes[..] {
+                    [(tree::ROOT, hash)] => format!("root {}", short_hash(hash)),
+                    [(left, _), (right, _)] => format!("{}, {}", words::range_text(left), words::range_text(right)),
+                    _ => format!("{} hashes", nodes.len()),
+                };
+                vec![("ranges", Value::text(ranges)), ("nodes", nodes_value(nodes))]
+            }
+            Message::Leaf { range, entries } => {
+                vec![("range", range.to_value()), ("entries", Value::text(entries_text(entries)))]
+            }
+            Message::Newer(entries) => vec![("entries", Value::text(entries_text(entries)))],
+            Message::Same => Vec::new(),
+        }
+    }
+
+    fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
+        words::narrate(step)
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
@@ -26,6 +81,10 @@ impl Appearance for Merkle {
         let cells = self.store.iter().map(cell).collect();
         ProcessSummary { cells, notes: vec![("root", root)], ..ProcessSummary::default() }
     }
+}
+
+fn entries_text(entries: &Store) -> String {
+    StateCell::list(entries.iter().map(|(key, (number, _))| format!("{key}:v{number}"))).to_string()
 }
 
 /// First four hexadecimal digits of a hash, for display.

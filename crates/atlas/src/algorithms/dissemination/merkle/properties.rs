@@ -30,19 +30,19 @@ pub fn all() -> &'static [Property<Merkle>] {
                 "Two replicas whose trees have the same root have the same entries.",
                 same_root,
             )
-            .with_label("the same hash, the same entries"),
+            .with_label("equal roots mean equal replicas"),
             Property::always(
                 "nothing newer is lost",
-                "No replica replaces an entry by an older version.",
+                "No replica replaces an entry with an older version.",
                 nothing_lost,
             )
-            .with_label("nobody goes back to an old entry"),
+            .with_label("no entry reverts to an old version"),
             Property::eventually(
                 "the copies agree",
-                "Once nobody writes any more, all replicas become the same.",
+                "Once the writes stop, all replicas eventually have the same entries.",
                 replicas_agree,
             )
-            .with_label("in the end all copies are equal")
+            .with_label("the replicas converge")
             .within(convergence_bound),
         ]
     }
@@ -62,13 +62,13 @@ fn same_root(view: &Global<'_>) -> Option<Violation> {
         other.hashes.at(tree::ROOT) == touched.hashes.at(tree::ROOT) && other.store != touched.store
     };
     let (other, _) = view.live().find(hides_difference)?;
-    let sentence = format!("{id} and {other} have the same root hash, and different entries");
+    let sentence = format!("{id} and {other} have the same root hash but different entries");
     Some(Violation { process: Some(id), variable: "root", sentence })
 }
 
 fn nothing_lost(view: &Global<'_>) -> Option<Violation> {
     let (id, key) = view.ghost().first_regression?;
-    let sentence = format!("{id} had a newer version of key {key} before");
+    let sentence = format!("{id} has replaced key {key} with an older version");
     Some(Violation { process: Some(id), variable: "store", sentence })
 }
 
@@ -77,9 +77,9 @@ fn replicas_agree(view: &Global<'_>) -> LivenessProgress {
     let Some((first, replica)) = live.next() else { return LivenessProgress::Reached };
     match live.find(|(_, other)| other.store != replica.store) {
         None => LivenessProgress::Reached,
-        Some((other, _)) if view.options().period == 0 => LivenessProgress::Blocked(format!(
-            "{first} and {other} differ, and compare themselves only when somebody says so"
-        )),
+        Some((other, _)) if view.options().period == 0 => {
+            LivenessProgress::Blocked(format!("{first} and {other} differ, and anti-entropy runs only on request"))
+        }
         Some((other, _)) => LivenessProgress::NotYet(format!("{first} and {other} differ")),
     }
 }

@@ -10,25 +10,29 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
         BuiltinScenario {
             id: "one-key-differs",
-            title: "One key of many differs",
-            headline: "A and B have the same entries but for one: how do they find it?",
-            look: "They compare the hash of everything, then of each half, and go on in the half that differs. Three levels down only \
-                   one range of four keys is left, and only that one is sent.",
+            title: "Finding one differing key",
+            headline: "A and B have the same entries, except for one key that A has just updated. How do they find \
+                   the key that differs?",
+            look: "The replicas compare their root hashes, and then the children of whichever node differs. After \
+                   three levels, only one leaf with a range of four keys is left, and only that range is sent.",
             ..one_differs(Plan::new(&CARD)).shows(19..26, AGREE)
         },
         BuiltinScenario {
             id: "no-difference",
-            title: "Two copies that are the same",
-            headline: "A and B have the same entries: how many messages until they know?",
-            look: "Two: the hash of the root, and the answer that it is the same. It would be two for a million keys as well.",
+            title: "Identical replicas",
+            headline: "A and B have exactly the same entries, and B starts anti-entropy. How many messages does the \
+                   comparison take?",
+            look: "B sends its root hash, and A replies with SAME. It would take the same two messages for a million \
+                   keys.",
             ..equal(Plan::new(&CARD)).at(ms(200)).request(B, Compare).shows(18..21, AGREE)
         },
         BuiltinScenario {
             id: "many-differ",
-            title: "Nearly everything differs",
-            headline: "A has written a key in each of eight ranges, and B none: does the tree help?",
-            look: "No. The hashes differ everywhere, so all of them are sent, and then all entries too. A tree helps where copies are \
-                   nearly the same.",
+            title: "Worst case: every range differs",
+            headline: "A has written a key in each of the eight key ranges, and B has none of them. Does the Merkle \
+                   tree save any work?",
+            look: "The replicas exchange every hash and then every key range as well. Merkle trees pay off only when \
+                   the replicas are nearly identical.",
             ..write(Plan::new(&CARD), A, &[0, 4, 8, 12, 16, 20, 24, 28])
                 .at(ms(20))
                 .request(B, Compare)
@@ -36,23 +40,29 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "three-copies",
-            title: "Three copies by themselves",
-            headline: "Each of three replicas has written something, and compares itself now and then: when are they the same?",
-            look: "After each has met the others, directly or not. Nobody has to know who has written what.",
+            title: "Periodic anti-entropy",
+            headline: "A, B, and C have each written a different key. Each periodically compares its tree with \
+                   another replica’s. When do the three replicas converge?",
+            look: "Each update spreads through pairwise comparisons, either directly or through a third replica. No \
+                   replica has to track who wrote what.",
             ..three(Plan::new(&CARD)).shows(5..56, AGREE)
         },
         BuiltinScenario {
             id: "lost-answer",
-            title: "A lost message in between",
-            headline: "The entries are lost on their way: what will repair that?",
-            look: "The next comparison, which begins anew at the root. Nobody keeps in mind how far the last one got.",
+            title: "Recovering from a lost message",
+            headline: "A has an entry that B is missing. They find the difference, but the LEAF message is lost. What \
+                   repairs the difference?",
+            look: "Anti-entropy needs no retransmissions. Each comparison starts again from the root, so it finds \
+                   whatever the last one failed to repair.",
             ..lost(Plan::new(&CARD)).shows(5..11, AGREE)
         },
         BuiltinScenario {
             id: "stale-tree",
-            title: "A tree that was not updated",
-            headline: "A has written a key, and its hashes are still the old ones: what will a comparison show?",
-            look: "No difference, for ever. With the rule on, A computes the hashes above the key anew.",
+            title: "Stale hashes hide a difference",
+            headline: "In this run, writes don’t update the Merkle tree. A writes key 9, and then B starts \
+                   anti-entropy. Do they notice the difference?",
+            look: "The root hashes still match, so the replicas never exchange key 9. Normally A would recompute the \
+                   hashes from that key’s leaf up to the root.",
             ..Plan::new(&CARD)
                 .variant("stale-tree")
                 .at(0)
@@ -63,10 +73,11 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "no-versions",
-            title: "The last message counts",
-            headline: "A has a newer version of a key than B, and B sends its own: which one stays?",
-            look: "Neither. A takes B's, which is older, and B gets A's: they have only changed places. With the rule on, both compare the \
-                   versions and keep A's.",
+            title: "Merging without comparing versions",
+            headline: "In this run, a received entry always overwrites the local one. A has a newer version of key 9 \
+                   than B. Which version survives?",
+            look: "A takes B’s older version while B takes A’s newer one, so they still differ. Normally both would \
+                   compare the versions and keep A’s.",
             ..one_differs(Plan::new(&CARD).variant("no-versions"))
                 .shows(23..26, ExpectedOutcome::Violates("nothing newer is lost"))
         },

@@ -1,91 +1,115 @@
-//! Steps of anti-entropy with Merkle trees in words, for somebody who watches a run.
+//! The narration of the steps of anti-entropy with Merkle trees.
 
+use super::appearance::{LEVELS, entry_count_text};
 use super::*;
 
-/// Sentence for a step; `None` where the generic sentence is enough.
-pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
-    let (me, after, before) = (step.me, step.after, step.before?);
-    // Only the variant `no-versions` replaces an entry by an older one.
-    let took_older =
-        after.store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version));
-    Some(match &step.cause {
-        StepCause::Request(Request::Write(key)) => match after.hashes == before.hashes {
-            true => format!("{me} writes key {key}, but leaves all hashes as they were."),
-            false => format!("{me} writes key {key}: the hash of every range with this key changes."),
-        },
-        StepCause::Request(Request::Compare) | StepCause::Timer { .. } => {
-            let to = step.sent().next()?.0;
-            format!("{me} asks {to} whether both have the same: {me} sends one hash of all its entries.")
-        }
-        StepCause::Message { from, message: Message::Nodes(nodes) } => tell_comparison(step, *from, nodes),
-        StepCause::Message { from, message: Message::Leaf { range, .. } } => {
-            let keys = keys_text(first_leaf(&after.hashes) + range);
-            let sends_newer =
-                step.sent().any(|(_, message)| matches!(message, Message::Newer(newer) if !newer.is_empty()));
-            match (step.ran_line(label::MERGE), sends_newer) {
-                (true, _) if took_older => {
-                    format!("{me} takes over what {from} has for {keys}, and does not ask which is newer.")
-                }
-                (true, true) => {
-                    format!("Both have something newer for {keys}: {me} takes over {from}’s, and sends its own.")
-                }
-                (true, false) => format!("{from} has something newer for {keys}: {me} takes that over."),
-                (false, true) => format!("{me} has something newer than {from} for {keys}: {me} sends that back."),
-                (false, false) => format!("{me} and {from} have the same for {keys} by now: nothing changes."),
-            }
-        }
-        StepCause::Message { from, message: Message::Newer(_) } => {
-            let changed_count =
-                after.store.iter().filter(|(key, version)| before.store.get(*key) != Some(*version)).count();
-            let entries = if changed_count == 1 { "1 entry".to_owned() } else { format!("{changed_count} entries") };
-            match changed_count {
-                0 => format!("{from} has nothing newer for {me}: {me} keeps its entries."),
-                _ if took_older => format!("{me} takes over {entries} from {from}, and does not ask which is newer."),
-                _ => format!("{from} sends back what is newer there: {me} takes over {entries}."),
-            }
-        }
-        StepCause::Message { from, message: Message::Same } => {
-            format!("{from} has found no difference: {me} has nothing more to do.")
-        }
-        _ => return None,
+pub const COMPARING: &str = "Compare roots";
+pub const DESCENDING: &str = "Descend";
+pub const EXCHANGING: &str = "Exchange keys";
+
+type Step<'a> = StepView<'a, Merkle>;
+
+pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let (me, after) = (step.me, step.after);
+    let Some(before) = step.before else {
+        return Some(Narration::new(
+            format!("{me} builds a Merkle tree from the keys on its disk."),
+            "Each leaf is the hash of one key range, and each inner node is the hash of its two children. Equal root hashes mean equal replicas.",
+        ));
+    };
+    Some(match step.cause {
+        StepCause::Request(Request::Write(key)) => Narration::new(
+            format!("{me} writes version {} of key {key}.", after.store.get(&key)?.0),
+            match after.hashes == before.hashes {
+                true => format!("In this run, {me} doesn’t update its Merkle tree, so its hashes no longer match its data."),
+                false => "The write changes the hash of the key’s leaf, and every hash on the path from that leaf to the root.".to_owned(),
+            },
+        ),
+        StepCause::Message { from, message: Message::Nodes(nodes) } => compare(step, from, nodes),
+        StepCause::Message { from, message: Message::Same } => Narration::new(
+            format!("{me} receives SAME from {from}, which ends the comparison."),
+            "The hashes match, so no keys are transferred.",
+        ),
+        StepCause::Message { from, message } => exchange(step, before, from, message).phase(EXCHANGING),
+        _ => Narration::new(
+            format!("{me} starts anti-entropy by sending its root hash to {} in NODES.", step.sent().next()?.0),
+            "The root hash summarizes the whole replica, so a single comparison shows whether anything differs.",
+        )
+        .phase(COMPARING),
     })
 }
 
-/// Sentence for a process that compares the hashes of another one with its own.
-fn tell_comparison(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
+fn compare(step: &Step<'_>, from: ProcessId, nodes: &[(u32, u64)]) -> Narration {
     let (me, hashes) = (step.me, &step.after.hashes);
-    let differing_nodes = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
-    match (&differing_nodes.collect::<Vec<u32>>()[..], step.ran_line(label::DIFFER)) {
-        ([], _) if nodes.iter().any(|(node, _)| *node == tree::ROOT) => {
-            format!("{me} has the same hash as {from}: {me} believes that all entries are the same.")
+    let differing: Vec<u32> =
+        nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node).collect();
+    let is_root = matches!(nodes, [(tree::ROOT, _)]);
+    let finding = match differing[..] {
+        [tree::ROOT] => format!("{me}’s root hash differs from {from}’s"),
+        [node] => format!("{me}’s hash for keys {} differs", range_text(node)),
+        _ => format!("{me} finds {} hashes that differ", differing.len()),
+    };
+    let mut narration = if differing.is_empty() {
+        let subject = if is_root { "root hash matches" } else { "hashes match" };
+        let reason = format!(
+            "{me} concludes that the keys under a matching hash are identical, without looking at any of them."
+        );
+        Narration::new(format!("{me}’s {subject} {from}’s, so it replies with SAME."), reason).key("Hashes match")
+    } else if step.ran_line(label::DIFFER) {
+        Narration::new(
+            format!("{finding}, so it sends the entries in LEAF."),
+            "The comparison has reached the leaves. Only the key ranges whose hashes differ need to be transferred.",
+        )
+    } else {
+        Narration::new(
+            format!("{finding}, so it sends the child hashes in NODES."),
+            "The replicas descend one level per message. They skip every subtree whose hash matches, because its keys must be identical.",
+        )
+    };
+    for (node, _) in nodes.iter().filter(|(node, _)| differing.is_empty() || differing.contains(node)) {
+        let level = node.ilog2();
+        if let Some(column) = LEVELS.get(level as usize) {
+            let index = (level > 0).then(|| node - (1 << level) + 1);
+            narration = narration.compares(me, column, index).compares(from, column, index);
         }
-        ([], _) => format!("{me} finds no difference in what {from} has sent: there is nothing more to compare."),
-        ([node], true) => {
-            format!("Only {} are left, and their hash differs: {me} sends its entries for them.", keys_text(*node))
-        }
-        (all, true) => {
-            format!("Only {} small ranges are left that differ: {me} sends its entries for each.", all.len())
-        }
-        ([node], false) => {
-            format!("The hash of {} differs from {from}’s: {me} sends the hashes of the two halves.", keys_text(*node))
-        }
-        (all, false) => {
-            format!("{from}’s hashes differ in {} places: {me} sends the hashes of both halves of each.", all.len())
-        }
+    }
+    let narration = narration.phase(if is_root { COMPARING } else { DESCENDING });
+    match differing.first() {
+        Some(node) if !is_root => narration.key(format!("Level {} differs", node.ilog2())),
+        _ => narration,
     }
 }
 
-/// Node of the tree that has the first range of keys.
-fn first_leaf(hashes: &Hashes) -> u32 {
-    (0..u32::BITS).map(|level| 1 << level).find(|node| hashes.is_leaf(*node)).unwrap_or(tree::ROOT)
+/// A LEAF or a NEWER at its receiver.
+fn exchange(step: &Step<'_>, before: &Merkle, from: ProcessId, message: &Message) -> Narration {
+    let (me, store) = (step.me, &step.after.store);
+    let changed = store.iter().filter(|(key, version)| before.store.get(*key) != Some(*version)).count() as u32;
+    let (name, reply) = match step.sent().next() {
+        Some((_, Message::Newer(newer))) if !newer.is_empty() => {
+            ("LEAF", format!(" and returns {} in NEWER", entry_count_text(newer.len() as u32)))
+        }
+        _ if matches!(message, Message::Leaf { .. }) => ("LEAF", " and replies with an empty NEWER".to_owned()),
+        _ => ("NEWER", String::new()),
+    };
+    let reason = match store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version)) {
+        true => format!("In this run, versions aren’t compared when merging, so {me} overwrites a newer version with an older one."),
+        false => "Hashes show only that a range differs. The versions decide which entries are newer, and each replica keeps the newer ones.".to_owned(),
+    };
+    match changed {
+        0 if reply.is_empty() => Narration::routine(format!("{from}’s NEWER has nothing new for {me}.")),
+        0 => Narration::new(format!("{me} finds nothing new in {from}’s {name}{reply}."), reason),
+        _ => Narration::new(format!("{me} adopts {} from {from}’s {name}{reply}.", entry_count_text(changed)), reason)
+            .key(format!("{me} updated"))
+            .caption("updated"),
+    }
 }
 
-/// The keys under a node of the tree: “keys 8 to 15”.
-fn keys_text(node: u32) -> String {
+/// The keys under a node of the tree, as in “8–15.”
+pub(super) fn range_text(node: u32) -> String {
     let key_count = KEYS >> node.ilog2();
     let first_key = (node - (1 << node.ilog2())) * key_count;
     match key_count {
-        0 | 1 => format!("key {first_key}"),
-        _ => format!("keys {first_key} to {}", first_key + key_count - 1),
+        0 | 1 => first_key.to_string(),
+        _ => format!("{first_key}–{}", first_key + key_count - 1),
     }
 }
