@@ -3,9 +3,9 @@
 use orrery::catalog;
 use orrery::links::Network;
 use orrery::model::ProcessId;
-use orrery::scene::words::telling::narrate;
 use orrery::sim::{PendingEvent, Plan};
 use orrery::trace::Recording;
+use orrery_scene::internal::narration;
 
 use crate::support::Run;
 use crate::support::steps::did;
@@ -27,7 +27,8 @@ fn sentences(id: &str, plan: Plan, is_wanted: impl Fn(&Run) -> bool) -> Vec<Stri
     while run.world.events() < 400 && run.advance() {
         if is_wanted(&run) {
             recording.record_to(run.world.events());
-            sentences.push(narrate(&recording, run.world.events() - 1));
+            let told = narration(&recording, run.world.events() - 1);
+            sentences.push(format!("{} {}", told.headline, told.reason));
         }
     }
     sentences
@@ -38,7 +39,10 @@ fn raft_names_the_log_when_it_refuses_a_vote_for_the_log() {
     let mut plan = scenario("raft", "short-log");
     plan.variants.clear();
     let told = sentences("raft", plan, |run| did(run, "refuse") && did(run, "newer-term"));
-    assert!(told.iter().any(|sentence| sentence.contains("B’s log is newer")), "{told:?}");
+    assert!(
+        told.iter().any(|sentence| sentence.contains("election restriction. B’s log ends with entry 1")),
+        "{told:?}"
+    );
 }
 
 #[test]
@@ -68,8 +72,9 @@ fn an_answer_to_raft_fills_the_row_that_it_was_shown_to_count_for() {
 fn a_pbft_replica_that_holds_a_pre_prepare_back_is_not_said_to_tell_the_others() {
     let plan = scenario("pbft", "primary-crashes").network(Network::preset("reordering").expect("it is listed"));
     let silent = |seed| sentences("pbft", plan.clone().seed(seed), |run| run.step.sent.is_empty());
-    let told = (0..20).flat_map(silent).find(|told| told.contains("tells the others") || told.contains("for later"));
-    assert!(told.as_ref().is_some_and(|told| told.contains("for later")), "{told:?}");
+    let is_held = |told: &String| told.contains("PRE-PREPARE until it receives NEW-VIEW");
+    let told = (0..20).flat_map(silent).find(|told| told.contains("broadcasts PREPARE") || is_held(told));
+    assert!(told.as_ref().is_some_and(is_held), "{told:?}");
 }
 
 #[test]

@@ -9,10 +9,10 @@ use orrery::catalog::CatalogEntry;
 use orrery::faults::{ByzantineStrategy, Fault};
 use orrery::links::Network;
 use orrery::model::{ProcessId, Time};
-use orrery::scene::words::telling::narrate;
 use orrery::sim::prelude::{A, B, C, D, ms};
 use orrery::sim::{Action, Effect, Plan, PropertyStatus};
 use orrery::trace::Recording;
+use orrery_scene::internal::narration;
 
 const EXECUTED: &str = "every command is executed";
 const SEEDS: u64 = 2_000;
@@ -118,17 +118,15 @@ fn a_new_leader_takes_the_highest_certificate_which_opens_older_locks() {
 fn sentences_fit_a_lying_leader_a_repeated_proposal_and_two_variants_at_once() {
     let repeating = Network { duplicate: 1_000, ..scenario("pipeline").network };
     for (plan, words) in [
-        (scenario("locked"), "C proposes block 5 (x=6)"),
-        (scenario("commit-locked"), "D should build block 4 on it"),
-        (scenario("pipeline").network(repeating), "B has voted in view 1 already"),
-        (
-            scenario("leader-crashes").variant("commit-locked").variant("allow-gaps"),
-            "Only blocks 1 and 5 are certified",
-        ),
+        (scenario("locked"), "C sends the newest QC in its PROPOSE for block 5"),
+        (scenario("commit-locked"), "that D knows is for block 1. If the leader is correct, it extends that block"),
+        (scenario("pipeline").network(repeating), "B ignores A’s PROPOSE because it has already voted in view 1"),
+        (scenario("leader-crashes").variant("commit-locked").variant("allow-gaps"), "Only blocks 1 and 5 have QCs"),
     ] {
         let mut recording = Recording::new(entry().algorithm(&plan), plan.into(), Vec::new());
         recording.record_to(35);
-        assert!((0..35).any(|event| narrate(&recording, event).contains(words)), "{words}");
+        let mut steps = (0..35).map(|event| narration(&recording, event));
+        assert!(steps.any(|told| told.headline.contains(words) || told.reason.contains(words)), "{words}");
     }
 }
 

@@ -105,8 +105,15 @@ fn a_proposer_with_a_fast_quorum_is_not_said_to_lack_promises() {
 #[test]
 fn votes_are_the_reason_only_for_the_promises_that_they_call_for() {
     let plan = plan().processes(5).set("promise-quorum", 4).at(0).act(propose(0, 7));
-    assert!(sentences(entry(), 80, plan.clone()).contains("needs 4, because any 2"));
-    assert!(!sentences(entry(), 80, plan.set("vote-quorum", 4)).contains("because"));
+    assert!(reasons(plan.clone()).contains("Any 2 of the 5 acceptors could have chosen a value"));
+    assert!(!reasons(plan.set("vote-quorum", 4)).contains("could have chosen"));
+}
+
+/// The reasons given for the first steps of a run.
+fn reasons(plan: Plan) -> String {
+    let mut recording = orrery::trace::Recording::new(entry().algorithm(&plan), plan.into(), Vec::new());
+    recording.record_to(80);
+    (0..recording.len()).map(|event| orrery_scene::internal::narration(&recording, event).reason + "\n").collect()
 }
 
 /// A crashes after its first ACCEPT. When it is back, it must not take the fast ballot for the latest.
@@ -117,14 +124,17 @@ fn the_ballot_of_recovery_is_stored_before_it_is_used() {
     let crash = Action::Fault(Fault::CrashAfterSends { process, sends: 1, kind: Some(ACCEPT) });
     let plan = entry().scenario("collision").expect("shipped").plan.at(2 * DELAY).act(crash);
     let story = sentences(entry(), 80, plan.at(3 * DELAY).recover(process).at(3 * DELAY).act(propose(0, 9)));
-    assert!(story.contains("A wants 9 to be chosen: A first asks all to promise"), "{story}");
+    assert!(story.contains("A wants to propose 9, so it sends PREPARE"), "{story}");
 }
 
 #[test]
 fn nobody_votes_in_the_fast_ballot_without_any() {
     let any = MessageId { from: ProcessId(0), to: ProcessId(2), nth: 0, copy: 0 };
     let story = sentences(entry(), 80, fast(3).at(0).drop(any).at(2 * DELAY).act(propose(1, 7)));
-    assert!(story.contains("C keeps 7 for later") && !story.contains("a fast quorum"), "{story}");
+    assert!(
+        story.contains("C receives B’s PROPOSAL but can’t vote yet") && !story.contains("ACCEPTED votes"),
+        "{story}"
+    );
 }
 
 #[test]
@@ -141,7 +151,7 @@ fn whoever_proposes_after_its_fast_vote_does_not_vote_again() {
 #[test]
 fn recovery_takes_the_very_next_ballot() {
     let story = sentences(entry(), 80, entry().scenario("pick-any").expect("shipped").plan);
-    assert!(story.contains("in ballot (0, A), and 2 in ballot (1, A)"), "{story}");
+    assert!(story.contains("in ballot (0, A), but 2 was chosen in ballot (1, A)"), "{story}");
 }
 
 /// Plays a schedule with two rivals, any size of quorums and any faults, and counts the steps of the pseudocode.

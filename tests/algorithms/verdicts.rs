@@ -129,7 +129,7 @@ fn paxos_counts_votes_by_ballot_and_value() {
                   70ms propose value=2 at A";
     let world = play("paxos", plan("paxos"), script, 1_000);
     let sentence = violation(&world, "one value is chosen");
-    assert!(sentence.starts_with("1 was chosen") && sentence.contains("and 2 in"), "{sentence}");
+    assert!(sentence.starts_with("1 was chosen") && sentence.contains("but 2 was chosen in"), "{sentence}");
 }
 
 #[test]

@@ -19,15 +19,6 @@ pub fn names_or(processes: impl IntoIterator<Item: Borrow<ProcessId>>, many: &st
     if names.len() > MAX_NAMED { many.to_owned() } else { join_with_and(&names) }
 }
 
-/// “its own, B’s, and C’s”: from whom a process has something.
-pub fn possessives(me: ProcessId, from: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
-    let (own, others): (Vec<ProcessId>, Vec<ProcessId>) =
-        from.into_iter().map(|process| *process.borrow()).partition(|process| *process == me);
-    let own = own.iter().map(|_| "its own".to_owned());
-    let phrases: Vec<String> = own.chain(others.iter().map(|process| format!("{process}’s"))).collect();
-    join_with_and(&phrases)
-}
-
 /// Joins texts as “x and y” or “x, y, and z”.
 pub fn join_with_and(parts: &[String]) -> String {
     match parts {

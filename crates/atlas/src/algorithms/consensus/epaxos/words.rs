@@ -92,7 +92,7 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
             format!("{me} doesn’t know of any conflicting command that {from} has missed."),
         ),
         Message::PreAccept { proposal, .. } => Narration::new(
-            format!("{me} finds a conflict with {instance} and reports it in PRE-ACCEPT-OK."),
+            format!("{me} reports a conflict with {instance} in its PRE-ACCEPT-OK."),
             match vote?.proposal.deps == proposal.deps {
                 true => format!(
                     "{me} knows a higher sequence number for one of the dependencies, so it raises that of {instance} \
@@ -202,9 +202,11 @@ fn execution(step: &Step<'_>, instance: Instance) -> String {
     let order = if executed.len() > 3 { format!("{} commands", executed.len()) } else { executed.join(", then ") };
     match after.dependency_closure(instance) {
         Err(missing) if after.has_executed(instance) => {
-            format!("In this run, {me} executes it without waiting for its dependency {missing}.")
+            format!("In this run, {me} executes {instance} without waiting for its dependency {missing}.")
         }
-        Err(missing) => format!("{me} can’t execute it until it knows that the dependency {missing} is committed."),
+        Err(missing) => {
+            format!("{me} can’t execute {instance} until it knows that the dependency {missing} is committed.")
+        }
         Ok(_) if step.ran_line(label::CYCLE) => format!(
             "The dependencies form a cycle, or strongly connected component. {me} sorts it and executes {order}."
         ),

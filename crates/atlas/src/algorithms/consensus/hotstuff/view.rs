@@ -52,7 +52,7 @@ pub(super) fn state_row(replica: &HotStuff, env: &LocalEnv, _: &Options) -> Stat
     let committed = chain.iter().zip(&replica.committed.chain).take_while(|(one, other)| one == other).count();
     let block = |entry: &Entry| {
         let command = entry.command.map_or("empty".to_owned(), |value| format!("x={value}"));
-        CellItem::new(command).note(format!("block {}", entry.view)).tint(entry.view)
+        CellItem::new(command).note(format!("block {}", entry.view))
     };
     let sizes = (quorum_size(env.process_count), env.process_count);
     let quorum = (replica.part == ReplicaRole::Collecting).then(|| match replica.voted.view() + 1 == replica.view {

@@ -36,7 +36,7 @@ fn local(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(request) => Narration::new(
             match after.leader {
                 Some(leader) => {
-                    format!("{me} sends its client’s REQUEST to {} to the leader, {leader}.", request.text())
+                    format!("{me} sends the leader, {leader}, its client’s REQUEST to {}.", request.text())
                 }
                 None => format!("{me}’s client wants to {}, but {me} doesn’t know of a leader yet.", request.text()),
             },

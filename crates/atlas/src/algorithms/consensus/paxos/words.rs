@@ -108,7 +108,8 @@ fn received(step: &StepView<'_, Paxos>, from: ProcessId, message: &Message) -> O
                     "{me} receives {from}’s PROMISE and has {count} of the {} promises it needs.",
                     quorums.promises
                 ),
-                match quorums.intersect(step.process_count) {
+                // The first reason holds only for the smallest quorum of promises that is safe.
+                match quorums.promises + quorums.votes == step.process_count + 1 {
                     true => format!(
                         "Any {} of the {} acceptors could have chosen a value, so {me} waits for enough promises to \
                          overlap every such quorum.",

@@ -31,7 +31,7 @@ fn client(step: &Step<'_>, after: &RequestingClient) -> Option<Narration> {
     let me = step.me;
     Some(match &step.cause {
         StepCause::Request(request) => Narration::new(
-            format!("{me} sends a REQUEST to {} to the primary, {}.", request.text(), step.sent().next()?.0),
+            format!("{me} sends the primary, {}, a REQUEST to {}.", step.sent().next()?.0, request.text()),
             "The request is signed, so a faulty replica can delay or drop it, but can’t alter it.",
         )
         .scope(format!("View {}", after.view)),
@@ -119,8 +119,8 @@ fn view_change(step: &Step<'_>, after: &Replica) -> Option<Narration> {
             Narration::new(
                 format!("{me} receives {from}’s VIEW-CHANGE for view {}.", change.view),
                 format!(
-                    "{me} now has {} for that view. It takes f + 1 to make a replica join, and 2f + 1 for the next \
-                     primary to start the view.",
+                    "That brings {me}’s count for the view to {}. It takes f + 1 of these messages to make a replica \
+                     join, and 2f + 1 for the next primary to start the view.",
                     after.view_changes.get(&change.view)?.len()
                 ),
             )
@@ -136,9 +136,9 @@ fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narratio
     Some(match *message {
         Message::Request(command) if step.ran_line(label::PRE_PREPARE) => Narration::new(
             format!(
-                "{me} gives {} sequence number {} and sends PRE-PREPARE.",
-                entry_phrase(Some(command)),
-                after.last_number
+                "{me} assigns sequence number {} to {} and sends PRE-PREPARE.",
+                after.last_number,
+                entry_phrase(Some(command))
             ),
             "The primary chooses the order. The backups don’t trust it, because it could send each of them something \
              different.",
@@ -219,8 +219,8 @@ fn agreement(
                      of COMMITs."
                 ),
                 _ => format!(
-                    "{me} has {commits} matching COMMITs, a quorum. Enough correct replicas have prepared this \
-                     request as number {number} for it to survive a view change."
+                    "{me} has {commits} matching COMMITs, a quorum. So many replicas have prepared this request as \
+                     number {number} that any view change includes a correct one that knows about it."
                 ),
             },
         )

@@ -124,6 +124,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         ]),
         ScenarioView::of(&["switch-at-once"]).columns(&["currentTerm", "log", "members", "votes"]),
         ScenarioView::of(&["figure-7"]).starts_at(280),
+        ScenarioView::of(&["figure-8", "figure-8-counting"]).starts_at(48),
     ]);
 
 pub(super) fn state_row(server: &Raft, env: &LocalEnv, options: &Options) -> StateRow {

@@ -42,7 +42,7 @@ fn client(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
     Some(match step.cause {
         StepCause::Request(request) => Narration::new(
-            format!("{me} sends a REQUEST to {} to {}.", request.text(), step.sent().next()?.0),
+            format!("{me} sends {} a REQUEST to {}.", step.sent().next()?.0, request.text()),
             "Clients number their requests and send each one to the replica that they believe is the primary.",
         ),
         StepCause::Timer { .. } => Narration::new(
@@ -140,8 +140,8 @@ fn normal(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Replica
             Some(what) => Narration::new(
                 format!("{from}’s PREPAREOK lets {me} commit {what}."),
                 format!(
-                    "Op {} is now in the logs of a majority, so any view change will find it. {me} executes it and \
-                     sends the client a REPLY.",
+                    "Op {} is now in the logs of a majority, which overlaps the quorum of every view change. {me} \
+                     executes it and sends the client a REPLY.",
                     after.commit
                 ),
             )

@@ -24,7 +24,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("NEWLEADER", "epoch {epoch} · {history}").phase(SYNCHRONIZATION),
         MessageLabel::new("ACK-LD", "epoch {epoch}").phase(SYNCHRONIZATION).reply(),
         MessageLabel::new("PROPOSE", "{transaction}").phase(BROADCAST),
-        MessageLabel::new("ACK", "length {length}").reply(),
+        MessageLabel::new("ACK", "length {length}").reply().like("PROPOSE"),
         MessageLabel::new("COMMIT", "up to {committed}").like("PROPOSE"),
         MessageLabel::new("PING", "epoch {epoch}").heartbeat(),
         MessageLabel::new("REQUEST", "{command}"),

@@ -43,7 +43,7 @@ fn local(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(request) if step.ran_line(label::ASK) => Narration::new(
             match step.sent().next() {
                 Some((leader, _)) => {
-                    format!("{me} sends its client’s REQUEST to {} to the leader, {leader}.", request.text())
+                    format!("{me} sends the leader, {leader}, its client’s REQUEST to {}.", request.text())
                 }
                 None => format!("{me}’s client wants to {}, but there is no established leader yet.", request.text()),
             },
@@ -197,10 +197,10 @@ fn proposes(step: &Step<'_>) -> Option<Narration> {
     let transaction = step.after.stable.history.last()?;
     Some(Narration::new(
         format!(
-            "{} gives {} zxid {} and sends PROPOSE.",
+            "{} assigns zxid {} to {} and sends PROPOSE.",
             step.me,
-            command_text(&transaction.command),
-            transaction.zxid()
+            transaction.zxid(),
+            command_text(&transaction.command)
         ),
         "The zxid consists of the leader’s epoch and a counter. Every process delivers transactions in zxid order.",
     ))

@@ -181,6 +181,9 @@ fn refusal(step: &Step<'_>, from: ProcessId, message: &Message) -> String {
     let term = after.current_term;
     let outdated = || format!("{me} is already in term {term}, so the request is out of date.");
     match (message, after.voted_for) {
+        (Message::PreVote { .. }, _) if after.leader == Some(me) => {
+            format!("{me} is the leader, so it sees no need for an election.")
+        }
         (Message::PreVote { .. }, _) if after.leader.is_some() => {
             format!("{me} believes that there is still a leader, so it sees no need for an election.")
         }
