@@ -76,7 +76,8 @@ pub fn faults(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, s
         if area.x < whole.x || area.y < whole.y || area.right() > whole.right() || area.bottom() > whole.bottom() {
             faults.push(format!("“{text}” leaves the picture"));
         }
-        if text.ends_with('…') && text != "…" && area.intersects(&picture.geometry.table) {
+        if text.ends_with('…') && text != "…" && !text.ends_with(", …") && area.intersects(&picture.geometry.table)
+        {
             faults.push(format!("“{text}” is cut"));
         }
         if options.screen == Screen::Room && *size < 22.0 && !picture.has_shape {

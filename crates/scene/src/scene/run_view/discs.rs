@@ -172,7 +172,7 @@ pub fn draw_process(
     let name: String =
         if name.len() > 3 { [name[0], name[name.len() - 1]].iter().collect() } else { name.iter().collect() };
     let font = Font::new((0.9 * radius).max(sizes.small().size)).weight(FontWeight::Id);
-    let (font, name) = fit_name(input.measure, &name, font, 1.75 * radius);
+    let (font, name) = fit_name(input.measure, &name, font, if sizes.is_projector() { 1.9 } else { 1.55 } * radius);
     if radius >= 0.5 * font.size {
         let tone = if is_down { Tone::Ink1 } else { Tone::Ink0 };
         list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, tone).middle());

@@ -5,6 +5,7 @@ use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::rich_text::{Span, TextBlock, text_width};
 use super::sizes::Sizes;
+use super::table::cells::PADDING;
 use super::table::model::wanted_columns;
 use super::table::plan::{Planner, TablePlan};
 use super::time_axis::{AxisPlanner, TimeAxis};
@@ -13,6 +14,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
+use crate::sim::StateCell;
 
 /// Up to this many processes all have a lane. With more, only `ACTIVE_LANES` do, and one last lane sums up the rest.
 pub(super) const MAX_LANES: usize = 9;
@@ -24,6 +26,8 @@ const MAX_COLUMNS_BESIDE_SHAPE: usize = 3;
 const INDEX_MARGIN: f32 = 16.0;
 /// A name that is wider than this, on a laptop, goes above its role instead of before it.
 const MAX_SHORT_NAME: f32 = 40.0;
+/// On a phone, lanes get no wider than this for the sake of a long word.
+const MAX_NEEDED_PITCH: f32 = 110.0;
 const MAX_ROLE_WIDTH: f32 = 108.0;
 
 /// The positions in one picture, in its pixels. A position is given along time and across time.
@@ -258,14 +262,36 @@ impl Geometry {
         self.sizes.disc_radius.min(0.4 * self.pitch)
     }
 
-    pub(super) fn min_width(&self) -> f32 {
-        let count = self.lanes.len() + usize::from(self.others.is_some());
-        if self.is_vertical() { INDEX_MARGIN + 2.0 + count as f32 * self.sizes.min_lane_pitch } else { 0.0 }
+    /// On a phone, the width at which no word of a role or a cell has to be cut.
+    pub(super) fn min_width(&self, outline: &Outline, plan: &TablePlan) -> f32 {
+        if !self.is_vertical() {
+            return 0.0;
+        }
+        let font = self.sizes.small().weight(FontWeight::Strong);
+        let roles =
+            outline.samples.roles.iter().map(|(role, _)| longest_word(role, font.weight(FontWeight::Label)) + 3.0);
+        let shown = outline
+            .samples
+            .columns
+            .iter()
+            .filter(|samples| plan.columns.iter().any(|planned| planned.column.name == samples.column.name));
+        let values = shown.flat_map(|samples| &samples.cells).filter_map(|(cell, _)| match cell {
+            StateCell::Value(item) | StateCell::Gauge(item, _) => {
+                Some(longest_word(&item.value, font) + 2.0 * PADDING.x + 3.0)
+            }
+            _ => None,
+        });
+        let pitch = roles.chain(values).fold(self.sizes.min_lane_pitch, f32::max).min(MAX_NEEDED_PITCH);
+        INDEX_MARGIN + 2.0 + (self.lanes.len() + usize::from(self.others.is_some())) as f32 * pitch.ceil()
     }
 }
 
 fn longest_word(text: &str, font: Font) -> f32 {
-    text.split(' ').map(|word| text_width(word, font)).fold(0.0, f32::max).min(14.0 * font.size)
+    text.split_inclusive([' ', '-'])
+        .map(str::trim_end)
+        .map(|word| text_width(word, font))
+        .fold(0.0, f32::max)
+        .min(14.0 * font.size)
 }
 
 /// The processes that get a lane, and whether there are others. `span` is the room for lanes across time.

@@ -26,6 +26,8 @@ pub enum Symbol {
     Blocked,
     /// An event's symbol, with its meaning.
     Event(GlyphKind, Tone, &'static str),
+    /// A thick lane, with the condition that it stands for, such as "locked".
+    Holder(&'static str),
     ThisStep,
     Compared,
     Committed,
@@ -46,6 +48,7 @@ impl Symbol {
             Symbol::InFlight => "in flight",
             Symbol::Lost => "lost",
             Symbol::Blocked => "blocked",
+            Symbol::Holder(condition) => condition,
             Symbol::ThisStep => "this step",
             Symbol::Compared => "being compared",
             Symbol::Committed => "known to be committed",
@@ -77,6 +80,9 @@ impl Symbol {
                 list.glyph(Glyph::new(*kind, center, *tone).size(16.0 * scale).on(Tone::Panel))
             }
             Symbol::ThisStep => list.rect(area, 3.0, Some(Fill::Solid(Tone::Selection)), None),
+            Symbol::Holder(_) => {
+                list.fill_rect(Rect::centred(center, area.w, 3.5), Fill::Solid(Tone::Hue(Hue::Magenta)))
+            }
             Symbol::Compared => list.rect(area, 3.0, None, Some(Stroke::new(Tone::Ink0, 2.0))),
             Symbol::Committed => list.fill_rect(Rect::centred(center, area.w, 3.0), Fill::Solid(Tone::Ink0)),
             Symbol::Tint(number, _) => {

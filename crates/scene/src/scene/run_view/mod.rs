@@ -80,7 +80,7 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
-    let (has_shape, min_width) = (overview.is_some(), geometry.min_width());
+    let (has_shape, min_width) = (overview.is_some(), geometry.min_width(outline, &plan));
     if options.screen == Screen::Card {
         diagram::draw(&mut list, input, outline, options, &geometry);
         let (table, legend) = (StateTable::default(), Vec::new());

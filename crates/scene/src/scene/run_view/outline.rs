@@ -155,6 +155,11 @@ impl Outline {
         let after = Reading::of(&replayed.after, process, time);
         if let Some(after) = &after {
             self.samples.add(&replayed.after, process, before.as_ref(), after);
+        } else if replayed.step.row.has(flags::CRASHED)
+            && let Some(stored) = Reading::after_recovery(&replayed.after, process)
+        {
+            // A process that crashes in the middle of a step may have stored something that no state has shown.
+            self.samples.add(&replayed.after, process, None, &stored);
         }
         let columns = self.samples.columns.iter().map(|samples| samples.column);
         for column in columns.filter(|column| !column.counted_kinds.is_empty()) {

@@ -37,7 +37,7 @@ const ATTEMPTS: [(Omission, &[f32]); 3] = [
     (Omission::Routine, &[0.82, 0.66, 0.52, 0.4]),
     (Omission::Unnamed, &[1.0, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1]),
 ];
-const FACTORS_FOR_A_SHORT_RUN: [f32; 4] = [1.2, 1.0, 0.82, 0.66];
+const FACTORS_FOR_A_SHORT_RUN: [f32; 5] = [1.6, 1.25, 1.0, 0.82, 0.66];
 const FACTORS_FOR_A_FIGURE: [f32; 12] = [2.0, 1.6, 1.3, 1.1, 0.95, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1];
 
 /// The distance of each drawn event from the now line.
@@ -120,7 +120,7 @@ impl AxisPlanner<'_> {
         };
         // A cut may be moved to any event, so none is left out.
         if self.options.first_event.is_some() || !self.options.cuts.is_empty() {
-            return showing(oldest, &events, &FACTORS_FOR_A_FIGURE).unwrap_or_else(|| self.lay_out(&events, now, 0.1));
+            return showing(oldest, &events, &FACTORS_FOR_A_FIGURE).unwrap_or_else(|| self.squeezed(&events, now));
         }
         let whole = showing(oldest, &events, &FACTORS_FOR_A_SHORT_RUN);
         let with_omissions = |(omission, factors): &(Omission, &[f32])| {
@@ -129,7 +129,9 @@ impl AxisPlanner<'_> {
             };
             showing(first_named, &events.iter().filter(is_kept).copied().collect::<Vec<_>>(), factors)
         };
-        whole.or_else(|| ATTEMPTS.iter().find_map(with_omissions)).unwrap_or_else(|| self.lay_out(&events, now, 0.66))
+        whole.or_else(|| ATTEMPTS.iter().find_map(with_omissions)).unwrap_or_else(|| {
+            self.squeezed(&events.iter().filter(|(event, _)| named.contains(event)).copied().collect::<Vec<_>>(), now)
+        })
     }
 
     fn is_on_a_lane(&self, row: &EventRow) -> bool {
@@ -193,9 +195,25 @@ impl AxisPlanner<'_> {
         columns
     }
 
+    /// Fits all of these events into the room, however crowded they get.
+    fn squeezed(&self, events: &[(u32, &EventRow)], now: u32) -> TimeAxis {
+        let mut axis =
+            AxisPlanner { room: f32::INFINITY, palette: self.palette.clone(), ..*self }.lay_out(events, now, 0.2);
+        let (oldest, newest) = (axis.distance(axis.events.first().map_or(0, |(event, _)| *event)), axis.distance(now));
+        let factor = ((self.room - newest) / (oldest - newest).max(1.0)).clamp(0.0, 1.0);
+        let distances = axis
+            .events
+            .iter_mut()
+            .map(|(_, distance)| distance)
+            .chain(axis.folds.iter_mut().map(|(distance, _)| distance));
+        distances.for_each(|distance| *distance = newest + (*distance - newest) * factor);
+        axis
+    }
+
     fn lay_out(&self, events: &[(u32, &EventRow)], now: u32, factor: f32) -> TimeAxis {
         let (recording, scale, hop) = (self.input.recording, self.sizes.scale, self.sizes.hop * factor);
         let lane_gap = (15.0 * factor.sqrt()).clamp(7.0, 16.0) * scale;
+        let fold_gap = 40.0 * scale * (2.0 * factor).clamp(0.4, 1.0);
         let mut axis = TimeAxis { hop, ..TimeAxis::default() };
         let mut on_lane: Map<ProcessId, f32> = Map::new();
         let mut for_arrivals: Map<u32, f32> = Map::new();
@@ -205,7 +223,7 @@ impl AxisPlanner<'_> {
             let omitted = later.map_or(0, |(next, ..)| self.omitted_between(last, next));
             let mut distance = match later {
                 None => self.sizes.disc_radius + (0.2 * hop).max(22.0 * scale),
-                Some((_, _, distance)) if omitted >= MIN_FOLDED => distance + 40.0 * scale,
+                Some((_, _, distance)) if omitted >= MIN_FOLDED => distance + fold_gap,
                 Some((_, next, distance)) if next.at == last_row.at && next.at_process().is_some() => distance,
                 Some((next, next_row, distance)) if arriving(recording, next, next_row).is_some() => {
                     distance + 0.35 * lane_gap
@@ -227,7 +245,7 @@ impl AxisPlanner<'_> {
                     .max(if is_under_way { self.sizes.disc_radius + 0.85 * hop } else { 0.0 });
             }
             if let Some((_, _, next)) = later.filter(|_| omitted >= MIN_FOLDED) {
-                axis.folds.push((next + 20.0 * scale, omitted));
+                axis.folds.push((next + 0.5 * fold_gap, omitted));
             }
             for (event, row) in column.iter().rev() {
                 axis.events.push((*event, distance));

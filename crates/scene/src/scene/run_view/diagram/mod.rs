@@ -26,6 +26,7 @@ use super::geometry::Geometry;
 use super::legend::Symbol;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
+use crate::model::{Role, RoleStyle};
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, ItemGroup};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::generic::message_name;
@@ -84,7 +85,20 @@ pub fn draw(
     }
     let uncaptioned =
         marks.iter().filter(|mark| !placed.iter().any(|label| label.target == HitTarget::Event(mark.event)));
-    symbols(input, &arrows, uncaptioned.filter_map(events::Mark::symbol))
+    let holder = holder_symbol(input, &geometry, &marks);
+    symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(events::Mark::symbol)))
+}
+
+/// The legend's entry for a thick lane, if there is one.
+fn holder_symbol(input: &SceneInput<'_>, geometry: &Geometry, marks: &[events::Mark]) -> Option<Symbol> {
+    let is_holder = |role: &Role| role.style == RoleStyle::Holder;
+    let earlier = || {
+        let mut rows = marks.iter().filter_map(|mark| Some((mark.event, input.recording.row(mark.event)?)));
+        let (event, row) = rows.rfind(|(_, row)| row.role == RoleStyle::Holder)?;
+        input.recording.world_at(event).role(row.process)
+    };
+    let now = geometry.lanes.iter().find_map(|(process, _)| input.world.role(*process).filter(is_holder));
+    now.or_else(earlier).map(|role| Symbol::Holder(role.name))
 }
 
 fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {

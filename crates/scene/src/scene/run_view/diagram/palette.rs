@@ -22,6 +22,7 @@ struct KindStyle {
     hue: Option<Hue>,
 }
 
+#[derive(Clone)]
 pub struct Palette<'a> {
     recording: &'a Recording,
     kinds: Vec<KindStyle>,

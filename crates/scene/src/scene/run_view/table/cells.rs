@@ -57,7 +57,7 @@ pub fn cell_picture(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anc
         StateCell::Blank => return CellPicture::default(),
         StateCell::Quorum { .. } if name.is_empty() => quorum(cell, room, sizes),
         StateCell::Gauge(item, percent) if name.is_empty() => gauge(item, *percent, room, sizes),
-        StateCell::Versions(items) if name.is_empty() && !items.is_empty() => Some(versions(items, room, sizes)),
+        StateCell::Versions(items) if name.is_empty() && !items.is_empty() => Some(versions(cell, room, sizes)),
         _ => None,
     };
     let picture = picture.unwrap_or_else(|| text(cell, name, room, sizes, anchor));
@@ -77,9 +77,9 @@ pub fn was_text(cell: &TableCell) -> Option<String> {
 
 /// A value and its note.
 fn item_spans(item: &CellItem, font: Font, sizes: &Sizes) -> [Span; 2] {
-    let is_absent = matches!(item.value.as_str(), "none" | "empty" | "lost");
+    let is_faint = item.is_pending || matches!(item.value.as_str(), "none" | "empty" | "lost");
     let (font, tone) =
-        if is_absent { (Font::new(font.size.min(sizes.body().size)), Tone::Ink1) } else { (font, Tone::Ink0) };
+        if is_faint { (Font::new(font.size.min(sizes.body().size)), Tone::Ink1) } else { (font, Tone::Ink0) };
     let value = if item.value.is_empty() { String::new() } else { format!("{} ", item.value) };
     let note = if item.note.is_empty() { String::new() } else { format!("{} ", item.note) };
     [Span { is_struck: item.is_struck, ..Span::new(value, font, tone) }, Span::new(note, sizes.small(), Tone::Ink1)]
@@ -155,7 +155,8 @@ fn abridged(cell: &TableCell, name: &str, inner: Room, sizes: &Sizes) -> TextBlo
 }
 
 /// Versions on top of each other, the newest first.
-fn versions(items: &[CellItem], room: Room, sizes: &Sizes) -> CellPicture {
+fn versions(cell: &TableCell, room: Room, sizes: &Sizes) -> CellPicture {
+    let items = cell.content.items();
     let inner = (room.0 - 2.0 * PADDING.x, room.1 - 2.0 * PADDING.y);
     let stacked = |count: usize, font: Font| {
         let line = |(index, item): (usize, &CellItem)| {
@@ -170,7 +171,18 @@ fn versions(items: &[CellItem], room: Room, sizes: &Sizes) -> CellPicture {
     let mut blocks =
         (1..=items.len().min(4)).rev().flat_map(|count| [sizes.body(), sizes.small()].map(|font| stacked(count, font)));
     let block = blocks.find(|block| !block.is_cut && (block.height() <= inner.1 || block.line_count() == 1));
-    CellPicture::of_text(&block.unwrap_or_else(|| stacked(1, sizes.small()).cut_to(inner)), Anchor::Start)
+    let block = block.unwrap_or_else(|| stacked(1, sizes.small()).cut_to(inner));
+    // An old version that is still in the stack needs no mention.
+    let is_replaced = cell
+        .was
+        .as_ref()
+        .is_some_and(|was| was.items().first().is_none_or(|old| items.iter().all(|item| item.value != old.value)));
+    let was = was_text(cell).filter(|_| is_replaced).map(|was| Span::new(was, sizes.small(), Tone::Ink0));
+    let with_was = block.clone().above(TextBlock::line(was));
+    CellPicture::of_text(
+        if with_was.height() <= inner.1 && with_was.width() <= inner.0 { &with_was } else { &block },
+        Anchor::Start,
+    )
 }
 
 /// One disc for each reply, with a line at the threshold. Returns `None` if there is no room for discs.
