@@ -88,6 +88,12 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandE
     if event > last_event {
         return Err(CommandError::EventBeyondLimit { option: "--at", at: event, last: last_event });
     }
+    // A counterexample ends at its violation, so its picture has no faded future.
+    let is_counterexample =
+        !has_end && options.at.is_none() && branch > 0 && !recording.world_at(event).violations().is_empty();
+    if is_counterexample && options.moments.is_empty() {
+        *recording = recording.truncated_with(event, []);
+    }
     let mut session = Session::from_branches(entry, replayed.branches, branch, event);
     let document_axis = document.view.axis.as_deref().and_then(TimeAxis::named);
     session.view.looks.axis = options.axis.or(document_axis).unwrap_or_default();

@@ -4,6 +4,9 @@ use std::fmt::Display;
 
 use super::{Badges, Figure, Move, MoveKind};
 
+/// The answer that reveals the outcome of a first question without a guess.
+pub(super) const NO_GUESS: usize = 3;
+
 /// Everything that a laboratory shows.
 #[derive(Default)]
 pub struct Screen {
@@ -54,6 +57,18 @@ impl Screen {
             .map(|(_, lab_move)| ButtonAction::Move(*lab_move));
         shortcut_action
             .or_else(|| self.buttons().find(|button| button.shortcut == Some(key)).map(|button| button.action.clone()))
+    }
+
+    /// What Page Down does in a presentation. At a question it reveals the answer, because a remote has no digits.
+    #[cfg_attr(not(any(test, target_arch = "wasm32")), allow(dead_code))]
+    pub(crate) fn remote_action(&self) -> Option<ButtonAction> {
+        let mut actions = ["Enter", "PageDown", "ArrowRight"].into_iter().filter_map(|key| self.action_for_key(key));
+        actions.find(|action| *action != ButtonAction::Disabled)
+    }
+
+    /// Makes Page Down give this answer.
+    pub(super) fn reveal_with(&mut self, answer: usize) {
+        self.extra_shortcuts.push(("PageDown", MoveKind::Answer.with_number(answer)));
     }
 
     /// Adds up to three large buttons, numbered so that an audience can vote by showing fingers.

@@ -57,6 +57,8 @@ test("a partition is understood on a dark phone, and Back returns from a way on"
   await tap(page, "Laboratories");
   await page.getByRole("button", { name: /What a partition costs.*understood/ }).waitFor();
   await tap(page, "When was it too late?");
+  await page.locator(".late").getByText("Watch this run first.").waitFor();
+  await page.getByRole("button", { name: "Skip to the end" }).click();
   await page.locator("#late-step:focus").waitFor();
   for (const key of ["ArrowLeft", "Enter"]) await press(page, key);
   await page.locator(".late").getByText("You said step 21.").waitFor();
@@ -115,4 +117,25 @@ test("a client history continues in the lab, and a healed partition has a distan
   assert.match(await page.locator(".lab-side label").textContent(), /150 ms/);
   assert.deepEqual(await faults(), []);
   await context.close();
+});
+
+test("a presented lab has the lecture's type size and keys", async () => {
+  for (const [lab, revealed] of [["read", "1 or 2"], ["partition", "Ben"]]) {
+    const { page, context, faults } = await open(site, { path: `/#lab=${lab}`, width: 1280, height: 720, view: null });
+    await tap(page, "Present");
+    await page.locator(".lab.is-room").focus();
+    const question = await page.locator(".lab h1").textContent();
+    await press(page, "y");
+    await page.locator(".lab .room-code .qr").waitFor();
+    await press(page, "y", "PageDown");
+    await page.locator(".lab h1", { hasText: revealed, hasNotText: question }).waitFor();
+    const smallest = await page.evaluate(() => {
+      const size = (element) => parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().a ?? 1);
+      const texts = document.querySelectorAll(".lab-figure text, .lab-side b, .lab-side small, .lab-foot p");
+      return Math.min(...[...texts].filter((text) => text.checkVisibility() && !text.matches(".unseen")).map(size));
+    });
+    assert.ok(smallest >= 21.9, `${lab}: ${smallest} px`);
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  }
 });

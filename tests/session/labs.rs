@@ -288,9 +288,12 @@ fn choose(session: &mut Session, name: &str) -> TooLateView {
 fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_seed() {
     let mut session = Session::landing();
     session.update(LabMessage::Open("#lab=late".to_owned()));
-    assert!(session.too_late_view().unwrap().violation_percents.is_empty());
+    let story = session.too_late_view().unwrap();
+    assert!(story.sentence.starts_with("Watch this run first.") && story.playhead == 0, "{story:?}");
+    let asked = choose(&mut session, "Skip to the end");
+    assert!(asked.sentence.starts_with("This run violates") && asked.violation_percents.is_empty(), "{asked:?}");
     let told = choose(&mut session, "From this step on");
-    assert!(told.sentence.starts_with("You said step 22. After step 13: D has the lock"), "{told:?}");
+    assert!(told.sentence.starts_with("You said step 22. After step 13: D "), "{told:?}");
     session.update(LabMessage::Search(told.choices));
     let thing = session.chosen_result("go there").unwrap();
     session.messages_to_open(thing).into_iter().for_each(|message| session.update(message));

@@ -124,6 +124,9 @@ impl Game {
         };
         screen.instruction =
             if self.closing_answer == Some(COINS_ANSWER) { texts.get("theorem") } else { String::new() };
+        if self.closing_answer != Some(COINS_ANSWER) {
+            screen.reveal_with(COINS_ANSWER);
+        }
         screen.add_choice_buttons(match self.closing_answer {
             Some(COINS_ANSWER) => vec![
                 texts.button("coins", MoveKind::StartWithCoins.with_number(1)),

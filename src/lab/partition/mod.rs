@@ -10,6 +10,7 @@ mod view;
 pub use store::{ClientResult, Policy, ServerMessage, StoreOutcome, StoreSettings};
 
 use super::{Badges, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
+use crate::lab::screen::NO_GUESS;
 
 /// Longest delay between the servers, in milliseconds.
 const MAX_LATENCY_MS: usize = 150;
@@ -77,6 +78,7 @@ impl LabState for PartitionLab {
         let settings = &mut self.settings;
         match (kind, self.stage) {
             (MoveKind::Answer, Stage::FirstQuestion) if number < 3 => self.stage = Stage::Answered(number),
+            (MoveKind::Answer, Stage::FirstQuestion) if number == NO_GUESS => self.stage = Stage::TryingPolicies,
             (MoveKind::Answer, Stage::LastQuestion(_)) if number < 3 => self.stage = Stage::LastQuestion(Some(number)),
             (_, Stage::FirstQuestion) => return None,
             (MoveKind::SetPolicy, _) => {

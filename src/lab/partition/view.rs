@@ -2,6 +2,7 @@
 
 use super::store::{ClientResult, Policy, StoreOutcome, StoreSettings};
 use super::{MAX_LATENCY_MS, POLICY_COUNT, PartitionLab, Stage, picture};
+use crate::lab::screen::NO_GUESS;
 use crate::lab::{Button, ButtonGroup, LabTexts, MoveKind, Screen, Slider};
 
 fn results_text(texts: &LabTexts, outcome: &StoreOutcome) -> String {
@@ -16,11 +17,14 @@ fn results_text(texts: &LabTexts, outcome: &StoreOutcome) -> String {
 
 /// Index of the guess that Ben gets no answer; the other two are the values that he may read.
 const GUESS_NO_ANSWER: usize = 2;
+/// Index of the right answer to the question about three replicas.
+const ONLY_CLEO_WAITS: usize = 1;
 
 impl PartitionLab {
     pub(super) fn show_first_question(&self, texts: &LabTexts, screen: &mut Screen) {
         (screen.context_line, screen.headline) = (texts.get("two-replicas"), texts.get("first-question"));
         screen.add_choice_buttons(texts.answer_buttons("guess"));
+        screen.reveal_with(NO_GUESS);
         picture::draw_run(texts, &mut screen.figure, self.settings, &self.settings.simulate(), picture::Answer::Hidden);
     }
 
@@ -137,7 +141,10 @@ impl PartitionLab {
             None => (texts.get("three-rule"), texts.get("three-question")),
             Some(answer) => (texts.get("three-question"), texts.fill_nth("three-reply", answer, &[])),
         };
-        let Some(outcome) = outcome else { return screen.add_choice_buttons(texts.answer_buttons("three-answer")) };
+        let Some(outcome) = outcome else {
+            screen.reveal_with(ONLY_CLEO_WAITS);
+            return screen.add_choice_buttons(texts.answer_buttons("three-answer"));
+        };
         screen.announcement = results_text(texts, &outcome);
         screen.instruction = texts.get("three-takeaway");
         screen.add_choice_buttons(

@@ -10,6 +10,7 @@ pub use import::import_history;
 pub use judge::{ClientOperation, Model};
 
 use super::{Badges, LabState, LabTexts, Move, MoveKind, Screen};
+use crate::lab::screen::NO_GUESS;
 use judge::is_written;
 
 /// End of the time axis.
@@ -155,6 +156,7 @@ impl HistoryEditor {
         match lab_move.kind {
             MoveKind::OpenPuzzle if number <= puzzles::PUZZLE_COUNT => next = HistoryEditor::for_puzzle(number),
             MoveKind::Answer if self.in_first_question && number < 3 => next.guessed_mask ^= 1 << number,
+            MoveKind::Answer if self.in_first_question && number == NO_GUESS => next.in_first_question = false,
             MoveKind::Next if self.in_first_question && self.guessed_mask != 0 => next.in_first_question = false,
             kind if self.in_first_question && kind != MoveKind::Import => return None,
             MoveKind::Select => {

@@ -4,6 +4,7 @@ use super::judge::{find_future_read, is_written_in_time, kept_guarantees};
 use super::puzzles::{self, PUZZLE_COUNT};
 use super::{ClientOperation, END_TIME, HistoryEditor, MAX_CLIENTS, MAX_VALUE, Model};
 use crate::history::{ClientView, SessionGuarantees};
+use crate::lab::screen::NO_GUESS;
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
 /// Distance, in time units, by which a key or a button moves an operation.
@@ -50,6 +51,7 @@ impl HistoryEditor {
             ["0", "1", "2"].into_iter().enumerate().map(|(value, key)| answer_button(value).shortcut(key)).collect();
         answers.push(texts.button("check", self.move_if_legal(MoveKind::Next.with_number(0))).primary());
         screen.side_groups.push(ButtonGroup::new("values", String::new(), answers));
+        screen.reveal_with(NO_GUESS);
         screen.footer_buttons.push(texts.button("puzzles", MoveKind::OpenPuzzle.with_number(1)));
         self.draw(texts, &mut screen.figure, &[], &[]);
     }

@@ -23,6 +23,7 @@ const SEEDS_TRIED: u64 = 100;
 const EXAMPLE_LEASE_MS: i64 = 60;
 const EXAMPLE_SEED: u64 = 142;
 const EXAMPLE_EVENTS: u32 = 30;
+const EXAMPLE_INTRODUCTION: &str = "Watch this run first. Two clients take turns with a lock, and each one updates the same file while it has the lock.";
 
 /// The open question, and the run, branch and plan that it is about.
 pub(in crate::session) struct TooLateQuestion {
@@ -35,6 +36,8 @@ pub(in crate::session) struct TooLateQuestion {
     /// Last event of the curve.
     last_event: u32,
     guessed_event: Option<u32>,
+    /// Whether the learner is still watching the run for the first time. The question waits until the violation.
+    is_story_playing: bool,
     /// `None` while the learner is asked.
     curve: Option<TooLateCurve>,
 }
@@ -105,8 +108,10 @@ impl Labs {
     pub(super) fn update_too_late(&mut self, message: TooLateMessage, shown: &Shown) -> Response {
         let then_ask = |change| Response::with_changes([change]).then(TooLateMessage::Ask);
         match message {
-            TooLateMessage::OpenExample => example_run()
-                .map_or_else(Response::default, |example| then_ask(SessionChange::OpenRun(Box::new(example)))),
+            TooLateMessage::OpenExample => example_run().map_or_else(Response::default, |example| {
+                self.opens_with_story = true;
+                then_ask(SessionChange::OpenRun(Box::new(example)))
+            }),
             TooLateMessage::Ask => self.ask_when_too_late(shown),
             TooLateMessage::ShowCurve(guess) => {
                 self.show_curve(guess, shown);
@@ -126,6 +131,7 @@ impl Labs {
     }
 
     fn ask_when_too_late(&mut self, shown: &Shown) -> Response {
+        let is_story_playing = std::mem::take(&mut self.opens_with_story);
         if shown.reveal_limit().is_some() || shown.is_in_lesson() {
             return Response::refuse("Finish the question or the lesson first.".to_owned());
         }
@@ -145,13 +151,14 @@ impl Labs {
             violation_event: Some(last_event),
             last_event,
             guessed_event: None,
+            is_story_playing,
             curve: None,
         });
         Response::with_changes([
             SessionChange::SetDensity(Density::Simple),
             SessionChange::SetPanel(Panel::None),
             SessionChange::LeaveQuestion,
-            SessionChange::Seek(last_event),
+            SessionChange::Seek(if is_story_playing { 0 } else { last_event }),
         ])
     }
 
@@ -170,7 +177,8 @@ impl Labs {
 
     /// After a message: a changed run gets its own curve, and another run or program ends the question.
     pub(in crate::session) fn refresh_too_late(&mut self, shown: &Shown) {
-        let Some(question) = self.too_late.take() else { return };
+        let Some(mut question) = self.too_late.take() else { return };
+        question.is_story_playing &= shown.playback.event < question.last_event;
         let (recording, branch) = (shown.recording(), shown.run.branch);
         let (plan, violation) = (recording.plan().clone(), violation_event(recording, question.property));
         if question.run_serial != shown.run.opened || question.plan.program != plan.program {
@@ -191,9 +199,9 @@ impl Labs {
     pub(crate) fn too_late_view(&self, shown: &Shown) -> Option<TooLateView> {
         let question = self.too_late.as_ref().filter(|_| shown.lens.process.is_none())?;
         let (recording, playhead) = (shown.recording(), shown.playback.event.min(question.last_event));
-        let property = &recording.algorithm().properties().get(usize::from(question.property))?.name;
+        let property = recording.head().evidence(question.property, None).label;
         let question_view = TooLateView {
-            sentence: format!("Violated: “{property}”. Go back to the step from which on that was likely."),
+            sentence: format!("This run violates “{property}.” Go back to the step at which that became likely."),
             too_late_event: None,
             violation_percents: Vec::new(),
             event_range: (recording.first().min(question.last_event), question.last_event),
@@ -205,10 +213,17 @@ impl Labs {
             ],
             is_solved: question.is_solved(),
         };
+        if question.is_story_playing {
+            let choices = vec![
+                ("Continue".to_owned(), PlaybackMessage::TogglePlay.into()),
+                ("Skip to the end".to_owned(), PlaybackMessage::Seek(question.last_event).into()),
+            ];
+            return Some(TooLateView { sentence: EXAMPLE_INTRODUCTION.to_owned(), choices, ..question_view });
+        }
         let Some(curve) = &question.curve else { return Some(question_view) };
         let (event, verdict) = question.verdict(curve, recording);
         let sentence = match question.guessed_event {
-            Some(guess) if event == Some(guess) => format!("Right. {verdict}"),
+            Some(guess) if event == Some(guess) => format!("Correct. {verdict}"),
             Some(guess) => format!("You said step {guess}. {verdict}"),
             None => verdict,
         };

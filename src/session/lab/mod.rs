@@ -17,6 +17,8 @@ pub struct Labs {
     /// download.
     link: String,
     pub(in crate::session) too_late: Option<late::TooLateQuestion>,
+    /// Whether the next “When was it too late?” is about its example, which nobody has seen yet.
+    opens_with_story: bool,
 }
 
 impl Labs {

@@ -8,17 +8,23 @@ use yew::prelude::*;
 use super::figure::{Drag, figure};
 use super::{NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
-use crate::session::{HistoryMessage, Input, LabMessage, Panel, Session, SessionMessage};
+use crate::paint::qr::full_screen_qr_code;
+use crate::session::{HistoryMessage, Input, LabMessage, Panel, PresentMessage, Session, SessionMessage};
 use crate::ui::browser::{address, browser, clipboard};
 use crate::ui::draw;
 use crate::ui::layout::header::{on_click_send, theme_button};
+use crate::ui::layout::presentation;
+use crate::ui::panels::share;
 
 /// The open laboratory.
 pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
     let badges = session.workspace.labs.badges;
-    let screen = Rc::new(lab.screen(texts, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
     let (title, is_presenting) = (texts.nth(lab.kind.id(), 0), session.view.presenting.is_some());
+    // A projector enlarges the phone's figure, whose labels are large for its size.
+    let screen = Rc::new(lab.screen(texts, badges, is_presenting || browser::matches_media(NARROW_WINDOW_QUERY)));
+    let has_code = session.view.presenting.is_some_and(|presenting| presenting.code);
+    let code = has_code.then(|| full_screen_qr_code(&(browser::share_address() + &lab.link())));
     let onkeydown = {
         let (screen, dispatch) = (screen.clone(), dispatch.clone());
         Callback::from(move |event: KeyboardEvent| {
@@ -53,6 +59,16 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
             <div class="lab-side">{ screen.slider.as_ref().map(|control| slider(control, dispatch)) }{ groups(&screen.side_groups) }</div>
             <div class="lab-foot"><p>{ screen.instruction.clone() }</p>{ buttons(&screen.footer_buttons, dispatch) }</div>
             <p class="unseen" role="status">{ format!("{} {} {}", screen.context_line, screen.headline, screen.announcement) }</p>
+            if let Some(code) = code {
+                <figure class="room-code is-large">
+                    { code.as_ref().map(share::qr_svg) }
+                    <figcaption>
+                        { if code.is_some() { "This lab on your phone" } else { "There are too many moves for a code" } }
+                        <small>{ "Press Y to close it" }</small>
+                    </figcaption>
+                </figure>
+            }
+            { presentation::curtain(session, dispatch) }
         </div>
     }
 }
@@ -86,11 +102,12 @@ fn key_message(screen: &Screen, event: &KeyboardEvent, is_presenting: bool) -> O
                 .filter_map(|(name, action)| Some((name, action_message(action)?)));
             return Some(LabMessage::Search(moves.collect()).into());
         }
+        "y" | "Y" if is_presenting => return Some(PresentMessage::Code.into()),
+        "b" | "B" | "." if is_presenting => return Some(PresentMessage::Curtain.into()),
         _ if key.len() == 1 => key.to_ascii_lowercase(),
         "PageUp" if is_presenting => return action_message(ButtonAction::Undo),
-        "PageDown" if is_presenting => {
-            return action_message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
-        }
+        "PageDown" if is_presenting => return action_message(screen.remote_action()?),
+        "PageDown" => return None,
         "Enter" if tag != "DIV" => return None,
         _ if tag == "INPUT" => return None,
         _ if event.shift_key() => format!("Shift+{key}"),

@@ -4,7 +4,7 @@ use orrery_core::internal::with_process_names;
 
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk, with_process_step};
 use super::{generic, recorded, sentence};
-use crate::sim::{Action, EventKind, EventRow, Narration, flags};
+use crate::sim::{Action, EventKind, EventRow, Narration, PropertyKind, PropertyStatus, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
 /// What happened in this event, and why.
@@ -51,21 +51,34 @@ fn logged_event(recording: &Recording, event: u32, row: &EventRow) -> Narration 
 
 /// Puts the first violation of this event in the headline, and what the process did on the second line.
 fn with_violation(mut narration: Narration, recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
-    let Some(first) = replayed.after.violations().iter().find(|violated| violated.event == event) else {
-        return narration;
-    };
+    let safety = replayed.after.violations().iter().find(|violated| violated.event == event);
+    let safety = safety.map(|first| (first.property, first.violation.sentence.clone()));
+    let Some((index, what)) = safety.or_else(|| unreached_property(&replayed.after)) else { return narration };
     let properties = recording.algorithm().properties();
-    let name = properties.get(usize::from(first.property)).map_or("", |property| property.name);
-    let label = replayed.after.evidence(first.property, replayed.step.row.at_process()).label;
+    let name = properties.get(usize::from(index)).map_or("", |property| property.name);
+    let label = replayed.after.evidence(index, replayed.step.row.at_process()).label;
     let property = if label.is_empty() { name } else { label };
-    let what = sentence::with_full_stop(sentence::capital(&first.violation.sentence));
+    let what = sentence::with_full_stop(sentence::capital(&what));
     let step = std::mem::take(&mut narration.headline);
     (narration.headline, narration.reason) = match fits(&what) {
         true => (what, format!("{step} This violates the property “{property}.”")),
         false => (format!("The property “{property}” is violated."), what),
     };
     narration.is_routine = false;
+    if narration.caption.is_empty() {
+        "violation".clone_into(&mut narration.caption);
+    }
     narration.key("Violation")
+}
+
+/// A liveness property is violated once nothing more can happen and it hasn't been reached.
+fn unreached_property(world: &World) -> Option<(u8, String)> {
+    let properties = world.algorithm().properties().iter().zip(0..);
+    let mut liveness = properties.filter(|(info, _)| info.kind != PropertyKind::Always && world.is_over());
+    liveness.find_map(|(_, index)| match world.property_status(index) {
+        PropertyStatus::Broken { violation, .. } => Some((index, violation.sentence)),
+        _ => None,
+    })
 }
 
 fn fits(headline: &str) -> bool {
