@@ -1,6 +1,7 @@
 //! Tests of links, files and the command, those of earlier releases too.
 
 mod command;
+mod contents;
 mod documents;
 mod fuzz_documents;
 mod options;

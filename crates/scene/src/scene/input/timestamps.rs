@@ -2,6 +2,7 @@
 
 use crate::causality::{EventTimestamps, TimestampScan};
 use crate::clocks::Timestamp;
+use crate::model::Time;
 use crate::sim::{DynAlgorithm, flags};
 use crate::trace::Recording;
 
@@ -105,7 +106,7 @@ pub fn own_stamp(recording: &Recording, event: u32) -> Option<(TimestampKind, St
     let text = match own_timestamp(recording, event)? {
         Timestamp::Lamport(clock) => format!("({clock}, {process})"),
         Timestamp::Vector(vector) => vector.to_string(),
-        Timestamp::Hybrid(hybrid) => hybrid.to_string(),
+        Timestamp::Hybrid(hybrid) => format!("({}, {})", Time(hybrid.latest), hybrid.count),
     };
     Some((TimestampKind::default_for(&**recording.algorithm()), text))
 }

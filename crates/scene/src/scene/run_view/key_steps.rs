@@ -23,10 +23,18 @@ pub struct KeyStep {
 enum Importance {
     RoleChange,
     NewPhase,
+    Repair,
     Request,
-    News,
     Fault,
+    News,
+    Crash,
     Violation,
+}
+
+impl Importance {
+    fn is_fault(self) -> bool {
+        matches!(self, Importance::Repair | Importance::Fault | Importance::Crash)
+    }
 }
 
 /// The key steps after `start` and up to `end`, in order. The outline must cover these events.
@@ -49,14 +57,17 @@ pub fn key_steps(recording: &Recording, outline: &Outline, (start, end): (u32, u
                 if step.key.is_empty() && !is_narrated { unnarrated_news(row, step) } else { declared_news(row, step) };
             let news = news.filter(|(_, label)| told.insert(label.clone()));
             let best = [phase, disturbance, news].into_iter().flatten().max_by_key(|(importance, _)| *importance);
-            let Some((importance, label)) = best else { continue };
+            let Some((mut importance, mut label)) = best else { continue };
             // Several faults or requests at one instant are a single piece of news.
             let is_same_instant = |earlier: &mut (Importance, KeyStep)| {
                 let is_adjacent =
                     earlier.1.event + 1 == event && recording.row(event - 1).is_some_and(|last| last.at == row.at);
-                is_adjacent && earlier.0 == importance && matches!(importance, Importance::Fault | Importance::Request)
+                let are_requests = earlier.0 == Importance::Request && importance == Importance::Request;
+                is_adjacent && (are_requests || earlier.0.is_fault() && importance.is_fault())
             };
-            found.pop_if(is_same_instant);
+            if let Some(earlier) = found.pop_if(is_same_instant).filter(|earlier| earlier.0 > importance) {
+                (importance, label) = (earlier.0, earlier.1.label);
+            }
             found.push((importance, KeyStep { event, label }));
         }
     });
@@ -74,14 +85,18 @@ fn disturbance(row: &EventRow, step: &StepNote) -> Option<(Importance, String)> 
     Some(match row.kind {
         EventKind::CrashArmed => return None,
         EventKind::Request if step.is_routine => return None,
-        EventKind::Request if !row.has(flags::CRASHED) => (
-            Importance::Request,
-            if step.is_timestamp { format!("{} at {caption}", row.process) } else { capital(caption) },
-        ),
-        EventKind::Crash | EventKind::Recover | EventKind::Pause | EventKind::Resume | EventKind::Slow => {
-            (Importance::Fault, format!("{} {caption}", row.process))
+        _ if row.kind == EventKind::Crash || row.has(flags::CRASHED) => {
+            (Importance::Crash, format!("{} crashes", row.process))
         }
-        _ if row.has(flags::CRASHED) => (Importance::Fault, format!("{} crashes", row.process)),
+        EventKind::Request if step.is_timestamp => (Importance::Request, format!("{} at {caption}", row.process)),
+        // By itself, a word such as "Enter" would read as if the request had been granted.
+        EventKind::Request if !caption.contains(' ') && !caption.ends_with('s') => {
+            (Importance::Request, format!("{} request", capital(caption)))
+        }
+        EventKind::Request => (Importance::Request, capital(caption)),
+        EventKind::Recover | EventKind::Resume => (Importance::Repair, format!("{} {caption}", row.process)),
+        EventKind::Pause | EventKind::Slow => (Importance::Fault, format!("{} {caption}", row.process)),
+        EventKind::Heal => (Importance::Repair, capital(caption)),
         kind if kind.is_injected_fault() => (Importance::Fault, capital(caption)),
         _ => return None,
     })

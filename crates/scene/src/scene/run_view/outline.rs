@@ -161,6 +161,9 @@ impl Outline {
             // A process that crashes in the middle of a step may have stored something that no state has shown.
             self.samples.add(&replayed.after, process, None, &stored);
         }
+        if let (Some(before), None) = (&before, &after) {
+            self.samples.add_role("crashed", format!("was {}", before.row.role));
+        }
         let columns = self.samples.columns.iter().map(|samples| samples.column);
         for column in columns.filter(|column| !column.counted_kinds.is_empty()) {
             let cell = match (before.as_ref().map(|before| before.cell(&column)), &after) {

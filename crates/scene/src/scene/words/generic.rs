@@ -158,8 +158,14 @@ fn ignored(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> O
 
 fn crash_in_handler(recording: &Recording, row: &EventRow) -> Narration {
     let (process, sent) = (row.process, sentence::sent_by(recording, row));
+    let when = match recording.message(row.message).filter(|_| row.kind == EventKind::Deliver) {
+        Some(cause) => {
+            format!("while it is handling {}’s {}", cause.id.from, message_name(&**recording.algorithm(), cause.kind))
+        }
+        None => "in the middle of a step".to_owned(),
+    };
     let Some(first) = sent.first() else {
-        let reason = "It crashes in the middle of a step, before any of that step’s messages have left.";
+        let reason = format!("It crashes {when}, before any of that step’s messages have left.");
         return Narration::new(format!("{process} crashes before it can send anything."), reason);
     };
     let mut receivers: Vec<ProcessId> = sent.iter().map(|message| message.id.to).collect();
@@ -169,7 +175,7 @@ fn crash_in_handler(recording: &Recording, row: &EventRow) -> Narration {
     let what = if is_one_kind { message_name(&**recording.algorithm(), first.kind) } else { "messages" };
     Narration::new(
         format!("{process} crashes right after sending {what} to {}.", names(&receivers)),
-        "It crashes in the middle of a step. The messages that have left can still arrive, but the rest are never sent.",
+        format!("It crashes {when}. The messages that have left can still arrive, but the rest are never sent."),
     )
 }
 

@@ -1,7 +1,7 @@
 //! Decides which messages and events get a label, and places the labels.
 //!
 //! The messages of the current step get their name and key fields, and other messages get their name if there is room.
-//! A broadcast has one label. The label of the current step always stays.
+//! Equal messages that leave together share one label. The label of the current step always stays.
 
 use super::arrows::{Arrow, Ending, Relevance};
 use super::events::Mark;
@@ -107,7 +107,7 @@ impl<'a> Labeler<'a> {
         let is_crowded = self.geometry.lanes.len() >= CROWDED_LANES;
         let least = if is_crowded { Relevance::New } else { Relevance::Related };
         let by_importance = || arrows.iter().rev();
-        let mut labeled: Vec<&MessageRow> = Vec::new();
+        let mut labeled: Vec<(u32, &MessageRow)> = Vec::new();
         let mut labels: Vec<Label> = Vec::new();
         for arrow in by_importance().filter(|arrow| arrow.relevance >= Relevance::New) {
             let must_stay = labels.is_empty() || arrow.relevance == Relevance::Current;
@@ -181,17 +181,19 @@ impl<'a> Labeler<'a> {
         &mut self,
         arrow: &Arrow,
         arrows: &[Arrow],
-        labeled: &mut Vec<&'a MessageRow>,
+        labeled: &mut Vec<(u32, &'a MessageRow)>,
         (is_full, must_stay): (bool, bool),
     ) -> Option<Label> {
         let recording = self.input.recording;
         let row = recording.message(arrow.serial)?;
-        let is_alike = |other: &&MessageRow| {
+        let fields = |serial: u32| key_fields(recording, self.outline, serial, self.input.event);
+        let is_alike = |(serial, other): &(u32, &MessageRow)| {
             let is_near = (self.geometry.position(other.sent) - self.geometry.position(row.sent)).abs()
                 < 1.2 * self.geometry.axis.hop;
             let is_same_wave =
                 if is_full { other.sent == row.sent } else { is_near || arrow.relevance == Relevance::Idle };
-            (other.kind, other.sign) == (row.kind, row.sign) && is_same_wave
+            let has_same_fields = || !is_full || fields(*serial) == fields(arrow.serial);
+            (other.kind, other.sign) == (row.kind, row.sign) && is_same_wave && has_same_fields()
         };
         if arrow.relevance < Relevance::Current && labeled.iter().any(is_alike) {
             return None;
@@ -201,20 +203,22 @@ impl<'a> Labeler<'a> {
             let companion = recording
                 .message(other.serial)
                 .filter(|_| matches!((arrow.ending, other.ending), (Ending::InFlight(_), Ending::InFlight(_))));
-            companion.filter(|other| (other.sent, other.id.to) == (row.sent, row.id.to) && other.kind != row.kind)
+            let companion =
+                companion.filter(|other| (other.sent, other.id.to) == (row.sent, row.id.to) && other.kind != row.kind);
+            Some((other.serial, companion?))
         };
         let companion = arrows.iter().find_map(shares_arrow).filter(|_| arrow.relevance < Relevance::Current);
         let name_of = |row: &MessageRow| message_name(&**recording.algorithm(), row.kind);
         let name = match companion {
-            Some(other) if other.id.nth < row.id.nth => format!("{} + {}", name_of(other), name_of(row)),
-            Some(other) => format!("{} + {}", name_of(row), name_of(other)),
+            Some((_, other)) if other.id.nth < row.id.nth => format!("{} + {}", name_of(other), name_of(row)),
+            Some((_, other)) => format!("{} + {}", name_of(row), name_of(other)),
             None if arrow.hue == Hue::Red && row.forged => format!("{} (forged)", name_of(row)),
             None => name_of(row).to_owned(),
         };
         let label = if is_full { self.full_label(arrow, &name, must_stay) } else { None };
         let label = label.or_else(|| self.name_label(arrow, &name))?;
         self.placer.block(label.area.inflate(if label.frame == Frame::None { 0.0 } else { 2.0 }));
-        labeled.extend([row].into_iter().chain(companion));
+        labeled.extend([(arrow.serial, row)].into_iter().chain(companion));
         Some(label)
     }
 

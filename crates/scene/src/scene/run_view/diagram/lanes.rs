@@ -56,7 +56,11 @@ pub fn draw(
         let band = geometry.band((geometry.start(), geometry.now), across, 10.0 * geometry.sizes.scale);
         list.fill_rect(band, Fill::Solid(Tone::Raised));
     }
-    for pair in geometry.lanes.windows(2).filter(|_| input.viewpoint().is_none()) {
+    // A link that the topology never had is not a partition.
+    let is_linked = |pair: &&[(ProcessId, f32)]| {
+        input.world.has_link(pair[0].0, pair[1].0) && input.world.has_link(pair[1].0, pair[0].0)
+    };
+    for pair in geometry.lanes.windows(2).filter(is_linked).filter(|_| input.viewpoint().is_none()) {
         draw_partition(list, input, geometry, [pair[0], pair[1]], &worlds, placer);
     }
     if let Some(question) =

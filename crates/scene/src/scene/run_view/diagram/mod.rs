@@ -28,6 +28,8 @@ use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use crate::model::{Role, RoleStyle};
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, ItemGroup};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::generic::message_name;
 use crate::scene::words::sentence;
@@ -121,7 +123,12 @@ fn symbols(input: &SceneInput<'_>, arrows: &[Arrow], of_events: impl Iterator<It
     requests_first.sort_by_key(|arrow| (arrow.is_reply, arrow.serial));
     for arrow in requests_first {
         let Some(row) = input.recording.message(arrow.serial) else { continue };
-        let name = message_name(&**input.recording.algorithm(), row.kind).to_owned();
+        let name = match arrow.hue {
+            Hue::Red if row.forged => "forged message",
+            Hue::Red => "received inside the cut, but sent outside it",
+            _ => message_name(&**input.recording.algorithm(), row.kind),
+        }
+        .to_owned();
         match colors.iter_mut().find(|(hue, _)| *hue == arrow.hue) {
             // The name of a reply is left out if it only repeats that of its request.
             Some((_, names))
@@ -141,7 +148,11 @@ fn symbols(input: &SceneInput<'_>, arrows: &[Arrow], of_events: impl Iterator<It
     ];
     let mut symbols: Vec<Symbol> = colors.into_iter().map(|(hue, names)| Symbol::Messages(hue, names)).collect();
     for symbol in forms.into_iter().flatten().chain(of_events) {
-        if !symbols.contains(&symbol) {
+        let looks_the_same = |known: &Symbol| match (known, &symbol) {
+            (Symbol::Event(known, ..), Symbol::Event(GlyphKind::Star, ..)) => *known == GlyphKind::Star,
+            _ => *known == symbol,
+        };
+        if !symbols.iter().any(looks_the_same) {
             symbols.push(symbol);
         }
     }

@@ -43,6 +43,11 @@ impl<'a> Palette<'a> {
             }
         };
         let mut kinds: Vec<KindStyle> = algorithm.kinds().iter().enumerate().map(style).collect();
+        // Heartbeats stay in the background, unless they are all that the algorithm sends.
+        if kinds.iter().any(|style| !style.is_heartbeat && !style.is_reply && style.hue.is_none()) {
+            let requests = kinds.iter_mut().filter(|style| style.is_heartbeat && !style.is_reply);
+            requests.for_each(|style| style.hue = Some(Hue::Slate));
+        }
         let mut hues = HUES.into_iter().cycle();
         for row in recording
             .sent_between(0, input.event)

@@ -71,7 +71,8 @@ pub fn was_text(cell: &TableCell) -> Option<String> {
         StateCell::Value(item) | StateCell::Gauge(item, _) => item.value.clone(),
         other => other.to_string(),
     };
-    let is_same_value = matches!(&cell.content, StateCell::Value(item) if item.value == was);
+    let is_same_value =
+        matches!(&cell.content, StateCell::Value(item) if item.value == was) || cell.content.to_string() == was;
     (!was.is_empty() && !is_same_value && was.chars().count() <= MAX_WAS_CHARS).then(|| format!("was {was}"))
 }
 

@@ -89,15 +89,19 @@ impl Samples {
                 samples.add(cell.clone(), None);
             }
         }
-        if self.roles.len() < MAX_ROLES {
-            self.roles.insert((after.row.role.clone(), after.row.role_note.clone()));
-        }
+        self.add_role(&after.row.role, after.row.role_note.clone());
         let total = |pairs: &Pairs| pairs.iter().map(|(name, cell)| name.len() + length(cell)).sum::<usize>();
         let has_room = self.pairs.len() < MAX_ROLES;
         match self.pairs.iter_mut().find(|(owner, _)| *owner == process) {
             Some((_, longest)) if total(&after.row.pairs) > total(longest) => longest.clone_from(&after.row.pairs),
             None if !after.row.pairs.is_empty() && has_room => self.pairs.push((process, after.row.pairs.clone())),
             _ => {}
+        }
+    }
+
+    pub fn add_role(&mut self, role: &str, note: String) {
+        if self.roles.len() < MAX_ROLES {
+            self.roles.insert((role.to_owned(), note));
         }
     }
 

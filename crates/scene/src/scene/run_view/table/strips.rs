@@ -124,6 +124,10 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
     let is_changed = indexes.clone().any(|index| is_changed(cell, index));
     let is_compared = cell.compared.iter().any(|index| index.is_none_or(|index| indexes.contains(&index)));
     let item = if let Slot::Entry(index) = slot { entry(&cell.content, index) } else { None };
+    let departed = departed_item(cell, slot);
+    let item = item.or(departed.as_ref());
+    let is_queue = matches!(cell.content, StateCell::Queue(_));
+    let is_changed = is_changed && (!is_queue || item.is_some() || placeholder.is_some());
     let tint = item.and_then(|item| tint_of(item.tint));
     if is_changed || is_compared {
         list.rect(area.inflate(3.0), 5.0, Some(Fill::Solid(Tone::Selection)), None);
@@ -142,7 +146,7 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
     };
     let edge = if item.is_some_and(|item| item.is_pending) { edge.dash(Dash::Of(3.0, 2.0)) } else { edge };
     // A queue has no fixed positions, so its empty ones aren't drawn.
-    if fill.is_some() || is_compared || !matches!(cell.content, StateCell::Queue(_)) {
+    if fill.is_some() || is_compared || !is_queue {
         list.rect(area, 3.0, fill.map(Fill::Solid), Some(edge));
     }
     let text = match (item, placeholder) {
@@ -156,6 +160,17 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
         (None, text) => TextBlock::line(text.map(|text| Span::new(text, sizes.small(), Tone::Ink1))),
     };
     text.draw_centered(list, area.centre());
+}
+
+/// The entries that the current step took from a queue are drawn struck through after those that remain.
+fn departed_item(cell: &TableCell, slot: Slot) -> Option<CellItem> {
+    let (StateCell::Queue(remaining), Slot::Entry(index)) = (&cell.content, slot) else { return None };
+    let position = (index as usize).checked_sub(remaining.len() + 1)?;
+    let earlier = cell.was.as_ref()?.items();
+    let mut departed = earlier.iter().filter(|item| remaining.iter().all(|other| other.value != item.value));
+    let mut item = departed.nth(position).or(earlier.get(index as usize - 1).filter(|_| position == 0))?.clone();
+    item.is_struck = true;
+    Some(item)
 }
 
 /// The index that a position stands for when the committed prefix is underlined.
