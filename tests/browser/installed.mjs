@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -10,6 +11,9 @@ import { launch, open, orrery, ready } from "./harness.mjs";
 import { served } from "./served.mjs";
 
 const { ORRERY_INSTALLED: program, ORRERY_HOME: home } = process.env;
+
+const QUESTIONS = new URL("../../crates/atlas/src/algorithms/atomic_commitment/two_phase_commit/questions.json", import.meta.url);
+const [{ ask, answers, consequence }] = JSON.parse(readFileSync(QUESTIONS, "utf8"));
 
 /** Rust stays where it is, because a command that was installed from Git needs it to build the page. */
 const env = {
@@ -30,9 +34,9 @@ test("the installed command serves the page, and the first question can be answe
   const { origin, stop } = await served(program, ["serve"], { cwd: home, env });
   t.after(stop);
   const { page, faults } = await open({ browser, origin }, { view: null });
-  await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
-  await page.getByRole("button", { name: "Only wait" }).click();
-  await page.locator("h1", { hasText: "B must wait" }).waitFor();
+  await page.getByText(ask).first().waitFor();
+  await page.getByRole("button", { name: answers.at(-1).text }).click();
+  await page.getByText(consequence.split(".")[0]).first().waitFor();
   assert.deepEqual(await faults(), []);
 });
 

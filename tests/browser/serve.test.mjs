@@ -1,10 +1,12 @@
-// `orrery open` and `orrery serve --host` with the real page: programs that are edited, large logs, lectures, and shared links.
+// `orrery open`, `export`, and `--host` with the real page: programs that are edited, large logs, lectures, and shared links.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { DIST, executable, launch, notice, open, orrery, press, reload, until } from "./harness.mjs";
 import { served } from "./served.mjs";
 
@@ -94,6 +96,16 @@ test("a lecture's file opens under Learn", async (t) => {
   const { page, faults } = await visit(t, "open", "week.json");
   await until(async () => assert.match(await page.locator("body").ariaSnapshot(), /Week three/));
   assert.deepEqual(await faults(), []);
+});
+
+test("an exported lecture opens without a network", async () => {
+  save("exported.json", JSON.stringify({ ...JSON.parse(source("src/lesson/lectures.json"))[0], title: "Élections </script>" }));
+  execFileSync(program, ["export", "exported.json", "-o", "week.html"], { cwd: folder, env: { ...process.env, ORRERY_SITE: DIST } });
+  const context = await browser.newContext({ offline: true });
+  const page = await context.newPage();
+  await page.goto(pathToFileURL(join(folder, "week.html")).href);
+  await until(async () => assert.match(await page.locator("body").ariaSnapshot(), /Élections <\/script>/));
+  await context.close();
 });
 
 // Only Linux answers at 127.0.0.2.
