@@ -13,6 +13,8 @@ globalThis.orreryFiles = (() => {
 
   /** @type {Map<string, Promise<Response>>} */
   const prefetched = new Map();
+  /** @type {Map<string, Promise<string | null>>} */
+  const prefetchedTexts = new Map();
   /** @type {Record<string, string> | undefined} */
   let allTexts;
   /** @type {Promise<boolean> | undefined} */
@@ -22,6 +24,7 @@ globalThis.orreryFiles = (() => {
   const download = (/** @type {string} */ name) => fetch(name, name.startsWith("parts/") ? {} : { cache: "no-cache" });
 
   function prefetch(/** @type {string} */ name) {
+    if (!name.endsWith(".wasm")) return void prefetchedTexts.set(name, loadText(name));
     // A browser pauses a download that nothing reads.
     const response = download(name).then(async (response) => (response.ok ? new Response(await response.arrayBuffer()) : response));
     // Whoever takes the response will see the failure.
@@ -64,7 +67,13 @@ globalThis.orreryFiles = (() => {
     return allTexts !== undefined;
   }
 
-  async function text(/** @type {string} */ name) {
+  function text(/** @type {string} */ name) {
+    const text = prefetchedTexts.get(name) ?? loadText(name);
+    prefetchedTexts.delete(name);
+    return text;
+  }
+
+  async function loadText(/** @type {string} */ name) {
     const fromAll = () => (allTexts && Object.hasOwn(allTexts, name) ? allTexts[name] : null);
     if (name.startsWith("parts/")) return downloadText(name);
     if (meta("stored")) await loadAllTexts();

@@ -6,6 +6,7 @@ import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { transformSync } from "esbuild";
 import { PAGE } from "./folder.js";
+import { arrangeHead } from "./head.js";
 import { prepareForOffline } from "./offline.js";
 import { writeSingleFile } from "./single-file.js";
 
@@ -21,5 +22,6 @@ function minify(/** @type {string} */ name) {
 }
 
 if (!isQuick) readdirSync(folder).forEach(minify);
+arrangeHead(folder);
 prepareForOffline(folder);
 writeSingleFile(folder, { isQuick });

@@ -36,6 +36,9 @@ export function meta(/** @type {Files} */ files, /** @type {string} */ name) {
 /** Whether this file only serves to open a link early. The part "everything" has the same content. */
 export const isOnlyForLinks = (/** @type {string} */ name) => name.startsWith("parts/algorithm-");
 
+/** A digest for the name of a file. */
+export const digest = (/** @type {Buffer | string} */ content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
+
 /** A checksum in the form that security policies and integrity checks use. */
 export const checksum = (/** @type {Buffer | string} */ content) => `sha256-${createHash("sha256").update(content).digest("base64")}`;
 

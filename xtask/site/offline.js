@@ -1,12 +1,9 @@
 // Gives the built page its version, and writes the service worker with the list of files that it stores.
 
-import { createHash } from "node:crypto";
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { transformSync } from "esbuild";
-import { PAGE, SERVICE_WORKER, VERSION_FILE, checksum, isOnlyForLinks, meta, read, readFolder, staticScript } from "./folder.js";
-
-const digest = (/** @type {Buffer | string} */ content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
+import { PAGE, SERVICE_WORKER, VERSION_FILE, checksum, digest, isOnlyForLinks, meta, read, readFolder, staticScript } from "./folder.js";
 
 /** Sets a `<meta name="orrery:NAME">` of the page. */
 function setMeta(/** @type {string} */ folder, /** @type {string} */ name, /** @type {string} */ content) {

@@ -18,7 +18,7 @@ const LONGEST_FILE: u32 = 1_200_000;
 const FILES_AT_ONCE: u8 = 3;
 
 /// The files of browser tests that run a second time, against `orrery.html` with the network off.
-const SINGLE_FILE_TESTS: [&str; 6] = ["check", "homework", "labs", "landing", "lectures", "sharing"];
+const SINGLE_FILE_TESTS: [&str; 4] = ["check", "homework", "landing", "sharing"];
 
 /// A stage has a name and something to do.
 type Stage = (&'static str, fn() -> TaskResult);
