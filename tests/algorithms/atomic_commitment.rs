@@ -141,7 +141,10 @@ fn a_commit_costs_three_messages_a_cohort_and_its_acknowledgement() {
 fn a_no_spares_the_one_who_said_it() {
     let mut run = Run::new(entry(), &plan());
     run.apply(&refuse(2)).expect("it may refuse");
-    assert_eq!(run.apply(&refuse(2)).map_err(|refusal| refusal.to_string()), Err("it will vote no already".to_owned()));
+    assert_eq!(
+        run.apply(&refuse(2)).map_err(|refusal| refusal.to_string()),
+        Err("it is already going to vote no".to_owned())
+    );
     run.apply(&COMMIT).expect("it may begin");
     let mut decisions = 0;
     let mut marks = Vec::new();
@@ -185,10 +188,10 @@ fn requests_are_refused_in_words() {
     let mut run = Run::new(entry(), &plan());
     let words = |run: &mut Run, action: &Action| run.apply(action).map_err(|refusal| refusal.to_string());
     let commit_at_b = Action::Request { process: ProcessId(1), offer: 0, argument: 0 };
-    assert_eq!(words(&mut run, &commit_at_b), Err("only the coordinator begins a transaction".to_owned()));
-    assert_eq!(words(&mut run, &refuse(0)), Err("the coordinator does not vote".to_owned()));
+    assert_eq!(words(&mut run, &commit_at_b), Err("only the coordinator can start a transaction".to_owned()));
+    assert_eq!(words(&mut run, &refuse(0)), Err("the coordinator doesn’t vote".to_owned()));
     assert_eq!(words(&mut run, &COMMIT), Ok(()));
-    assert_eq!(words(&mut run, &COMMIT), Err("the votes of the last transaction are not in yet".to_owned()));
+    assert_eq!(words(&mut run, &COMMIT), Err("it is still collecting votes for the previous transaction".to_owned()));
 }
 
 /// Blocking is the coordinator's absence and nothing else: in every prefix of a run without it, cohorts that are all in

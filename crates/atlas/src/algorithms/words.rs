@@ -52,12 +52,6 @@ pub fn timer_duration<A: Algorithm>(step: &StepView<'_, A>) -> Time {
     }
 }
 
-/// “A, B, and C”; where they are more than three, “4 neighbors”.
-pub fn neighbour_names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
-    let all: Vec<ProcessId> = processes.into_iter().map(|process| *process.borrow()).collect();
-    if all.len() > 3 { format!("{} neighbors", all.len()) } else { names(all) }
-}
-
 /// A vote, as the field of a message.
 pub fn yes_or_no(yes: &bool) -> &'static str {
     ReplyVerdict::from(*yes).word()

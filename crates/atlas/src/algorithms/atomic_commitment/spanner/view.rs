@@ -13,7 +13,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("TT.now()").note("earliest to latest, in ms"),
         StateColumn::new("versions").note("value and timestamp"),
         StateColumn::new("lock").note("pending write"),
-        StateColumn::new("Commit wait").short("Wait").timer(&[]),
+        StateColumn::new("Commit wait").short("Wait").timer(&["end of commit wait"]),
         StateColumn::new("last").note("highest timestamp").optional(),
         StateColumn::new("reads that wait").shown_as("Waiting reads").short("Reads").optional(),
     ])
@@ -77,7 +77,7 @@ pub fn state_row(state: &Spanner, env: &LocalEnv, options: &Options) -> StateRow
     let earliest = env.clock.0.saturating_sub(options.epsilon) / MILLISECOND;
     let latest = (env.clock.0 + options.epsilon) / MILLISECOND;
     let versions = shard.versions.0.iter().rev().chain(&[(0, 0)]);
-    let versions = versions.map(|&(at, value)| CellItem::new(value).note(format!("ts {}", exact_millis(at))));
+    let versions = versions.map(|&(at, value)| CellItem::new(value).note(format!("at {}", exact_millis(at))));
     let lock = shard.lock.as_ref().map_or(StateCell::value("none"), |write| {
         let timestamp = match (write.timestamp, write.role) {
             (0, _) => "no ts yet".to_owned(),

@@ -44,15 +44,16 @@ fn client(step: &Step<'_>) -> Option<Narration> {
             let (_, Message::Read { at, .. }) = step.sent().next()? else { return None };
             Narration::new(
                 format!("{me} picks timestamp {} and sends READ to {to}.", exact_millis(*at)),
-                "This is a read-only transaction. It takes no locks, and reads a snapshot of both shards at the latest \
-                 time in the client’s TrueTime interval.",
+                "This is a read-only transaction. It takes no locks, and reads a snapshot of both shards at the \
+                 latest time in the client’s TrueTime interval.",
             )
         }
         (StepCause::Request(request), _) => Narration::new(
             format!("{me} wants to {}, so it sends WRITE to {to}.", request.description()),
             "External consistency requires this write to get a higher timestamp than every transaction that has \
              already finished.",
-        ),
+        )
+        .caption(request.description()),
         (StepCause::Message { from, .. }, Some(Indication::Written { at })) => Narration::new(
             format!("{me} receives DONE from {from}, with commit timestamp {}.", exact_millis(*at)),
             "The transaction has now finished, so any write that starts later must get a higher timestamp.",
@@ -97,34 +98,53 @@ fn shard(step: &Step<'_>, after: &Shard) -> Option<Narration> {
         (&Message::Commit { at, .. }, _) => {
             let answers = step.sent().filter(|(_, message)| matches!(message, Message::Value { .. }));
             let readers: Vec<ProcessId> = answers.map(|(to, _)| to).collect();
-            let mut reason = "Both shards use the same commit timestamp, so the two writes appear at the same instant.".to_owned();
+            let mut reason =
+                "Both shards use the same commit timestamp, so the two writes appear at the same instant.".to_owned();
             if !readers.is_empty() {
                 reason += &format!(" Now that {me} knows it, it can answer the READ from {}.", names(readers));
             }
-            Narration::new(format!("{me} receives COMMIT and writes {variable} at timestamp {}.", exact_millis(at)), reason)
-                .phase(COMMITTING)
-                .caption("commits")
+            Narration::new(
+                format!("{me} receives COMMIT and writes {variable} at timestamp {}.", exact_millis(at)),
+                reason,
+            )
+            .phase(COMMITTING)
+            .caption("commits")
         }
         (_, Some((client, at))) => Narration::new(
             format!("{me} commits at timestamp {at} and immediately sends DONE to {client}."),
             if matches!(message, Message::Prepared { .. }) {
-                format!("{from}’s PREPARED completes the first phase of two-phase commit. That round trip counts toward the commit wait, and {me} doesn’t wait any longer.")
+                format!(
+                    "{from}’s PREPARED completes the first phase of two-phase commit. That round trip counts toward \
+                     the commit wait, and {me} doesn’t wait any longer."
+                )
             } else {
-                format!("{me} doesn’t do a commit wait. That’s only safe if the timestamp is already in the past on every clock.")
+                format!(
+                    "{me} doesn’t do a commit wait. That’s only safe if the timestamp is already in the past on every \
+                     clock."
+                )
             },
         )
         .phase(COMMITTING)
         .key(format!("Commit at {at}"))
         .caption("commits"),
         _ if step.ran_line(label::CHOOSE) => Narration::new(
-            format!("{me} picks commit timestamp {} and starts its commit wait.", exact_millis(after.lock.as_ref()?.timestamp)),
-            format!("The timestamp comes from {me}’s TrueTime interval. {me} holds the lock and hides the write until it is sure that this time has passed."),
+            format!(
+                "{me} picks commit timestamp {} and starts its commit wait.",
+                exact_millis(after.lock.as_ref()?.timestamp)
+            ),
+            format!(
+                "The timestamp comes from {me}’s TrueTime interval. {me} holds the lock and hides the write until it \
+                 is sure that this time has passed."
+            ),
         )
         .phase(WAITING)
         .caption("commit wait"),
         _ if step.ran_line(label::PREPARE) => Narration::new(
             format!("{me} receives PREPARE, locks {variable}, and replies with PREPARED."),
-            format!("PREPARED carries a lower bound for the commit timestamp, which is higher than any timestamp that {me} has used."),
+            format!(
+                "PREPARED carries a lower bound for the commit timestamp, which is higher than any timestamp that \
+                 {me} has used."
+            ),
         )
         .caption(format!("locks {variable}")),
         _ if step.ran_line(label::LOCK) => Narration::new(
@@ -145,7 +165,8 @@ fn read(step: &Step<'_>, after: &Shard, from: ProcessId, at: u64) -> Narration {
     let is_answered = step.sent().any(|(to, _)| to == from);
     let reason = match (is_answered, may_precede) {
         (true, true) => format!(
-            "The pending write could still commit at or before {time}. {me} should wait for it, but that rule is disabled."
+            "The pending write could still commit at or before {time}. {me} should wait for it, but that rule is \
+             disabled."
         ),
         (true, false) => {
             format!("{me} will give every future write a timestamp above {time}, so this snapshot can never change.")
@@ -154,7 +175,8 @@ fn read(step: &Step<'_>, after: &Shard, from: ProcessId, at: u64) -> Narration {
             format!("The pending write could commit at or before {time}, so {me} has to wait for its outcome.")
         }
         (false, false) => format!(
-            "{me} doesn’t reserve the timestamps up to {time}, so it can’t rule out a future write that belongs in the snapshot."
+            "{me} doesn’t reserve the timestamps up to {time}, so it can’t rule out a future write that belongs in \
+             the snapshot."
         ),
     };
     if is_answered {

@@ -41,7 +41,7 @@ pub fn state_row(process: &ThreePhaseCommit, env: &LocalEnv) -> StateRow {
     let note = match process.state {
         Phase::Initial if process.will_vote_no => "will vote no",
         Phase::Wait if !process.is_coordinator() => "in doubt",
-        Phase::Prepared => "pre-commit",
+        Phase::Prepared => "all voted yes",
         Phase::Recovered => "no state",
         _ => "",
     };

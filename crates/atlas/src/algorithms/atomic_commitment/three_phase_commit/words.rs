@@ -31,11 +31,13 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(Request::Commit) => Narration::new(
             format!("{me} starts the commit by sending CAN-COMMIT to {}.", receiver_names(step)),
             "As in two-phase commit, the coordinator first asks each participant to vote.",
-        ),
+        )
+        .caption("starts commit"),
         StepCause::Request(Request::Refuse) => Narration::new(
             format!("{me} runs into a problem and will vote no."),
             "Until it votes, a participant is free to refuse the transaction.",
-        ),
+        )
+        .caption("can’t commit"),
         _ if step.ran_line(label::TAKE_OVER) || step.ran_line(label::COORDINATOR_DUE) => termination(step, before),
         StepCause::Message { from, message } => received(step, from, message),
         _ => return None,
@@ -111,7 +113,8 @@ fn decision(step: &Step<'_>) -> Narration {
                 format!("{me} suspects every other process, so it decides from its own state, and it {knowledge}.")
             } else {
                 format!(
-                    "{me} {knowledge}, but it skips bringing the others into its state. That’s unsafe if it crashes too."
+                    "{me} {knowledge}, but it skips bringing the others into its state. That’s unsafe if it crashes \
+                     too."
                 )
             };
             Narration::new(format!("{me} takes over as coordinator and {verb}s immediately."), reason)
@@ -157,7 +160,7 @@ fn termination(step: &Step<'_>, before: &ThreePhaseCommit) -> Narration {
     let (me, suspect, to) = (step.me, before.coordinator, receiver_names(step));
     let (state, name) = if before.state == Phase::Prepared { ("prepared", "PRE-COMMIT") } else { ("wait", "WAIT") };
     if step.ran_line(label::TAKE_OVER) {
-        let cause = step.sender().map_or(format!("times out on {suspect}"), |from| format!("receives {from}’s HELP"));
+        let cause = step.sender().map_or(format!("suspects {suspect}"), |from| format!("receives {from}’s HELP"));
         let narration = Narration::new(
             format!("{me} {cause}, takes over, and sends {name} to {to}."),
             format!(

@@ -36,7 +36,8 @@ fn coordinator(step: &Step<'_>, after: &Coordinator) -> Option<Narration> {
             format!("{me} starts the commit by sending PREPARE to {to}."),
             "In phase 1, the coordinator asks each participant to vote on whether it can commit. The transaction \
              commits only if every vote is yes.",
-        ),
+        )
+        .caption("starts commit"),
         StepCause::Recovery if step.ran_line(label::PRESUME) => Narration::new(
             format!("{me} recovers, finds no decision in its log, and decides to abort."),
             format!(
@@ -114,7 +115,8 @@ fn participant(step: &Step<'_>, after: &Cohort) -> Option<Narration> {
         StepCause::Request(_) => Narration::new(
             format!("{me} runs into a problem and will vote no on the next transaction."),
             "Until it votes, a participant is free to refuse, for example because a constraint is violated.",
-        ),
+        )
+        .caption("can’t commit"),
         StepCause::Recovery if step.ran_line(label::RECOVER) => Narration::new(
             format!("{me} recovers, finds “prepared” in its log, and sends INQUIRE."),
             format!("The log shows that {me} voted yes but not the outcome, so {me} is still in doubt and must ask."),
@@ -156,8 +158,8 @@ fn participant(step: &Step<'_>, after: &Cohort) -> Option<Narration> {
         StepCause::Message { from, .. } if step.ran_line(label::ANSWER_INIT) => Narration::new(
             format!("{me} aborts and answers {from}’s INQUIRE with DECISION abort."),
             format!(
-                "{me} has no record of voting yes. It concludes that the coordinator can’t have decided to commit, \
-                 so it considers itself free to abort."
+                "{me} has no record of voting yes. It concludes that the coordinator can’t have decided to commit, so \
+                 it considers itself free to abort."
             ),
         )
         .phase(RECOVERING)
@@ -208,8 +210,8 @@ fn ignored(step: &Step<'_>, why: &str) -> Option<Narration> {
     Some(match (why, message) {
         (reason::ALSO_IN_DOUBT, _) => Narration::new(
             format!("{me} can’t answer {from}’s INQUIRE because it is in doubt too."),
-            "Participants that are in doubt stay blocked until they reach a process that knows the decision or \
-             hasn’t voted. This is why two-phase commit is called a blocking protocol.",
+            "Participants that are in doubt stay blocked until they reach a process that knows the decision or hasn’t \
+             voted. This is why two-phase commit is called a blocking protocol.",
         ),
         (reason::NOT_DECIDED, Message::Inquire(_)) => Narration::new(
             format!("{me} can’t answer {from}’s INQUIRE because it hasn’t decided yet."),

@@ -46,7 +46,7 @@ pub fn proposal_text(value: Option<u32>) -> String {
 
 pub fn state_row(process: &BenOr, env: &LocalEnv) -> StateRow {
     let slots = |text: &dyn Fn(ProcessId) -> Option<String>| {
-        StateCell::slots(ProcessId::all(env.process_count).map(|sender| text(sender).unwrap_or_default()))
+        StateCell::slots(ProcessId::all(env.process_count).map(|sender| text(sender).unwrap_or_else(|| "–".to_owned())))
     };
     let (reports, proposals) = (process.reports.get(&process.round), process.proposals.get(&process.round));
     StateRow::new("process")

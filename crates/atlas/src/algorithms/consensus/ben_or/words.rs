@@ -55,11 +55,13 @@ fn proposed(step: &Step<'_>) -> Option<Narration> {
                 format!("{me} has {count} REPORTs for {value}, so it broadcasts PROPOSAL {value}."),
                 if 2 * count > total {
                     format!(
-                        "That’s a majority of all {total} processes. Only one value can have a majority, so no other value can be proposed in this round."
+                        "That’s a majority of all {total} processes. Only one value can have a majority, so no other \
+                         value can be proposed in this round."
                     )
                 } else {
                     format!(
-                        "That’s a majority of the reports that {me} received, but not of all {total} processes, so a different value can be proposed too."
+                        "That’s a majority of the reports that {me} received, but not of all {total} processes, so a \
+                         different value can be proposed too."
                     )
                 },
             )
@@ -67,7 +69,8 @@ fn proposed(step: &Step<'_>) -> Option<Narration> {
         None => Narration::new(
             format!("{me} sees no majority in its {} REPORTs, so it broadcasts a “?” PROPOSAL.", reports.len()),
             format!(
-                "To propose a value, {me} would need that value from a majority of the {total} processes. The “?” stands for no value."
+                "To propose a value, {me} would need that value from a majority of the {total} processes. The “?” \
+                 stands for no value."
             ),
         ),
     };
@@ -87,13 +90,15 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
         };
         let reason = match count {
             1 => {
-                "One proposal is enough only if no process can crash. Otherwise, the other processes might never see it."
+                "One proposal is enough only if no process can crash. Otherwise, the other processes might never see \
+                 it."
             }
             _ => {
-                "With more than f proposals for a value, every other process will receive at least one of them before it ends this round."
+                "With more than f proposals for a value, every other process will receive at least one of them before \
+                 it ends this round."
             }
         };
-        Narration::new(headline, reason).key(format!("{value} decided")).caption(format!("decides {value}"))
+        Narration::new(headline, reason).key(format!("Decision: {value}")).caption(format!("decides {value}"))
     } else if after.round > before.round + 1 {
         Narration::new(
             format!("{me} catches up to round {} using saved messages.", after.round),
@@ -102,9 +107,12 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
     } else if step.ran_line(label::ADOPT) {
         Narration::new(
             format!("{me} has only {seen} for {value}, so it adopts {value} without deciding."),
-            format!("Deciding takes more than f proposals. But another process may have decided {value}, so {me} must carry it into the next round."),
+            format!(
+                "Deciding takes more than f proposals. But another process may have decided {value}, so {me} must \
+                 carry it into the next round."
+            ),
         )
-        .key(format!("{value} adopted"))
+        .key(format!("Adopts {value}"))
         .caption(format!("adopts {value}"))
     } else if step.ran_line(label::KEEP) {
         Narration::new(
@@ -116,7 +124,8 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
         let (headline, reason) = match count {
             0 => (
                 format!("{me} has only “?” PROPOSALs, so it flips a coin and gets {value}."),
-                "The coin flip becomes its estimate for the next round. Sooner or later, enough coins will match to form a majority.",
+                "The coin flip becomes its estimate for the next round. Sooner or later, enough coins will match to \
+                 form a majority.",
             ),
             _ => (
                 format!("{me} ignores a proposed value, flips a coin, and gets {value}."),

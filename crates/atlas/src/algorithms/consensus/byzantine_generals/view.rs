@@ -35,9 +35,9 @@ pub fn state_row(general: &General) -> StateRow {
         match votes.iter().find(|(who, _)| *who == voter && source != general.me) {
             Some((_, order)) => {
                 let text = if general.general_count > 5 { order.short_label() } else { order.label() };
-                CellItem::new(text).tint(if *order == Order::Attack { 3 } else { 2 })
+                CellItem::new(text).tint(if *order == Order::Attack { 1 } else { 2 })
             }
-            None => CellItem::new(""),
+            None => CellItem::new("–"),
         }
     };
     StateRow::new("lieutenant").cell("val", StateCell::Slots(ProcessId::all(general.general_count).map(slot).collect()))

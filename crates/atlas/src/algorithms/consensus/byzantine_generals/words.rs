@@ -101,10 +101,12 @@ fn decision(step: &Step<'_>) -> Option<Narration> {
             received.len()
         ),
         Order::Attack => format!(
-            "{attacks} of {me}’s {total} votes are for attack, which is a majority. It doesn’t need to know who the traitors are."
+            "{attacks} of {me}’s {total} votes are for attack, which is a majority. It doesn’t need to know who the \
+             traitors are."
         ),
         Order::Retreat if 2 * attacks == total => format!(
-            "{me}’s {total} votes are tied, and it can’t tell who is lying. Without a majority, it uses the default, retreat."
+            "{me}’s {total} votes are tied, and it can’t tell who is lying. Without a majority, it uses the default, \
+             retreat."
         ),
         Order::Retreat if with_defaults != received => {
             format!("Some orders never arrived in time, and attack has no majority. {me} uses the default, retreat.")

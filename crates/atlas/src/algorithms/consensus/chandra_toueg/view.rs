@@ -13,7 +13,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("decided"),
         StateColumn::new("r").shown_as("round"),
         StateColumn::new("Quorum").note("at the coordinator"),
-        StateColumn::new("Timeout").timer(&[]),
+        StateColumn::new("Timeout").timer(&["patience"]),
     ])
     .messages(&[
         MessageLabel::new("ESTIMATE", "{x} · ts {ts} · round {r}").phase(ESTIMATING),

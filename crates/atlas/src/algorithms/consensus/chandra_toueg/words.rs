@@ -14,14 +14,16 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         format!("sends its ESTIMATE to {coordinator} for round {round}")
     };
     let narration = match step.cause {
-        StepCause::Message { from, message } if step.ignore_reason().is_some() => return Some(ignored(step, from, message)),
+        StepCause::Message { from, message } if step.ignore_reason().is_some() => {
+            return Some(ignored(step, from, message));
+        }
         StepCause::Message { from, message: Message::Decide { v } } => Narration::new(
             format!("{me} receives DECIDE {v} from {from} and decides {v}."),
             "It relays DECIDE to every other process, in case the sender crashed partway through its broadcast.",
         )
-        .key(format!("{v} decided"))
+        .key(format!("Decision: {v}"))
         .caption(format!("decides {v}")),
-        _ if step.ran_line(label::DECIDE) => decided(step),
+        _ if after.decided.is_some() => decided(step),
         StepCause::Start | StepCause::Recovery => Narration::new(
             format!("Round 1 begins with each process sending its ESTIMATE to {coordinator}."),
             "The algorithm uses a rotating coordinator and an eventually strong failure detector, which may suspect \
@@ -31,7 +33,10 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let suspect = coordinator_of(step.before?.round, total);
             Narration::new(
                 format!("{me} suspects {suspect}, sends it REPLY nack, and moves to round {round}."),
-                format!("No proposal arrived in time, so {me}’s failure detector suspects {suspect}, perhaps wrongly. {me} now {next}."),
+                format!(
+                    "No proposal arrived in time, so {me}’s failure detector suspects {suspect}, perhaps wrongly. \
+                     {me} now {next}."
+                ),
             )
             .phase(ESTIMATING)
             .key(format!("{suspect} suspected"))
@@ -49,7 +54,10 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         .phase(ESTIMATING),
         StepCause::Message { from, message: Message::Propose { v, .. } } => Narration::new(
             format!("{me} receives PROPOSE {v} from {from} and sends REPLY ack."),
-            format!("{me} adopts {v} as its estimate and sets its timestamp to {round}, so that later coordinators can see how recent it is."),
+            format!(
+                "{me} adopts {v} as its estimate and sets its timestamp to {round}, so that later coordinators can \
+                 see how recent it is."
+            ),
         )
         .phase(ACKNOWLEDGING)
         .caption(format!("adopts {v}")),
@@ -60,7 +68,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         ),
         StepCause::Message { from, message: Message::Reply { taken, .. } } => Narration::new(
             format!("{me} receives REPLY {} from {from} and waits for more.", if *taken { "ack" } else { "nack" }),
-            "The coordinator needs replies from a majority, counting its own, and it can decide only if they are all acks.",
+            "The coordinator needs replies from a majority, counting its own, and it can decide only if they are all \
+             acks.",
         ),
         StepCause::Request(_) => return None,
     };
@@ -77,15 +86,20 @@ fn proposed(step: &Step<'_>) -> Narration {
                 .to_owned()
         }
         Some((holder, _)) => format!(
-            "{holder} adopted {value} in round {latest}, which is the highest timestamp. That value may already be decided, so {me} must propose it."
+            "{holder} adopted {value} in round {latest}, which is the highest timestamp. That value may already be \
+             decided, so {me} must propose it."
         ),
         None => format!(
-            "{me} proposes its own estimate and ignores the one adopted in round {latest}, which may already be decided."
+            "{me} proposes its own estimate and ignores the one adopted in round {latest}, which may already be \
+             decided."
         ),
     };
-    Narration::new(format!("{me} has {} ESTIMATEs, so it broadcasts PROPOSE {value}.", after.estimates.len()), reason)
-        .phase(PROPOSING)
-        .caption(format!("proposes {value}"))
+    Narration::new(
+        format!("{me} has {} ESTIMATEs, including its own, so it broadcasts PROPOSE {value}.", after.estimates.len()),
+        reason,
+    )
+    .phase(PROPOSING)
+    .caption(format!("proposes {value}"))
 }
 
 /// The step in which a coordinator decides.
@@ -93,16 +107,18 @@ fn decided(step: &Step<'_>) -> Narration {
     let (me, value, count, total) = (step.me, step.after.x, step.after.replies.len(), step.process_count);
     let reason = if 2 * count > usize::from(total) {
         format!(
-            "{count} of the {total} processes have adopted {value}. That’s a majority, so every later coordinator will receive this value in at least one ESTIMATE."
+            "{count} of the {total} processes have adopted {value}. That’s a majority, so every later coordinator \
+             will receive this value in at least one ESTIMATE."
         )
     } else {
         format!(
-            "This variant accepts {count} of {total} as a quorum. That isn’t a majority, so two quorums may not overlap."
+            "This variant accepts {count} of {total} as a quorum. That isn’t a majority, so two quorums may not \
+             overlap."
         )
     };
     Narration::new(format!("{me} has a quorum of acks, so it decides {value} and broadcasts DECIDE."), reason)
         .phase(DECIDING)
-        .key(format!("{value} decided"))
+        .key(format!("Decision: {value}"))
         .caption(format!("decides {value}"))
 }
 

@@ -10,7 +10,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("W").note("known values"),
         StateColumn::new("decided"),
         StateColumn::new("round"),
-        StateColumn::new("Round ends").short("Timer").timer(&[]),
+        StateColumn::new("Round ends").short("Timer").timer(&["next round"]),
     ])
     .messages(&[MessageLabel::new("VALUES", "{values} · round {round}").phase(FLOODING)])
     .phases(&[&[FLOODING, DECIDING]])

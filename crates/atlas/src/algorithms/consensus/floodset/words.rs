@@ -15,13 +15,22 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                  needs f + 1 rounds to tolerate f crashes.",
             ));
         }
-        StepCause::Recovery => return Some(Narration::new(format!("{me} recovers but no longer takes part."), "FloodSet assumes that crashes are permanent.")),
+        StepCause::Recovery => {
+            return Some(Narration::new(
+                format!("{me} recovers but no longer takes part."),
+                "FloodSet assumes that crashes are permanent.",
+            ));
+        }
         StepCause::Message { from, message } if step.ignore_reason().is_some() => {
-            return Some(Narration::routine(format!("{me} ignores {from}’s VALUES because it isn’t in round {}.", message.round)));
+            return Some(Narration::routine(format!(
+                "{me} ignores {from}’s VALUES because it isn’t in round {}.",
+                message.round
+            )));
         }
         StepCause::Message { from, message } => {
             let before = &step.before?.values;
-            let new: Vec<String> = message.values.iter().filter(|value| !before.contains(*value)).map(u32::to_string).collect();
+            let new: Vec<String> =
+                message.values.iter().filter(|value| !before.contains(*value)).map(u32::to_string).collect();
             if new.is_empty() {
                 Narration::routine(format!("{me} receives {from}’s VALUES, which contains nothing new."))
             } else {
@@ -30,10 +39,17 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                     format!("{me} receives {from}’s VALUES and adds {new} to its set."),
                     match round {
                         1 => format!("Each process keeps every value that it sees, so {me}’s set is now {known}."),
-                        _ => format!("{me} missed this in the earlier rounds, but {from} has passed it on. Its set is now {known}."),
+                        _ => format!(
+                            "{me} missed this in the earlier rounds, but {from} has passed it on. Its set is now \
+                             {known}."
+                        ),
                     },
                 );
-                if round > 1 { narration.key(format!("{me} learns more")).caption(format!("learns {new}")) } else { narration }
+                if round > 1 {
+                    narration.key(format!("{me} learns more")).caption(format!("learns {new}"))
+                } else {
+                    narration
+                }
             }
         }
         _ if step.ran_line(label::DECIDE) => {
@@ -44,14 +60,20 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                  holds because each value was some process’s input.",
             )
             .phase(DECIDING)
-            .key(format!("{value} decided"))
+            .key(format!("Decision: {value}"))
             .caption(format!("decides {value}"))
         }
         _ if step.ran_line(label::TELL) => Narration::new(
             format!("{me} starts round {round} and sends VALUES {known} to {}.", receiver_names(step)),
             match round {
-                1 => "In each round, every process broadcasts all the values that it knows. At first, that’s only its own input.",
-                _ => "Another process may have crashed partway through its last broadcast, so each process passes on everything it knows.",
+                1 => {
+                    "In each round, every process broadcasts all the values that it knows. At first, that’s only its \
+                     own input."
+                }
+                _ => {
+                    "Another process may have crashed partway through its last broadcast, so each process passes on \
+                     everything it knows."
+                }
             },
         )
         .key(format!("Round {round}")),

@@ -15,7 +15,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     ])
     .messages(&[
         MessageLabel::new("PROPOSAL", "#{i} · attack at {attack at}").phase(PROPOSING),
-        MessageLabel::new("ACKNOWLEDGEMENT", "#{i}").shown_as("ACK").phase(ACKNOWLEDGING).reply(),
+        MessageLabel::new("ACKNOWLEDGEMENT", "#{i}").shown_as("ACK").phase(ACKNOWLEDGING),
     ])
     .phases(&[&[PROPOSING, ACKNOWLEDGING, DECIDING]])
     .parameters(&[("length", "k")])

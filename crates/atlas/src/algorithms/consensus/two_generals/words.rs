@@ -24,7 +24,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         (StepCause::Request(Request(time)), _, Some(_)) => Narration::new(
             format!("{me} sends {other} a PROPOSAL to attack at {time} ms."),
             format!(
-                "The message may be lost, so {me} won’t know that {other} has the plan unless an acknowledgment comes back."
+                "The message may be lost, so {me} won’t know that {other} has the plan unless an acknowledgment comes \
+                 back."
             ),
         ),
         (StepCause::Request(Request(time)), ..) => Narration::new(

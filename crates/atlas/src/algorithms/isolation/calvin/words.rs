@@ -196,7 +196,8 @@ fn executed(step: &Step<'_>, before: &Calvin, cause: &str) -> Option<Narration> 
             format!("{one} involves only this partition, so {me} runs it as soon as it gets the lock.")
         }
         _ => format!(
-            "{me} now has {one}’s whole read set. Every participant runs the same logic on the same values, so no vote is needed."
+            "{me} now has {one}’s whole read set. Every participant runs the same logic on the same values, so no \
+             vote is needed."
         ),
     };
     let narration = Narration::new(format!("{cause} and commits {one}, which leaves {account}={balance}."), reason);

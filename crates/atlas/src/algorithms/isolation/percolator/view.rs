@@ -65,9 +65,9 @@ pub fn state_row(state: &Percolator, env: &LocalEnv) -> StateRow {
 }
 
 fn server_row(account: &Account, is_primary: bool) -> StateRow {
-    let version = |ts: Timestamp, value: String| CellItem::new(value).note(format!("ts {ts}"));
+    let version = |ts: Timestamp, value: String| CellItem::new(value).note(format!("at ts {ts}"));
     let data = account.data.iter().rev();
-    let data = data.map(|(&start, value)| version(start, value.to_string()).pending(account.lock == Some(start)));
+    let data = data.map(|(&start, value)| version(start, value.to_string()));
     let write = account.write.iter().rev().map(|(&commit, start)| version(commit, format!("data @ {start}")));
     let lock = account.lock.map_or(StateCell::value("none"), |start| {
         StateCell::noted(
@@ -85,7 +85,7 @@ fn server_row(account: &Account, is_primary: bool) -> StateRow {
 fn client_row(client: &Client) -> StateRow {
     let row = StateRow::new("client");
     let phase = match client.phase {
-        Phase::Idle => return row.pair("", StateCell::value("no transaction")),
+        Phase::Idle => return row.pair("", StateCell::noted("", "no transaction")),
         Phase::Starting => "starting",
         Phase::Reading if client.blocked_by.is_some() => "blocked",
         Phase::Reading => "reading",

@@ -12,8 +12,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         (Percolator::Oracle(_), None) if matches!(step.cause, StepCause::Start) => {
             return Some(Narration::new(
                 format!("{me} is the timestamp oracle, and {PRIMARY} and {SECONDARY} each store one account."),
-                "Percolator has no central coordinator. Each client runs two-phase commit itself, and keeps the \
-                 state of its transaction in the rows.",
+                "Percolator has no central coordinator. Each client runs two-phase commit itself, and keeps the state \
+                 of its transaction in the rows.",
             ));
         }
         (Percolator::Oracle(last), _) => {
@@ -194,11 +194,13 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 let (phase, reason) = match step.sent().next() {
                     Some((SECONDARY, _)) => (
                         COMMITTING_SECONDARY,
-                        "This client commits the secondary first, so part of the transfer becomes visible before the commit point.",
+                        "This client commits the secondary first, so part of the transfer becomes visible before the \
+                         commit point.",
                     ),
                     _ => (
                         COMMITTING_PRIMARY,
-                        "The primary commits first. Until this message arrives, another client can still roll the transaction back.",
+                        "The primary commits first. Until this message arrives, another client can still roll the \
+                         transaction back.",
                     ),
                 };
                 Narration::new(format!("{me} gets commit timestamp {ts} and sends COMMIT to {to}."), reason)

@@ -79,10 +79,12 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
                     "The first round returns the latest committed version, along with its metadata.".to_owned()
                 }
                 (Some(timestamp), None) => format!(
-                    "{me} doesn’t have the version with timestamp {timestamp}, so it returns its latest committed one instead."
+                    "{me} doesn’t have the version with timestamp {timestamp}, so it returns its latest committed one \
+                     instead."
                 ),
                 (Some(_), Some(_)) => format!(
-                    "The second round asks for an exact timestamp. {me} returns that version even if it is only prepared, because {from} has seen it committed elsewhere."
+                    "The second round asks for an exact timestamp. {me} returns that version even if it is only \
+                     prepared, because {from} has seen it committed elsewhere."
                 ),
             };
             Narration::new(format!("{me} answers {from}’s GET with VERSION {}.", exact.unwrap_or(visible)), reason)
@@ -99,13 +101,18 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
     Some(match (before.phase, after.phase) {
         (Phase::Idle, Phase::Preparing) => Narration::new(
             format!("{me} starts writing {} and sends PREPARE to {to}.", item_list(&after.write_set)),
-            format!("Every version in this transaction gets timestamp {timestamp}. The write takes two phases, prepare and commit, but no locks."),
+            format!(
+                "Every version in this transaction gets timestamp {timestamp}. The write takes two phases, prepare \
+                 and commit, but no locks."
+            ),
         ),
         (Phase::Idle, _) => Narration::new(
             format!("{me} starts reading {} and sends GET to {to}.", item_list(&after.awaited)),
             match after.is_increment {
                 true => format!("{me} wants to add 1 to each item, so it first needs their latest committed versions."),
-                false => "In the first round, the reader asks each partition for its latest committed version.".to_owned(),
+                false => {
+                    "In the first round, the reader asks each partition for its latest committed version.".to_owned()
+                }
             },
         )
         .phase(READING),
@@ -118,13 +125,20 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             "Every partition now stores its version, so a reader that sees one of them can fetch the others.",
         )
         .phase(COMMITTING),
-        (Phase::Committing, Phase::Committing) => Narration::routine(format!("{me} receives COMMITTED from {from} and is still waiting for {awaited}.")),
-        (Phase::Committing, _) => Narration::new(format!("{me} receives the last COMMITTED, so its write is complete."), "")
-            .key(format!("{me}’s write done"))
-            .caption("write done"),
+        (Phase::Committing, Phase::Committing) => {
+            Narration::routine(format!("{me} receives COMMITTED from {from} and is still waiting for {awaited}."))
+        }
+        (Phase::Committing, _) => {
+            Narration::new(format!("{me} receives the last COMMITTED, so its write is complete."), "")
+                .key(format!("{me}’s write done"))
+                .caption("write done")
+        }
         (_, Phase::Preparing) => Narration::new(
             format!("{me} has read {read}, so it adds 1 and sends PREPARE."),
-            format!("The write gets timestamp {timestamp}. RAMP doesn’t check whether another client is updating the same items."),
+            format!(
+                "The write gets timestamp {timestamp}. RAMP doesn’t check whether another client is updating the same \
+                 items."
+            ),
         )
         .phase(PREPARING),
         (Phase::Reading, Phase::Repairing) => {
@@ -133,8 +147,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             Narration::new(
                 format!("{me} sees that its {item} is out of date and sends a second GET to {to}."),
                 format!(
-                    "The metadata of {sibling} shows that transaction {} also wrote {item}. Returning the older {item} \
-                     would be a fractured read, so {me} asks for that exact version.",
+                    "The metadata of {sibling} shows that transaction {} also wrote {item}. Returning the older \
+                     {item} would be a fractured read, so {me} asks for that exact version.",
                     sibling.timestamp
                 ),
             )
@@ -144,7 +158,9 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         (phase, Phase::Idle) => Narration::new(
             format!("{me} receives {from}’s VERSION and returns {read}."),
             match phase {
-                Phase::Reading => "No metadata points to a version that the reader missed, so it stops after one round.",
+                Phase::Reading => {
+                    "No metadata points to a version that the reader missed, so it stops after one round."
+                }
                 _ => "The second round asks only for versions that the first round pointed to, so there is no third.",
             },
         )

@@ -54,7 +54,8 @@ fn doctor(step: &Step<'_>, after: &Doctor) -> Option<Narration> {
         StepCause::Timer { .. } => Narration::new(
             format!("{me} sends COMMIT to mark its own row as {status}."),
             format!(
-                "The write set is only {me}’s row. COMMIT includes the snapshot’s version so that the database can check for conflicts."
+                "The write set is only {me}’s row. COMMIT includes the snapshot’s version so that the database can \
+                 check for conflicts."
             ),
         ),
         _ if step.ran_line(label::DONE) => {
@@ -92,8 +93,8 @@ fn database(step: &Step<'_>, before: &Database) -> Option<Narration> {
         Narration::new(
             format!("{me} rejects {from}’s COMMIT because its snapshot is out of date."),
             format!(
-                "{} changed a row in {from}’s read set after the snapshot. The database aborts on any such \
-                 read-write conflict, which keeps transactions serializable.",
+                "{} changed a row in {from}’s read set after the snapshot. The database aborts on any such read-write \
+                 conflict, which keeps transactions serializable.",
                 names(&writers)
             ),
         )
