@@ -2,7 +2,7 @@
 
 use crate::support::mutex::{DELAY, enter, is_found_out, step_at_random};
 use crate::support::schedules::{Mix, QUIET, cost, is_broken, play, says, status};
-use crate::support::steps::sentences;
+use crate::support::steps::{sentences, variable};
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
@@ -38,7 +38,7 @@ fn in_any_tree_and_any_order_all_who_ask_enter_one_at_a_time() {
             if let Some(Action::Deliver { message }) = step_at_random(&mut run, &mut dice, true) {
                 asked_back += u64::from(run.step.sent.len() == 2);
                 // A request from the neighbour that its receiver points to has overtaken the token.
-                let holder = run.world.holdings(message.to).expect("it is up").result;
+                let holder = variable(&run.world, message.to.0, "holder");
                 overtaken += u64::from(run.step.sent.is_empty() && holder == message.from.to_string());
             }
         }

@@ -153,8 +153,8 @@ fn a_client_that_is_granted_the_lock_twice_still_releases_it() {
     let entry = catalog::find("lease-lock").expect("it is listed");
     let plan = scripted("lease-lock", plan("lease-lock").set("retry", 15), "0ms update at C");
     let text = sentences(entry, 100, plan.clone());
-    assert!(text.contains("C gets another GRANT, so it will release token 2"), "{text}");
-    assert!(text.contains("C has given the lock back"), "{text}");
+    assert!(text.contains("C receives another GRANT and will release token 2"), "{text}");
+    assert!(text.contains("A receives C’s RELEASE and frees the lock"), "{text}");
     let mut run = Run::new(entry, &plan);
     while run.advance() {}
     assert!(run.world.now().0 < 150 * MILLISECOND, "the lease doesn't have to expire");

@@ -27,6 +27,12 @@ pub fn about(key: BroadcastId, phase: &'static str, headline: String, reason: im
     Narration::new(headline, reason).scope(format!("Message {}", broadcast_name(key))).phase(phase)
 }
 
+/// Narrates the step in which a message is broadcast.
+pub fn origination(key: BroadcastId, phase: &'static str, headline: String, reason: impl Into<String>) -> Narration {
+    let name = broadcast_name(key);
+    about(key, phase, headline, reason).key(format!("{name} sent")).caption(format!("sends {name}"))
+}
+
 /// Narrates a step that delivers these messages. Playback stops at the first delivery of a message.
 pub fn delivery(delivered: &[BroadcastId], headline: String, reason: impl Into<String>) -> Option<Narration> {
     let narration = about(*delivered.first()?, DELIVERING, headline, reason);
@@ -34,7 +40,7 @@ pub fn delivery(delivered: &[BroadcastId], headline: String, reason: impl Into<S
         [key] => narration
             .key(format!("{} delivered", broadcast_name(*key)))
             .caption(format!("delivers {}", broadcast_name(*key))),
-        _ => narration.key("Queue drained").caption(format!(
+        _ => narration.key("Backlog delivered").caption(format!(
             "delivers {}",
             delivered.iter().copied().map(broadcast_name).collect::<Vec<_>>().join(", ")
         )),

@@ -46,7 +46,7 @@ pub(super) fn exclusion_violation<A: Algorithm>(
 ) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| is_inside(process))?;
     let (other, _) = view.live().find(|(other, process)| *other != id && is_inside(process))?;
-    let sentence = format!("{other} and {id} are in the critical section at the same time");
+    let sentence = format!("{} and {} are in the critical section at the same time", id.min(other), id.max(other));
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 

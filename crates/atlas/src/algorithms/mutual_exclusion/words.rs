@@ -35,6 +35,11 @@ pub(super) fn serving(requester: ProcessId, phase: &'static str, narration: Narr
     narration.scope(format!("{requester}’s request")).phase(phase)
 }
 
+/// The step in which `me` starts to want the critical section.
+pub(super) fn wish(me: ProcessId, phase: &'static str, headline: String, reason: impl Into<String>) -> Narration {
+    serving(me, phase, Narration::new(headline, reason)).caption("wants the lock")
+}
+
 /// The step in which `me` enters the critical section.
 pub(super) fn entry(me: ProcessId, headline: String, reason: impl Into<String>) -> Narration {
     serving(me, CRITICAL_SECTION, Narration::new(headline, reason)).key(format!("{me} enters")).caption("enters")

@@ -92,8 +92,8 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         _ if after.delivered.is_some() => Narration::routine(format!("{receives} but has already delivered a value.")),
         Message::Echo(_) if after.sent_ready.is_some() => Narration::routine(format!("{receives} but has already sent READY.")),
         Message::Echo(_) => Narration::new(
-            format!("{receives}, which makes {echoes} for that value."),
-            format!("{me} counts each value separately, and it needs {echo_quorum} matching ECHOs for a quorum."),
+            if from == SENDER { format!("{me} receives the sender’s own ECHO for {m}.") } else { format!("{me} receives an ECHO in which {from} claims that {SENDER} sent it {m}.") },
+            format!("{me} counts each value separately. For {m}, it has {echoes} of the {echo_quorum} ECHOs that make a quorum."),
         ),
         Message::Ready(_) if readies > faulty && after.sent_ready.is_none() => Narration::new(
             format!("{receives} but doesn’t send READY itself."),
@@ -101,8 +101,8 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         )
         .key("No amplification"),
         Message::Ready(_) => Narration::new(
-            format!("{receives}, which makes {readies} for that value."),
-            format!("{me} needs 2f + 1 = {ready_quorum} matching READYs before it can deliver."),
+            format!("{receives} and keeps waiting."),
+            format!("Delivery takes 2f + 1 = {ready_quorum} matching READYs, and {me} has {readies} for {m}."),
         ),
     }
 }

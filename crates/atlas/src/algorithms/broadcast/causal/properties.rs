@@ -47,13 +47,13 @@ pub fn all() -> &'static [Property<Causal>] {
                 "The messages of one sender are delivered in the order in which they were sent.",
                 |view| order_violation(view.ghost().fifo_violation),
             )
-            .with_label("each sender’s messages in order"),
+            .with_label("FIFO order"),
             Property::<Causal>::always(
                 "causal order",
                 "No process delivers a message before one that happened before it.",
                 |view| order_violation(view.ghost().causal_violation),
             )
-            .with_label("causes before their effects")
+            .with_label("causal order")
             .unless(|view| {
                 let is_promised = view.options().causal;
                 (!is_promised).then(|| "FIFO order only covers messages from the same sender".to_owned())

@@ -1,7 +1,9 @@
 //! Narrates the steps of FIFO and causal broadcast.
 
 use super::*;
-use crate::algorithms::broadcast::words::{BROADCASTING, about, delivery, detector_step, message_names, restart};
+use crate::algorithms::broadcast::words::{
+    BROADCASTING, about, delivery, detector_step, message_names, origination, restart,
+};
 
 pub(super) const HOLDING: &str = "Hold back";
 
@@ -28,7 +30,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                     message_names(earlier)
                 ),
             };
-            about(
+            origination(
                 key,
                 BROADCASTING,
                 format!("{me} broadcasts {m} as DATA with the vector {}.", after.v.to_value()),

@@ -1,7 +1,7 @@
 //! Narrates the steps of ISIS total order broadcast.
 
 use super::*;
-use crate::algorithms::broadcast::words::{about, delivery, message_names, restart};
+use crate::algorithms::broadcast::words::{about, delivery, message_names, origination, restart};
 
 pub(super) const MULTICASTING: &str = "Multicast";
 pub(super) const PROPOSING: &str = "Propose";
@@ -28,7 +28,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let reason = format!(
                 "{me} queues the message with its own proposed sequence number, {clock}, and waits for a proposal from every other process."
             );
-            about(key, MULTICASTING, format!("{me} multicasts {} as DATA.", broadcast_name(key)), reason)
+            origination(key, MULTICASTING, format!("{me} multicasts {} as DATA.", broadcast_name(key)), reason)
         }
         StepCause::Message { from, message: Message::Data(Data { key, .. }) } => about(
             *key,
@@ -76,7 +76,7 @@ fn proposal(step: &Step<'_>, from: ProcessId, key: BroadcastId, number: u32) -> 
     let outcome = match step.after.delivered.get(before.delivered.len()..)? {
         [] => format!(
             "{me} can’t deliver {m} yet because {} may come first.",
-            broadcast_name(step.after.sorted_queue().first()?.0)
+            broadcast_name(first_other(step.after, key)?.0)
         ),
         delivered => format!("{me} can now deliver {}.", message_names(delivered)),
     };
@@ -86,11 +86,16 @@ fn proposal(step: &Step<'_>, from: ProcessId, key: BroadcastId, number: u32) -> 
     Some(about(key, AGREEING, headline, reason).key(format!("{m} agreed")).caption(format!("{m} agreed")))
 }
 
+/// The first message in the queue other than this one.
+fn first_other(state: &Isis, key: BroadcastId) -> Option<(BroadcastId, Stamp)> {
+    state.sorted_queue().into_iter().find(|(other, _)| *other != key).map(|(other, queued)| (other, queued.stamp))
+}
+
 /// A process learns the agreed number of a message.
 fn agreed(step: &Step<'_>, key: BroadcastId, stamp: Stamp) -> Option<Narration> {
     let (me, before, m) = (step.me, step.before?, broadcast_name(key));
     let receives = format!("{me} receives FINAL {} for {m}", number_text(stamp));
-    let head = step.after.sorted_queue().first().map(|(key, queued)| (broadcast_name(*key), queued.stamp));
+    let head = first_other(step.after, key).map(|(other, stamp)| (broadcast_name(other), stamp));
     let delivered = step.after.delivered.get(before.delivered.len()..)?;
     let stamp_of = |other: &BroadcastId| {
         if *other == key { Some(stamp) } else { before.queue.get(other).map(|queued| queued.stamp) }
@@ -103,7 +108,7 @@ fn agreed(step: &Step<'_>, key: BroadcastId, stamp: Stamp) -> Option<Narration> 
             return Some(narration.key(format!("{m} held back")).caption(format!("holds {m}")).compares(me, "queue", 1));
         }
         (_, Some((first, proposed))) if proposed < stamp && delivered.contains(&key) => {
-            format!("{first} is ahead in the queue with {}, but the rule to wait for it is disabled.", number_text(proposed))
+            format!("{first} is ahead in the queue with {}, but a rule is disabled, so {me} doesn’t wait for it.", number_text(proposed))
         }
         ([first, second, ..], _) if stamp_of(first)?.0 == stamp_of(second)?.0 => {
             let (one, other) = (stamp_of(first)?, stamp_of(second)?);

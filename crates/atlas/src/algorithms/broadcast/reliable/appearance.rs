@@ -28,7 +28,8 @@ impl<P: Payload> Appearance for Reliable<P> {
             ("delivered", "the messages passed to the application"),
             ("from", "messages saved in case their sender crashes"),
             ("crashed", "the processes that the failure detector suspects"),
-        ]);
+        ])
+        .scenarios(&[ScenarioView::of(&["lazy-crash", "lazy-forget", "false-suspicion"]).starts_at(40)]);
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }

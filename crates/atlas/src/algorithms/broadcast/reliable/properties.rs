@@ -69,7 +69,7 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
                 "If a correct process broadcasts a message, every correct process delivers it.",
                 |view| delivery_progress(view, |correct, key, _| correct.contains(&key.0)),
             )
-            .with_label("correct senders reach everyone")
+            .with_label("validity")
             .within(|_, delay| delay),
             Property::eventually(
                 "agreement",
@@ -80,7 +80,7 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
                     })
                 },
             )
-            .with_label("correct processes must agree")
+            .with_label("agreement")
             .under(Synchrony::Asynchronous, crate::model::FailureModel::CrashStop)
             .within(agreement_bound),
         ]

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::broadcast::words::{
-    BROADCASTING, RELAYING, about, delivery, detector_step, newly_suspected, restart,
+    BROADCASTING, RELAYING, about, delivery, detector_step, newly_suspected, origination, restart,
 };
 
 pub fn narrate<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<Narration> {
@@ -16,15 +16,9 @@ pub fn narrate<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<Narration
         StepCause::Recovery => restart(me),
         StepCause::Request(_) => {
             let key = (me, step.after.n);
-            let sent = step.sent().count();
-            let m = broadcast_name(key);
-            let headline = if sent + 1 < usize::from(step.process_count) {
-                format!("{me} starts to broadcast {m} but sends only {sent} of its DATA messages.")
-            } else {
-                format!("{me} delivers its own message {m} and broadcasts it as DATA.")
-            };
+            let headline = format!("{me} delivers its own message {} and broadcasts it as DATA.", broadcast_name(key));
             let reason = "The sender transmits a separate message to each process, so a crash can leave some of them without it.";
-            about(key, BROADCASTING, headline, reason)
+            origination(key, BROADCASTING, headline, reason)
         }
         StepCause::Message { from, message: Message::Data(data) } => {
             arrival(step, &format!("{from}’s DATA"), data.key)?
@@ -94,7 +88,7 @@ fn suspicion<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<Narration> 
         .key("Nothing relayed"),
         None => Narration::new(
             format!("{opening} but has nothing to relay."),
-            format!("{me}’s failure detector has timed out, but {me} hasn’t received any broadcast from {suspected}."),
+            format!("{me}’s failure detector has timed out, but {me} hasn’t received any broadcast from a process that it suspects."),
         )
         .key("Suspicion"),
     }

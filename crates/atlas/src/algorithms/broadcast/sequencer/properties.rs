@@ -57,7 +57,7 @@ pub fn all() -> &'static [Property<TotalOrder>] {
                  of delivered messages is a prefix of the other.",
                 |view| view.ghost().total_order(),
             )
-            .with_label("same delivery order everywhere"),
+            .with_label("total order"),
             Property::<TotalOrder>::always("no duplication", "No process delivers the same message twice.", |view| {
                 view.ghost().deliveries.duplication()
             })

@@ -1,7 +1,7 @@
 //! Narrates the steps of total order broadcast with a sequencer.
 
 use super::*;
-use crate::algorithms::broadcast::words::{DELIVERING, about, delivery, message_names, restart};
+use crate::algorithms::broadcast::words::{DELIVERING, about, delivery, message_names, origination, restart};
 
 pub(super) const SUBMITTING: &str = "Submit";
 pub(super) const NUMBERING: &str = "Assign a number";
@@ -67,7 +67,7 @@ fn submission(step: &Step<'_>) -> Option<Narration> {
     let reason = format!(
         "{me} can’t deliver its own message yet, because only the sequencer decides its position in the total order."
     );
-    Some(about(key, SUBMITTING, format!("{sends}."), reason))
+    Some(origination(key, SUBMITTING, format!("{sends}."), reason))
 }
 
 /// The sequencer assigns a number and broadcasts it in a message with this name.

@@ -26,14 +26,14 @@ pub fn all() -> &'static [Property<Uniform>] {
             Property::eventually("validity", "Every correct process delivers its own broadcasts.", |view| {
                 delivery_progress(view, |key, _, process| key.0 == process)
             })
-            .with_label("senders deliver their messages")
+            .with_label("validity")
             .within(|view, delay| view.options().detector.detection_bound(delay) + 2 * delay),
             Property::eventually(
                 "uniform agreement",
                 "If any process delivers a message, even one that crashes afterward, every correct process delivers it.",
                 |view| delivery_progress(view, |_, delivered_by, _| !delivered_by.is_empty()),
             )
-            .with_label("if one delivers, all must")
+            .with_label("uniform agreement")
             .within(|view, delay| view.options().detector.detection_bound(delay) + 2 * delay),
         ]
     }

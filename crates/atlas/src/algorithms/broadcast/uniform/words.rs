@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::broadcast::words::{
-    BROADCASTING, RELAYING, about, delivery, detector_step, message_names, newly_suspected, restart,
+    BROADCASTING, RELAYING, about, delivery, detector_step, message_names, newly_suspected, origination, restart,
 };
 use crate::algorithms::words::names;
 
@@ -29,7 +29,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                     why_delivered(step, key),
                 );
             }
-            about(
+            origination(
                 key,
                 BROADCASTING,
                 format!("{me} broadcasts {m} as DATA but doesn’t deliver it yet."),

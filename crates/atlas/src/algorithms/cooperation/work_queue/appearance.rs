@@ -68,7 +68,9 @@ impl Appearance for WorkQueue {
                 StateRow::new("storage").cell("outputs", StateCell::queue(outputs))
             }
             Self::Worker(worker) => {
-                let lease = worker.lease().map(|lease| StateCell::noted(lease.task, format!("token {}", lease.token)));
+                let lease = worker
+                    .lease()
+                    .map(|lease| StateCell::noted(format!("task {}", lease.task), format!("token {}", lease.token)));
                 StateRow::new("worker")
                     .note(self.role().name)
                     .cell("task", lease.unwrap_or_else(|| StateCell::value("none")))

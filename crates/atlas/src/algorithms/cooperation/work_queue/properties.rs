@@ -101,7 +101,7 @@ fn one_result(view: &Global<'_>) -> Option<Violation> {
 fn no_stale_output(view: &Global<'_>) -> Option<Violation> {
     let (Lease { task, token }, max_token) = view.ghost().stale_output?;
     let sentence =
-        format!("a stale output with token {token} overwrote the output of task {task} with token {max_token}");
+        format!("task {task}’s output with token {max_token} was overwritten by a stale one with token {token}");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }
 

@@ -100,7 +100,7 @@ fn expiry(step: &Step<'_>, before: &Supervisor, task: TaskId, leased: Option<(Pr
         Some((to, lease)) if lease.task == task => format!("sends TASK {task} to {to} with token {}", lease.token),
         _ => format!("puts task {task} back in the queue"),
     };
-    let reason = format!("{worker} hasn’t renewed its lease for {silence}, so {me} reassigns the task. {consequence}");
+    let reason = format!("{worker} hasn’t renewed its lease for {silence}, so {me} takes the task back. {consequence}");
     let narration = about(task, format!("{worker}’s lease expires, so {me} {action}."), reason);
     Some(narration.phase(LEASING).key("Lease expires").caption("lease expires"))
 }
@@ -137,7 +137,7 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
     let me = step.me;
     let StepCause::Message { from, message: &Message::Put(Lease { task, token }) } = step.cause else { return None };
     let Some(known) = before.outputs.get(&task).map(|output| output.token) else {
-        let headline = format!("{me} stores {from}’s PUT and makes the payment for task {task}.");
+        let headline = format!("{me} accepts {from}’s PUT and makes the payment for task {task}.");
         let reason =
             "This is the first output of the task. The payment stands for any side effect that can’t be undone.";
         return Some(about(task, headline, reason).key(format!("Task {task} stored")).caption("pays"));
@@ -153,7 +153,7 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
         let reason = format!(
             "The idempotency check is disabled, so {me} doesn’t notice that it has already paid for this task."
         );
-        about(task, format!("{me} stores {from}’s PUT and pays for task {task} a second time."), reason)
+        about(task, format!("{me} accepts {from}’s PUT and pays for task {task} a second time."), reason)
             .key("Paid twice")
             .caption("pays again")
     } else if known > token {
@@ -166,7 +166,7 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
         let reason = format!(
             "Token {token} is higher than {known}, so the output is replaced. The payment is idempotent because {me} makes it once per task number."
         );
-        about(task, format!("{me} stores {from}’s PUT but doesn’t pay for task {task} again."), reason)
+        about(task, format!("{me} accepts {from}’s PUT but doesn’t pay for task {task} again."), reason)
             .key("Paid only once")
     })
 }

@@ -1,7 +1,7 @@
 //! Narrates the steps of mutual exclusion with a central lock server.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving};
+use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving, wish};
 
 pub(super) const WAITING: &str = "Wait for GRANT";
 
@@ -24,7 +24,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             None if step.ran_line(label::WANT) => {
                 let headline = format!("{me} wants the lock, so it sends REQUEST to {SERVER}.");
                 let reason = format!("{me} can’t enter the critical section until the server replies with GRANT.");
-                serving(me, REQUESTING, Narration::new(headline, reason))
+                wish(me, REQUESTING, headline, reason)
             }
             None if step.ran_line(label::ENTER) => entry(
                 me,

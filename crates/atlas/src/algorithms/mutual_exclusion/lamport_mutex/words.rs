@@ -1,7 +1,7 @@
 //! Narrates the steps of Lamport’s mutual exclusion algorithm.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving};
+use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving, wish};
 use crate::algorithms::words::names;
 
 pub(super) const COLLECTING: &str = "Collect ACKs";
@@ -26,7 +26,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let reason = format!(
                 "{me} may enter when its request is first in its queue and it has received a later timestamp from every other process."
             );
-            serving(me, REQUESTING, Narration::new(headline, reason))
+            wish(me, REQUESTING, headline, reason)
         }
         StepCause::Message { from, message: Message::Request(theirs) } => request(step, from, *theirs),
         StepCause::Message { from, message: Message::Ack(_) } => ack(step, from)?,

@@ -5,7 +5,7 @@ use words::{ACQUIRING, READING, RELEASING, WRITING};
 
 impl Appearance for LeaseLock {
     const TAKEAWAY: &'static str =
-        "A lease can expire without its holder noticing, so the storage must check fencing tokens.";
+        "Leases can expire without the holder noticing, so the storage must check fencing tokens.";
     const NEXT: &'static str = "work-queue";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
     const VIEW: ViewSpec = ViewSpec::new()

@@ -1,7 +1,7 @@
 //! Narrates the steps of Maekawa’s algorithm, in which a LOCKED message is a vote.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving};
+use crate::algorithms::mutual_exclusion::words::{RELEASING, REQUESTING, entry, exit, refusal, restart, serving, wish};
 use crate::algorithms::words::names;
 
 pub(super) const VOTING: &str = "Collect votes";
@@ -28,7 +28,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             };
             let headline = format!("{me} sends REQUEST {} to {}.", after.stamp?.to_value(), other_voters(step));
             let reason = format!("{me} needs a vote from every member of its voting set, including itself. {own_vote}");
-            serving(me, REQUESTING, Narration::new(headline, reason))
+            wish(me, REQUESTING, headline, reason)
         }
         _ if step.ran_line(label::LEAVE) => exit(
             me,
@@ -144,7 +144,7 @@ fn vote_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<N
         let last_vote =
             if matches!(message, Message::Locked(_)) { "" } else { "It got its own vote back and voted for itself. " };
         let reason = format!(
-            "{last_vote}{me} now has all {needed} votes of its voting set, which overlaps with every other voting set."
+            "{last_vote}{me} now has the vote of every member of its voting set, which overlaps with every other voting set."
         );
         return Some(entry(me, format!("{receives} and enters the critical section."), reason));
     }

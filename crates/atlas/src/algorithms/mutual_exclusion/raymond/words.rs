@@ -48,6 +48,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         )
         .phase(PASSING_TOKEN)
         .caption("leaves"),
+        StepCause::Request(_) => request(step, step.before?).caption("wants the lock"),
         _ => request(step, step.before?),
     })
 }

@@ -1,7 +1,7 @@
 //! Narrates the steps of the Ricart–Agrawala algorithm.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{REQUESTING, entry, exit, refusal, restart, serving};
+use crate::algorithms::mutual_exclusion::words::{REQUESTING, entry, exit, refusal, restart, serving, wish};
 use crate::algorithms::words::names;
 
 pub(super) const COLLECTING: &str = "Collect replies";
@@ -30,7 +30,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 "The timestamp consists of {me}’s Lamport clock and its process ID. {me} can enter the critical section \
                  once every other process has replied."
             );
-            serving(me, REQUESTING, Narration::new(headline, reason))
+            wish(me, REQUESTING, headline, reason)
         }
         StepCause::Message { from, message: Message::Request(theirs) } => {
             serving(from, COLLECTING, request(step, step.before?, *theirs))

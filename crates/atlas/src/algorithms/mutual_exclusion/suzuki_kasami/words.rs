@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::mutual_exclusion::words::{
-    AWAITING_TOKEN, PASSING_TOKEN, REQUESTING, entry, exit, refusal, restart, serving,
+    AWAITING_TOKEN, PASSING_TOKEN, REQUESTING, entry, exit, refusal, restart, serving, wish,
 };
 use crate::algorithms::words::names;
 
@@ -48,7 +48,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let reason = format!(
                 "{me} doesn’t know where the token is. It increments its own sequence number in RN and sends it to every other process."
             );
-            serving(me, REQUESTING, Narration::new(headline, reason))
+            wish(me, REQUESTING, headline, reason)
         }
         _ => leaving(step)?,
     })
@@ -68,7 +68,7 @@ fn leaving(step: &Step<'_>) -> Option<Narration> {
     };
     let Some((next, _)) = handover else {
         let reason = format!(
-            "{recorded} No other process has an RN entry that is one higher than its LN entry, so {me} sees no pending request."
+            "{recorded} No other process has an RN entry that is one higher than its LN entry, so {me} has no one to send the token to."
         );
         return Some(exit(me, PASSING_TOKEN, format!("{me} leaves the critical section and keeps the TOKEN."), reason));
     };

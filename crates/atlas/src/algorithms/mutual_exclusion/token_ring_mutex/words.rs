@@ -1,9 +1,7 @@
 //! Narrates the steps of mutual exclusion on a token ring.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{
-    AWAITING_TOKEN, PASSING_TOKEN, entry, exit, refusal, restart, serving,
-};
+use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, PASSING_TOKEN, entry, exit, refusal, restart, wish};
 use crate::algorithms::words::timer_duration;
 
 type Step<'a> = StepView<'a, TokenRingMutex>;
@@ -36,7 +34,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let headline = format!("{me} wants to enter the critical section and waits for the TOKEN.");
             let reason =
                 "There is no request message in a token ring. The process just waits until the token reaches it.";
-            serving(me, AWAITING_TOKEN, Narration::new(headline, reason))
+            wish(me, AWAITING_TOKEN, headline, reason)
         }
         (StepCause::Timer { timer: Timer::TokenDue, .. }, _) => regeneration(step, next),
         (StepCause::Message { .. }, _) => arrival(step, next),
@@ -96,6 +94,11 @@ fn arrival(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
         (false, Some(next)) if step.after.state == State::Held => {
             Narration::routine(format!("{me} is already in the critical section, so it passes this TOKEN to {next}."))
         }
+        (false, Some(next)) if me == FIRST_HOLDER => Narration::new(
+            format!("{me} receives the TOKEN again and passes it on to {next}."),
+            format!("The token is back where it started. {me} doesn’t need it, but it keeps circulating in case another process does."),
+        )
+        .key(format!("Token back at {me}")),
         (false, Some(next)) => Narration::new(
             format!("{me} doesn’t need the TOKEN, so it passes it to {next}."),
             "An idle process forwards the token immediately, because a process farther along the ring may be waiting.",
