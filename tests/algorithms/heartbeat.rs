@@ -197,8 +197,8 @@ fn the_eventually_perfect_detector_says_since_when_it_is_accurate() {
         said,
         [
             "Holds",
-            "◇P promises it only from some time on, and A suspects B, which is up",
-            "◇P promises it only from some time on: here from 150 ms on, so far",
+            "◇P only guarantees this eventually, and A suspects B, which is up",
+            "◇P only guarantees this eventually; so far it has held since 150 ms",
         ]
     );
 }

@@ -15,8 +15,8 @@ impl Appearance for Echo {
             StateColumn::new("total").note("nodes counted"),
         ])
         .messages(&[
-            MessageLabel::new("WAVE", "of {started by}").phase(words::WAVE),
-            MessageLabel::new("ECHO", "total {total} · of {started by}").phase(words::ECHO).reply(),
+            MessageLabel::new("WAVE", "initiator {started by}").phase(words::WAVE),
+            MessageLabel::new("ECHO", "total {total} · initiator {started by}").phase(words::ECHO).reply(),
         ])
         .phases(&[&[words::WAVE, words::ECHO, words::DONE]])
         .meanings(&[
@@ -32,7 +32,9 @@ impl Appearance for Echo {
         let cell = |text: fn(&Wave) -> String| match self.waves.len() {
             0 | 1 => self.waves.values().next().map(|wave| StateCell::value(text(wave))),
             _ => Some(StateCell::versions(
-                self.waves.iter().map(|(initiator, wave)| CellItem::new(text(wave)).note(format!("{initiator}:"))),
+                self.waves
+                    .iter()
+                    .map(|(initiator, wave)| CellItem::new(text(wave)).note(format!("{initiator}’s wave"))),
             )),
         };
         let is_leaf = !self.waves.is_empty() && self.waves.values().all(|wave| wave.is_over && wave.total == 1);
@@ -78,6 +80,9 @@ impl Appearance for Echo {
             _ => None,
         });
         let label = |process| {
+            if process == root && view.live().any(|(_, state)| state.waves.len() > 1) {
+                return Some((root, format!("{root}’s wave")));
+            }
             let missing = wave(process)?.missing.len();
             (missing > 0).then(|| (process, format!("waits for {missing}")))
         };

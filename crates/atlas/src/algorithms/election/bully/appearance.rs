@@ -9,7 +9,7 @@ impl Appearance for Bully {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .columns(&[
-            StateColumn::new("ID"),
+            StateColumn::new("ID").on_disk(),
             StateColumn::new("leader").shown_as("coordinator").short("coord.").note("as it believes"),
             StateColumn::new("Timeout").timer(&[]),
         ])

@@ -11,7 +11,7 @@ impl Appearance for ChangRoberts {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .columns(&[
-            StateColumn::new("id").shown_as("ID"),
+            StateColumn::new("id").shown_as("ID").on_disk(),
             StateColumn::new("leader").note("its ID"),
             StateColumn::new("sent").note("ELECTIONs").optional(),
         ])

@@ -38,9 +38,7 @@ impl Appearance for Heartbeat {
             self.timeout.iter().filter(|(_, timeout)| **timeout == longest).map(|(peer, _)| peer.to_string()).collect();
         let is_shared = !options.push || peers.len() + 1 == usize::from(env.process_count);
         let note = if is_shared { String::new() } else { format!("for {}", peers.join(", ")) };
-        StateRow::new("process")
-            .note(if options.adaptive { "detector ◇P" } else { "detector P" })
-            .cell("T", StateCell::noted(Time(longest), note))
+        StateRow::new("process").cell("T", StateCell::noted(Time(longest), note))
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {

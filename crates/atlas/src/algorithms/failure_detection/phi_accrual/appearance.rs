@@ -11,8 +11,8 @@ impl Appearance for PhiAccrual {
         .columns(&[
             StateColumn::new("φ").note("highest"),
             StateColumn::new("Silence").note("of that process"),
-            StateColumn::new("mean interval").short("mean").note("in ms").slots(),
-            StateColumn::new("deviation").short("σ").note("in ms").slots(),
+            StateColumn::new("mean interval").shown_as("mean interval (ms)").short("mean").slots(),
+            StateColumn::new("deviation").shown_as("deviation (ms)").short("σ").slots(),
         ])
         .messages(&[MessageLabel::new("HEARTBEAT", "seq {seq}").phase(words::SAMPLE)])
         .phases(&[&[words::SAMPLE, words::COMPUTE, words::SUSPECT]])
@@ -24,22 +24,23 @@ impl Appearance for PhiAccrual {
             ("levels reached", "how many of φ = 1, 3, and the threshold were reached"),
         ]);
 
-    /// Shows the process with the highest φ. The bar is full at the threshold.
+    /// Shows the process with the highest φ. The bar is full at the threshold, and deviations include their minimum.
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
         let silence = |watched: &Watched| watched.last_arrival.map(|arrival| env.clock.since(arrival));
         let levels = self.others.iter().map(|(peer, watched)| {
             (watched.phi(silence(watched), options), silence(watched), std::cmp::Reverse(*peer))
         });
-        let slots = |value: fn(&Window) -> Option<u64>| {
+        let slots = |value: &dyn Fn(&Window) -> Option<u64>| {
             let millis = |peer| Some((value(&self.others.get(&peer)?.window)? + MILLISECOND / 2) / MILLISECOND);
             StateCell::slots(
                 ProcessId::all(env.process_count)
                     .map(|peer| millis(peer).map_or("–".to_owned(), |ms| ms.to_string())),
             )
         };
-        let row = StateRow::new("process")
-            .cell("mean interval", slots(Window::mean))
-            .cell("deviation", slots(|window| window.mean().map(|_| window.variance().isqrt())));
+        let row = StateRow::new("process").cell("mean interval", slots(&Window::mean)).cell(
+            "deviation",
+            slots(&|window: &Window| window.mean().map(|_| window.variance().isqrt().max(options.deviation))),
+        );
         let Some((phi, silence, std::cmp::Reverse(peer))) = levels.max() else { return row };
         let value = match phi {
             0 => "< 1".to_owned(),

@@ -18,8 +18,8 @@ impl Appearance for Swim {
             StateColumn::new("Removal").note("of a suspect").timer(&["suspicion"]),
         ])
         .messages(&[
-            MessageLabel::new("PING", "{updates} · for {asker}").phase(words::DIRECT),
-            MessageLabel::new("ACK", "{updates} · for {asker}").phase(words::DIRECT).reply(),
+            MessageLabel::new("PING", "{updates} · for {asker} · seq {seq}").phase(words::DIRECT),
+            MessageLabel::new("ACK", "{updates} · for {asker} · seq {seq}").phase(words::DIRECT).reply(),
             MessageLabel::new("PING-REQ", "target {target} · {updates}").phase(words::INDIRECT),
         ])
         .phases(&[&[words::DIRECT, words::INDIRECT, words::SUSPECT, words::RESOLVE]])

@@ -111,7 +111,8 @@ fn consistent_cut(view: &Global<'_>) -> Option<Violation> {
 fn channel_states(view: &Global<'_>) -> Option<Violation> {
     let (snapshot, from, to) = view.ghost().wrong_channel?;
     let actual = view.ghost().in_transit.get(&(snapshot, to, from)).map_or(&[][..], Vec::as_slice);
-    let actual = Value::List(actual.iter().map(|&amount| amount.into()).collect());
+    let amounts: Vec<String> = actual.iter().map(u32::to_string).collect();
+    let actual = if amounts.is_empty() { "nothing".to_owned() } else { amounts.join(" + ") };
     let sentence =
         format!("the channel from {from} to {to} held {actual}, but snapshot {snapshot} records something else");
     Some(Violation { process: Some(to), variable: "channel", sentence })

@@ -52,6 +52,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 ),
             };
             Narration::new(format!("{me} sends a PAYMENT of {amount} to {to}."), reason)
+                .caption(format!("pays {amount}"))
         }
     };
     Some(narration.scope(snapshot.map_or(String::new(), |number| format!("Snapshot {number}"))))
@@ -143,7 +144,7 @@ fn receive_payment(step: &Step<'_>, from: ProcessId, amount: u32) -> Narration {
         )
         .phase(RECORD_CHANNELS)
         .key(format!("{amount} in flight"))
-        .caption("recorded"),
+        .caption("in channel state"),
         Some((_, part)) if part.open.contains(&from) => Narration::new(
             format!("{receives} but doesn’t record it."),
             format!(

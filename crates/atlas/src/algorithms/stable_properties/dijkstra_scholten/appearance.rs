@@ -64,7 +64,7 @@ impl Appearance for DijkstraScholten {
         Some(Shape::Tree(TreeShape {
             roots: engaged().filter(|(_, state)| state.parent.is_none()).map(|(root, _)| root).collect(),
             links: engaged().filter_map(link).collect(),
-            labels: with_deficit.map(|(process, state)| (process, format!("waits for {}", state.deficit))).collect(),
+            labels: with_deficit.map(|(process, state)| (process, format!("deficit {}", state.deficit))).collect(),
             unlinked_label: "not in the tree",
         }))
     }

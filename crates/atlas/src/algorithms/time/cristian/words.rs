@@ -72,7 +72,7 @@ fn adjust(step: &StepView<'_, Cristian>, rid: u32, time: Time) -> Option<Narrati
     let (gap, rtt, target) = (magnitude_text(reading.gap()), Time(reading.rtt), reading.target);
     let is_slowed = step.ran_line(label::SLEW);
     let (action, key) = match reading.gap() {
-        _ if is_slowed => (format!("slows its clock, which is {gap} ahead"), "slows clock"),
+        _ if is_slowed => (format!("slows its clock, which seems {gap} ahead"), "slows clock"),
         0 => ("finds that its clock needs no correction".to_owned(), "in sync"),
         1.. => (format!("sets its clock forward to {target}"), "sets clock"),
         _ => (format!("sets its clock back by {gap}"), "sets clock"),

@@ -12,11 +12,11 @@ impl Appearance for HybridClock {
     const VIEW: ViewSpec = ViewSpec::new()
         .columns(&[
             StateColumn::new("pt").shown_as("physical clock").short("pt").note("pt, at last event"),
-            StateColumn::new("l").note("highest time seen"),
-            StateColumn::new("c").note("counter"),
-            StateColumn::new("Lead").shown_as("l − pt"),
+            StateColumn::new("l").shown_as("time l").note("highest time seen"),
+            StateColumn::new("c").shown_as("counter c").short("c"),
+            StateColumn::new("Lead").note("l − pt"),
         ])
-        .messages(&[MessageLabel::new("MESSAGE", "l {l} · c {c}").phase(SEND)])
+        .messages(&[MessageLabel::new("MESSAGE", "({l}, {c})").phase(SEND)])
         .phases(EVENT_PHASES)
         .parameters(&[("max-offset", "ε")])
         .meanings(&[

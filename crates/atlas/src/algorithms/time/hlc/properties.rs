@@ -18,14 +18,14 @@ pub fn all() -> &'static [Property<HybridClock>] {
                 "At every event, l is at least what the process's physical clock shows.",
                 not_behind,
             )
-            .with_label("l is never behind the clock"),
+            .with_label("never behind the physical clock"),
             Property::always(
                 "close to the clock",
                 "At every event, l is at most ε ahead of the process's physical clock, if no two clocks differ by \
                  more than ε.",
                 close_to_clock,
             )
-            .with_label("l stays close to the clock"),
+            .with_label("close to the physical clock"),
             Property::always(
                 "bounded counter",
                 "c is at most the number of events with the same l that happened before: only they can have raised it.",
@@ -55,13 +55,17 @@ fn causality(view: &Global<'_>) -> Option<Violation> {
 fn not_behind(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l < *pt)?;
-    violation(id, "l", format!("{id}’s l is {}, which is behind its physical clock at {pt}", stamp.l))
+    violation(id, "l", format!("{id}’s timestamp has the time {}, which is behind its physical clock at {pt}", stamp.l))
 }
 
 fn close_to_clock(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l > pt.after(view.options().max_offset))?;
-    violation(id, "l", format!("{id}’s l is {}, which is too far ahead of its physical clock at {pt}", stamp.l))
+    violation(
+        id,
+        "l",
+        format!("{id}’s timestamp has the time {}, which is too far ahead of its physical clock at {pt}", stamp.l),
+    )
 }
 
 fn bounded_counter(view: &Global<'_>) -> Option<Violation> {
@@ -76,6 +80,6 @@ fn bounded_counter(view: &Global<'_>) -> Option<Violation> {
     violation(
         process,
         "c",
-        format!("{process}’s counter is {count}, which exceeds the number of earlier events with the same l"),
+        format!("{process}’s counter is {count}, which exceeds the number of earlier events with the same time"),
     )
 }

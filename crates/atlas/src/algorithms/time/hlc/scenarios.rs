@@ -16,8 +16,9 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "One fast clock",
             headline: "A’s physical clock is 10 ms ahead. It sends a message to B, and then messages circulate among \
                        B, C, and D. How far ahead do the timestamps get?",
-            look: "l stays at 10 ms because only the logical counter c grows at each hop. Lamport’s rule would add 1 \
-                   to the time itself. When D’s physical clock reaches 11 ms, l follows it again and c resets to 0.",
+            look: "The time part l stays at 10 ms because only the logical counter c grows at each hop. Lamport’s \
+                   rule would add 1 to the time itself. When D’s physical clock reaches 11 ms, l follows it again and \
+                   c resets to 0.",
             ..round(Plan::new(&CARD)).shows(5..14, CLOSE)
         },
         BuiltinScenario {

@@ -7,19 +7,19 @@ pub fn narrate(step: &StepView<'_, HybridClock>) -> Option<Narration> {
     let (me, stamp) = (step.me, step.after.stamp);
     Some(match step.cause {
         StepCause::Start => Narration::new(
-            "Every process starts with l = 0 and c = 0.",
-            "In the timestamp (l, c), l is the highest physical time that the process has seen. The logical counter c \
-             orders events that have the same l.",
+            "Every process starts with the timestamp (0 ms, 0).",
+            "The time part is the highest physical time that the process has seen. The logical counter orders events \
+             that have the same time part.",
         ),
         StepCause::Recovery => Narration::new(
             format!("{me} recovers and reads the timestamp {stamp} from disk."),
             format!(
-                "{me} saves l and c at every event, so they survive a crash, whatever happens to its physical \
-                 clock."
+                "{me} saves its timestamp at every event, so it survives a crash, whatever happens to its \
+                 physical clock."
             ),
         ),
         StepCause::Message { from, message } if step.ran_line(label::REJECT) => Narration::new(
-            format!("{me} rejects {from}’s MESSAGE because l = {} is too far ahead.", message.stamp.l),
+            format!("{me} rejects {from}’s MESSAGE because its time, {}, is too far ahead.", message.stamp.l),
             format!(
                 "The timestamp is ahead of {me}’s physical clock by more than the maximum clock skew ε, so one of \
                  the two clocks must be faulty."
@@ -47,16 +47,19 @@ fn advance_reason(step: &StepView<'_, HybridClock>) -> Option<String> {
     Some(if new <= old {
         format!("{me} uses only its physical clock, {pt}, so this timestamp is no higher than its last one.")
     } else if new.l > old.l && new.c > 0 {
-        format!("{me}’s physical clock has moved l forward to {pt}, but {me} increments c instead of resetting it.")
+        format!(
+            "{me}’s physical clock has moved the time part forward to {pt}, but {me} increments the counter \
+             instead of resetting it."
+        )
     } else if new.l > old.l {
         format!(
-            "{me}’s physical clock reads {pt}, which is later than its previous l. So l takes that value, and the \
-             counter c is 0."
+            "{me}’s physical clock reads {pt}, which is later than any time that it has seen. So that becomes the \
+             time part, and the counter is 0."
         )
     } else {
         format!(
-            "{me}’s physical clock reads {pt}, which isn’t later than l. So l stays at {}, and {me} increments \
-             the logical counter c.",
+            "{me}’s physical clock reads {pt}, but it has already seen {}. So it keeps that time and increments \
+             the logical counter.",
             new.l
         )
     })
@@ -70,28 +73,32 @@ fn receive(step: &StepView<'_, HybridClock>, from: ProcessId, theirs: Stamp) -> 
         told(format!("{me} uses only its physical clock, so it ignores the message’s timestamp, {theirs}."))
     } else if new.l == theirs.l && new.l > old.l {
         told(format!(
-            "{me}’s physical clock reads {pt}, so the message has the highest time. {me} adopts that l and \
-             adds 1 to the message’s counter."
+            "{me}’s physical clock reads {pt}, so the message has the highest time. {me} adopts that time \
+             and adds 1 to the message’s counter."
         ))
-        .key(format!("{me} adopts l"))
+        .key(format!("{me} adopts the time"))
     } else if new.l == theirs.l {
         told(format!(
-            "{me} and the message have the same l, and the physical clock ({pt}) hasn’t passed it. So c \
-             becomes the higher of the two counters plus 1."
+            "{me} and the message have the same time part, and the physical clock ({pt}) hasn’t passed it. \
+             So {me} takes the higher of the two counters and adds 1."
         ))
     } else if new.l == old.l {
-        told(format!("{me}’s l is already higher than the message’s {}, so {me} keeps it and increments c.", theirs.l))
+        told(format!(
+            "{me} has already seen a later time than the message’s {}, so it keeps that time and increments \
+             the counter.",
+            theirs.l
+        ))
     } else if new.c > 0 {
         told(format!(
-            "{me}’s physical clock has moved l forward to {pt}, but {me} increments c instead of resetting \
-             it."
+            "{me}’s physical clock has moved the time part forward to {pt}, but {me} increments the counter \
+             instead of resetting it."
         ))
     } else {
         told(format!(
-            "{me}’s physical clock, {pt}, is later than both its previous l and the message’s {}. So l \
-             follows physical time, and c is 0.",
+            "{me}’s physical clock, {pt}, is later than its previous timestamp and the message’s {}. So the \
+             timestamp follows physical time, and the counter is 0.",
             theirs.l
         ))
-        .key("l follows clock")
+        .key("Clock catches up")
     })
 }

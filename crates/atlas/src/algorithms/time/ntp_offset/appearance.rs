@@ -40,7 +40,9 @@ impl Appearance for NtpOffset {
         }
         let latest = self.servers.iter().filter_map(|(&id, server)| {
             let (sample, interval) = (server.samples.last()?, server.offset_interval(env.clock, options)?);
-            let is_falseticker = !options.no_selection && self.offset.is_some_and(|offset| !overlap(offset, interval));
+            let is_falseticker = !options.no_selection
+                && !options.average
+                && self.offset.is_some_and(|offset| !overlap(offset, interval));
             let note = if is_falseticker { "falseticker".to_owned() } else { format!("δ {}", Time(sample.delay)) };
             Some((id, StateCell::Value(CellItem::new(short_offset(sample.offset)).note(note).struck(is_falseticker))))
         });
