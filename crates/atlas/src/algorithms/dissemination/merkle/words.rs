@@ -93,7 +93,7 @@ fn exchange(step: &Step<'_>, before: &Merkle, from: ProcessId, message: &Message
     };
     let reason = match store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version)) {
         true => format!("In this run, versions aren’t compared when merging, so {me} overwrites a newer version with an older one."),
-        false => "Hashes show only that a range differs. The versions decide which entries are newer, and each replica keeps the newer ones.".to_owned(),
+        false => "Hashes don’t show which side is newer, so one replica sends the whole range in LEAF, and the other returns its newer entries.".to_owned(),
     };
     match changed {
         0 if reply.is_empty() => Narration::routine(format!("{from}’s NEWER has nothing new for {me}.")),

@@ -27,7 +27,8 @@ impl Appearance for Plumtree {
             ("sent", "the number of its own broadcasts"),
             ("message", "the message’s source and number"),
             ("round", "the number of hops from the source"),
-        ]);
+        ])
+        .scenarios(&[ScenarioView::of(&["a-branch-breaks", "no-announcements", "ask-once"]).starts_at(22)]);
 
     fn role(&self) -> Role {
         Role { name: "member", style: RoleStyle::Plain }

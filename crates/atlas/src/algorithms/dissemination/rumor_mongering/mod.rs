@@ -203,7 +203,7 @@ impl Algorithm for RumorMongering {
         let Options { pushes, fan_out, feedback, k, .. } = crate::sim::prelude::Options::from_settings(settings);
         match id {
             "fixed-peer" if fan_out >= settings.processes() - 1 => Some("everybody is a partner in every round"),
-            "too-early" if !pushes => Some("nobody tells unasked"),
+            "too-early" if !pushes => Some("no process pushes"),
             "too-early" if !feedback && k == 1 => Some("interest is lost after one round by the rule as well"),
             _ => None,
         }

@@ -40,7 +40,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     // Aligned rounds begin at the end of the first period, and the others at some moment within it.
     let Options { period, aligned_rounds, .. } = *step.after.options;
     let round = (step.time().0 / period + u64::from(!aligned_rounds)).max(1);
-    Some(narration.phase(GOSSIPING).scope(format!("Round {round}")))
+    let scope = format!("Round {round}");
+    let is_plain = narration.key.is_empty() && !narration.is_routine && !matches!(step.cause, StepCause::Request(_));
+    Some(if is_plain { narration.key(&scope) } else { narration }.phase(GOSSIPING).scope(scope))
 }
 
 /// “r1 and r2”, or “4 rumors” if there are many.

@@ -9,7 +9,7 @@ impl Appearance for Chord {
         .columns(&[
             StateColumn::new("successors").short("succ.").note("nearest first"),
             StateColumn::new("predecessor").short("pred."),
-            StateColumn::new("fingers").note("+1, +2, +4, …").optional(),
+            StateColumn::new("fingers").note("+1, +2, +4, etc.").optional(),
             StateColumn::new("Lookup").optional(),
         ])
         .messages(&[

@@ -105,13 +105,17 @@ fn find(step: &Step<'_>, key: u32, asker: ProcessId, purpose: Purpose) -> Option
             return Some(Narration::routine(format!("{me} forwards the FIND for one of {asker}’s fingers to {to}.")));
         }
         (Message::Found { owner, .. }, _) => Narration::new(
-            format!("{me} sends FOUND to {asker}, naming {} as the owner of {key}.", with_id(step, *owner)),
+            format!(
+                "{} sends FOUND to {asker}, naming {} as the owner of {key}.",
+                with_id(step, me),
+                with_id(step, *owner)
+            ),
             owner_rule(step, key, *owner),
         )
         .phase(ANSWERING)
         .compares(me, "successors", None),
         _ => Narration::new(
-            format!("{me} forwards {asker}’s FIND for {key} to {}.", with_id(step, to)),
+            format!("{} forwards {asker}’s FIND for {key} to {}.", with_id(step, me), with_id(step, to)),
             forwarding_rule(me, key),
         )
         .phase(ROUTING)
@@ -186,7 +190,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         Message::Notify => Narration::new(
             format!("{me} receives NOTIFY and makes {from} its predecessor."),
             match before.predecessor {
-                Some(old) => format!("{from} lies between {me} and its old predecessor, {old}. {old} will find out when it next asks {me} for its neighbors."),
+                Some(old) => format!("{from} is closer to {me} than its old predecessor, {old}. {old} will find out when it next asks {me} for its neighbors."),
                 None => format!("{me} had no predecessor, so it accepts the first node that notifies it."),
             },
         )

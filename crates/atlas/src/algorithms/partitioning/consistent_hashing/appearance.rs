@@ -24,6 +24,10 @@ impl Appearance for ConsistentHashing {
             ("key", "the key’s hash, a position from 0 to 359"),
             ("tokens", "this node’s positions on the hash ring"),
             ("ring", "the nodes that it knows to be members"),
+        ])
+        .scenarios(&[
+            ScenarioView::of(&["a-node-joins", "virtual-nodes", "a-node-leaves", "untold"]).starts_at(13),
+            ScenarioView::of(&["modulo"]).starts_at(15),
         ]);
     const CHARTED: &'static [&'static str] = &["keys"];
 

@@ -51,7 +51,7 @@ type Global<'a> = GlobalState<'a, ConsistentHashing>;
 
 fn only_to_the_newcomer(view: &Global<'_>) -> Option<Violation> {
     let (from, to) = view.ghost().needless_move?;
-    let sentence = format!("{from} had to transfer keys to {to}, which isn't the new node");
+    let sentence = format!("{from} had to transfer keys to {to}, which isn’t the new node");
     Some(Violation { process: Some(from), variable: "keys", sentence })
 }
 
@@ -84,7 +84,7 @@ fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {
             return LivenessProgress::NotYet(format!("{other} has key {key}, which belongs to {owner}"));
         }
         if !has_key(owner) {
-            return LivenessProgress::NotYet(format!("key {key} hasn't reached {owner} yet"));
+            return LivenessProgress::NotYet(format!("key {key} hasn’t reached {owner} yet"));
         }
     }
     LivenessProgress::Reached

@@ -43,7 +43,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         }
         _ => Narration::new(
             format!("{me} starts with no keys."),
-            "Nodes and keys are hashed to positions on a hash ring. Each key belongs to its successor, the first node clockwise from it.",
+            match step.after.options.modulo {
+                true => "This run doesn’t use a hash ring. Each key’s owner is its hash modulo the number of nodes.",
+                false => {
+                    "Nodes and keys are hashed to positions on a hash ring. Each key belongs to its successor, the first node clockwise from it."
+                }
+            },
         ),
     })
 }

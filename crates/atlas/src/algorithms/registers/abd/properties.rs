@@ -103,7 +103,7 @@ fn atomicity(view: &Global<'_>) -> Option<Violation> {
     let (process, tag, prior_tag) = view.ghost().inversion?;
     let [tag, prior_tag] = [tag, prior_tag].map(|tag| tag.to_value());
     let sentence =
-        format!("{process}'s operation has timestamp {tag}, but an earlier operation already had {prior_tag}");
+        format!("{process}’s operation has timestamp {tag}, but an earlier operation already had {prior_tag}");
     Some(Violation { process: Some(process), variable: "ts", sentence })
 }
 
@@ -116,5 +116,5 @@ fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
         let up = if up == 1 { "1 process is".to_owned() } else { format!("{up} processes are") };
         return LivenessProgress::Blocked(format!("{up} up, and a quorum needs {needed}"));
     }
-    LivenessProgress::NotYet(format!("{id}'s operation is still in progress"))
+    LivenessProgress::NotYet(format!("{id}’s operation is still in progress"))
 }

@@ -184,7 +184,7 @@ fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, process)| process.pending_request.is_some()) {
         None => LivenessProgress::Reached,
-        Some((id, _)) => LivenessProgress::NotYet(format!("{id}'s client is still waiting")),
+        Some((id, _)) => LivenessProgress::NotYet(format!("{id}’s client is still waiting")),
     }
 }
 
@@ -209,7 +209,7 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let has_rival = |version: &&Version| store.iter().any(|known| known.dot == version.dot && known != *version);
     if let Some(Version { dot, .. }) = merged.iter().find(has_rival) {
         return LivenessProgress::Blocked(format!(
-            "{} gave the dot {}:{} to two different writes, so read repair can't tell them apart",
+            "{} gave the dot {}:{} to two different writes, so read repair can’t tell them apart",
             dot.replica, dot.replica, dot.number
         ));
     }
@@ -218,7 +218,7 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let mut stand_ins = missing.filter_map(|version| view.ghost().hints.get(&(replica, version.dot)));
     match stand_ins.next() {
         Some(stand_in) if view.is_up(*stand_in) => {
-            LivenessProgress::NotYet(format!("{replica} hasn't received the hint that {stand_in} holds for it"))
+            LivenessProgress::NotYet(format!("{replica} hasn’t received the hint that {stand_in} holds for it"))
         }
         Some(stand_in) => LivenessProgress::Blocked(format!("{stand_in}, which has a hint for {replica}, is down")),
         None => LivenessProgress::Blocked(format!("{replica} has missed a write, and no read has repaired it")),

@@ -271,7 +271,7 @@ fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) 
         let reason = format!(
             "{me} returned {old} for the read. The coordinator, {from}, merged the replies, saw that {me} was missing a version, and sent it the result."
         );
-        let narration = Narration::new(format!("Read repair: {from}’s WRITE gives {me} {sent}."), reason);
+        let narration = Narration::new(format!("Read repair: {from}’s WRITE brings {sent} to {me}."), reason);
         return Some(narration.phase(REPAIRING).key("Read repair").caption("repaired"));
     }
     let narration = if step.ran_line(label::COLLECT) {

@@ -8,8 +8,8 @@ impl Appearance for CrdtCounters {
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
         .columns(&[
-            StateColumn::new("P").shown_as("increments").short("P").note("P, per replica").slots(),
-            StateColumn::new("M").shown_as("decrements").short("M").note("M, per replica").slots(),
+            StateColumn::new("P").shown_as("increments (P)").short("P").slots(),
+            StateColumn::new("M").shown_as("decrements (M)").short("M").slots(),
             StateColumn::new("value"),
             StateColumn::new("t").shown_as("timestamp").short("t").note("ms, writer"),
         ])

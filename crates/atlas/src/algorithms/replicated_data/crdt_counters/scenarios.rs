@@ -80,7 +80,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             id: "sum-merge",
             title: "Merging by addition",
             headline: "In this run, merging adds the vectors. A increments once, and that increment later comes back \
-                   to it in another replica’s STATE. What does A read then?",
+                   to it in B’s STATE. What does A read then?",
             look: "Every STATE carries the same increment again, so the value keeps growing. With the element-wise \
                    maximum, it would stay at 1.",
             ..Plan::new(&CARD).variant("sum-merge").at(ms(5)).request(A, Increment).shows(10..20, MISCOUNT)

@@ -108,7 +108,7 @@ fn merge_counter(step: &Step<'_>, from: ProcessId, theirs: &Crdt) -> Option<Narr
             narration = narration.compares(me, column, index);
         }
     }
-    Some(narration.phase(MERGING).key(format!("{me} reads {value}")))
+    Some(narration.phase(MERGING).key(format!("{me} reads {value}")).caption(format!("reads {value}")))
 }
 
 fn merge_register(step: &Step<'_>, from: ProcessId, x: Option<u32>, t: LamportTimestamp) -> Option<Narration> {

@@ -50,7 +50,7 @@ fn add_wins(view: &GlobalState<'_, CrdtOrSet>) -> Option<Violation> {
             adds.find(|((adder, number), _)| removes().all(|(_, remove)| remove.causal_past[adder.index()] < *number));
         let sentence = match (surviving_add, replica.object().lookup(element)) {
             (Some(((adder, _), _)), false) => {
-                format!("{id} is missing {element}, even though no remove observed {adder}'s add")
+                format!("{id} is missing {element}, even though no remove observed {adder}’s add")
             }
             (None, true) => format!("{id} has {element}, even though every add of it has been removed"),
             _ => continue,

@@ -105,7 +105,10 @@ fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) ->
     }
     match gained.next().map(name) {
         Some((element, tag)) => Some(format!(
-            "Merging takes the union of the tags and then drops those with tombstones. {tag} has no tombstone, so {element} is in the set."
+            "Merging combines the tags and the tombstones of both states. The new tag {tag} has no tombstone, so {element} is in the set."
+        )),
+        None if before != after && after.present.iter().any(|pair| after.removed.contains(pair)) => Some(format!(
+            "{me} receives a tombstone for one of its tags, but in this run merging doesn’t apply tombstones."
         )),
         None => (before != after)
             .then(|| format!("{me} keeps the new tombstones, in case an older state with those tags arrives later.")),

@@ -82,13 +82,13 @@ fn placement_rule(
     let (new_id, next_id) = (stamp_text(id), stamp_text(next.id));
     match (next.id > id, step.ran_line(label::SKIP)) {
         (true, true) => format!(
-            "Concurrent inserts at the same place are ordered by descending ID. {next_id} is higher than {new_id}, so {name} stays ahead of {letter}."
+            "An insert skips over characters with higher IDs, so all replicas order concurrent inserts the same way. {next_id} is higher than {new_id}, so {name} stays ahead of {letter}."
         ),
         (true, false) => format!(
             "In this run, IDs aren’t compared, so {letter} goes before {name} even though {next_id} is higher than {new_id}."
         ),
         (false, _) => format!(
-            "Inserts at the same place are ordered by descending ID. {new_id} is higher than {next_id}, so {letter} goes before {name}."
+            "An insert skips only characters with higher IDs. {new_id} is higher than {next_id}, so {letter} goes before {name}."
         ),
     }
 }

@@ -46,7 +46,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "backup-crashes",
-            title: "A backup crashes",
+            title: "One backup crashes",
             headline: "The primary, A, needs ACKs from B and C before it replies, but C has crashed. How long does E \
                    wait for its reply?",
             look: "This is the cost of synchronous replication. The slowest backup sets the pace, and a crashed one \
@@ -55,7 +55,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "deposed-primary",
-            title: "A deposed primary wakes up",
+            title: "The deposed primary wakes up",
             headline: "B became the primary while A was paused. Neither A nor F knows that, and F sends its read to \
                    A. What does A reply?",
             look: "A must contact its backups before it replies, and they reject its old view number. That prevents a \
@@ -73,7 +73,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "too-early",
-            title: "A crash before the state transfer",
+            title: "Crash before the state transfer",
             headline: "B has just recovered with an empty log. A, the only server with the data, crashes before it \
                    can send its log. Can B take over?",
             look: "A never confirmed the new view, so the view service can’t assume that B has the state. It gives up \

@@ -8,7 +8,7 @@ impl Appearance for SessionGuarantees {
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
         .columns(&[
-            StateColumn::new("writes").shown_as("version vector").short("vector").note("writes per server").slots(),
+            StateColumn::new("writes").shown_as("version vector").short("vector").note("writes per server"),
             StateColumn::new("waiting").note("requests"),
         ])
         .messages(&[

@@ -82,12 +82,12 @@ type Global<'a> = GlobalState<'a, SessionGuarantees>;
 fn violation_of(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
     let &(client, server) = view.ghost().violations.get(&guarantee)?;
     let sentence = match guarantee {
-        Guarantee::ReadYourWrites => format!("{client} reads at {server} and doesn't see its own write"),
-        Guarantee::MonotonicReads => format!("{client} reads at {server} and doesn't see a write that it saw before"),
+        Guarantee::ReadYourWrites => format!("{client} reads at {server} and doesn’t see its own write"),
+        Guarantee::MonotonicReads => format!("{client} reads at {server} and doesn’t see a write that it saw before"),
         Guarantee::WritesFollowReads => {
-            format!("{server} applies {client}'s write without a write that {client} had read")
+            format!("{server} applies {client}’s write without a write that {client} had read")
         }
-        Guarantee::MonotonicWrites => format!("{server} applies {client}'s write without {client}'s earlier write"),
+        Guarantee::MonotonicWrites => format!("{server} applies {client}’s write without {client}’s earlier write"),
     };
     Some(Violation { process: Some(server), variable: "writes", sentence })
 }
