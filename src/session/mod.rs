@@ -18,7 +18,7 @@ mod field;
 pub(crate) mod interfere;
 mod lab;
 pub(crate) mod lecture;
-mod lesson;
+pub(crate) mod lesson;
 mod lookup;
 mod message;
 mod opening;
@@ -139,7 +139,7 @@ pub(crate) use lecture::place::Bookmark;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{Input, ItemKind, SpeakerMessage, WorkMessage};
+pub(crate) use message::{Input, ItemKind, PinMessage, SpeakerMessage, WorkMessage};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::SpeakerNotes;
 #[cfg(target_arch = "wasm32")]

@@ -24,6 +24,7 @@ use crate::session::run::policy::{Guide, Waiting};
 use crate::session::run::run::Run;
 use crate::session::state::lens::Lens;
 use crate::session::state::looks::ViewOptions;
+use crate::session::state::pins::Pins;
 use crate::session::view::charts::ChartCache;
 use crate::session::view::export::ExportOptions;
 use crate::session::view::zoom::DiagramState;
@@ -51,6 +52,7 @@ pub struct Shown {
     pub lens: Lens,
     pub questions: QuestionState,
     pub view: View,
+    pub(crate) pins: Pins,
     pub(super) guide: Guide,
     pub(super) waiting: Waiting,
     pub(super) caches: Caches,
@@ -159,6 +161,7 @@ impl Shown {
             lens: Lens::default(),
             questions: QuestionState::default(),
             view: View::default(),
+            pins: Pins::default(),
             guide: Guide::Nobody,
             waiting: Waiting::default(),
             caches: Caches::default(),

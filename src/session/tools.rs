@@ -25,6 +25,7 @@ use crate::session::update::storage::update_work;
 use crate::session::view::arena::update_arena;
 use crate::session::view::lens::update_lens;
 use crate::session::view::options::update_view;
+use crate::session::view::pins::update_pins;
 use crate::session::watch::changed::notify_change_outcome;
 use crate::{catalog, document, explore};
 
@@ -128,6 +129,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
     let response = match input {
         Input::Released(message) => return dispatch_to_tool(session, message),
         Input::FileArrived => return session.resume_pending_lesson(),
+        Input::Pin(message) => return update_pins(stage, message),
         Input::PlayOnTo(text) => {
             set_draft_ending(stage, text);
             return features.work.questions.save(None, stage);

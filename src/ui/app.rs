@@ -286,6 +286,10 @@ impl Component for App {
                 self.step_by_wheel(ctx, &event);
                 false
             }
+            AppMessage::CalmFocus => {
+                self.animation.iter().for_each(AnimationLoop::request_frame);
+                false
+            }
             AppMessage::CalmClick(event) => {
                 self.click_calm_picture(ctx, &event);
                 true
@@ -367,13 +371,9 @@ impl Component for App {
                 audience::page_classes(&full_session)
             ),
         };
-        let watch_parts =
-            watching.filter(|_| is_calm).and_then(|watching| (watching.watch_parts)(&full_session, &dispatch));
-        let announcement = match &watch_parts {
-            Some(watch_parts) if !session.playback.playing => watch_parts.announcement.clone(),
-            Some(_) => String::new(),
-            None if is_calm => calm::announcement(&full_session),
-            None => full_session.feedback.spoken.clone(),
+        let (calm_page, announcement) = match is_calm {
+            true => calm::page(&full_session, (&self.calm_canvas, &self.tooltip), link, &dispatch),
+            false => (html! {}, full_session.feedback.spoken.clone()),
         };
         html! {
             <>
@@ -388,7 +388,7 @@ impl Component for App {
                 <div key={if is_loading { "coming" } else if is_calm { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
                     if is_calm {
                         { program_editor }
-                        { calm::page(session, (&self.calm_canvas, &self.tooltip), link, &dispatch, watch_parts.as_ref()) }
+                        { calm_page }
                     } else if let Some(tools) = tools {
                         { (tools.workbench)(self, ctx, &dispatch) }
                     } else if let Some((watching, view)) = watching.zip(full_session.loading_view()) {

@@ -19,6 +19,8 @@ pub enum AppMessage {
     CalmClick(MouseEvent),
     CalmPress(PointerEvent),
     CalmWheel(WheelEvent),
+    /// The focus has entered or left a message or a process in the picture of the Simple view.
+    CalmFocus,
     PointerDown(CanvasId, PointerEvent),
     PointerUp(PointerEvent),
     DoubleClick(CanvasId, MouseEvent),
@@ -60,6 +62,7 @@ impl AppMessage {
                 | AppMessage::Wheel(_)
                 | AppMessage::PointerMove(..)
                 | AppMessage::CalmMove(_)
+                | AppMessage::CalmFocus
                 | AppMessage::PointerLeave
                 | AppMessage::Export(ExportCommand::NextFrame)
         )

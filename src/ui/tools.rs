@@ -7,6 +7,7 @@
 use std::cell::Cell;
 
 use js_sys::Promise;
+use orrery_scene::internal::RunOptions;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ use super::api::api;
 use super::app::{App, AppMessage, SharedCanvases, SharedSession};
 use super::browser::address::{Address, HistoryEntry};
 use super::browser::sheets;
-use super::calm::{ElementRects, WatchParts};
+use super::calm::{Terms, WatchParts};
 use super::canvas::canvases::Canvases;
 use super::canvas::export;
 use super::challenge;
@@ -29,7 +30,6 @@ use crate::document::read_plain_link;
 use crate::embedded::embedded_text;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
-use crate::scene::simple::{Layout, Options};
 use crate::session;
 use crate::session::{ExportOptions, Input, LoadingView, Session, Shown};
 
@@ -41,14 +41,8 @@ type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<Str
 pub struct Watching {
     /// Parts of the page for a run that is watched.
     pub watch_parts: fn(&Session, &Callback<Input>) -> Option<WatchParts>,
-    /// Heading over the picture, in which technical terms unfold their definitions.
-    pub sentence_heading: fn(&Shown, String, &Callback<Input>) -> Html,
-    /// What happened in the step that is shown.
-    pub step_sentence: fn(&Shown) -> String,
-    /// Sets the picture options for a watched run.
-    pub set_watch_options: fn(&Shown, &mut Options),
-    /// Boxes of the buttons in the picture of a watched run.
-    pub watch_button_rects: fn(&Shown, &Layout, (f32, f32)) -> ElementRects,
+    /// Finds the glossary's terms in a text.
+    pub glossary_terms: fn(&Shown, &str, &Callback<Input>) -> Terms,
     /// Placeholder while the files of a run are fetched.
     pub loading_page: fn(&Shown, &LoadingView, bool, &Callback<Input>) -> Html,
     pub write_address: fn(&mut Address, &Session, bool, HistoryEntry) -> String,
@@ -67,6 +61,10 @@ pub struct Tools {
     pub overlays: fn(&App, &Context<App>, &Callback<Input>) -> Html,
     /// Editor of the person's program, beside its run.
     pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
+    /// The popover of the selected message or process.
+    pub popover: fn(&Session, &Callback<Input>) -> Html,
+    /// Marks the events that belong to lines of the user's program.
+    pub mark_program_events: fn(&Shown, &mut RunOptions),
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
     /// Draws a frame of the workbench's pictures. Returns the number of events by which playback must advance, and
     /// whether another frame is needed.
@@ -126,10 +124,7 @@ fn not_loaded() -> String {
 
 const PLAIN_WATCHING: Watching = Watching {
     watch_parts: watch::watch_parts,
-    sentence_heading: watch::sentence_heading,
-    step_sentence: session::watch::view::step_sentence,
-    set_watch_options: watch::set_picture_options,
-    watch_button_rects: watch::button_rects,
+    glossary_terms: watch::glossary_terms,
     loading_page: coming::loading_page,
     write_address: Address::write,
     is_plain_link: |fragment| read_plain_link(fragment).is_ok(),
@@ -148,18 +143,15 @@ pub fn install_tools() {
     install_watching();
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
-    WATCHING.set(Some(Watching {
-        watch_parts: challenge::watch_parts,
-        set_watch_options: write::set_picture_options,
-        watch_button_rects: write::button_rects,
-        ..PLAIN_WATCHING
-    }));
+    WATCHING.set(Some(Watching { watch_parts: challenge::watch_parts, ..PLAIN_WATCHING }));
     TOOLS.set(Some(&Tools {
         top_strip: workbench::top_strip,
         workbench: workbench::page,
         presenter_overlay: workbench::presenter_overlay,
         overlays: workbench::overlays,
         program_editor: write::program_editor,
+        popover: watch::popover,
+        mark_program_events: write::mark_program_events,
         update: workbench::update,
         tick: Canvases::tick,
         connect_store: work::connect,

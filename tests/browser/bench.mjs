@@ -7,6 +7,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { command, DIST, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, orrery, painted, serve, start } from "./harness.mjs";
+import { shippedStory } from "./texts.mjs";
 
 const option = (name, usual) =>
   Number(process.argv.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual);
@@ -313,7 +314,7 @@ async function watching({ browser }) {
     const { page, context } = await open(site, { path, view: null, wait: false, prepare });
     const shown = async (words) => (await page.waitForFunction((words) => document.body.innerText.includes(words) && performance.now(), words)).jsonValue();
     title.push(await shown("Raft"));
-    sentence.push(await shown("Who will lead?"));
+    sentence.push(await shown(shippedStory("consensus/raft", "cold-start").question));
     await context.close();
   }
   await server.close();

@@ -3,6 +3,9 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axe, open, overflow, press, ready, start } from "./harness.mjs";
+import { narrates, shippedChallenge } from "./texts.mjs";
+
+const [LEADERS, TOKEN] = [shippedChallenge("two-leaders"), shippedChallenge("second-token")];
 
 let site;
 before(async () => (site = await start()));
@@ -10,7 +13,7 @@ after(() => site?.close());
 
 const says = (page, words) => page.locator("h1", { hasText: words }).waitFor();
 const foot = (page) => page.locator(".challenge-foot");
-const terms = (page) => page.getByRole("group", { name: "What counts" });
+const terms = (page) => page.getByRole("group", { name: "Rules of the challenge" });
 
 /** Presses a button without a pointer. */
 async function choose(page, name) {
@@ -32,19 +35,19 @@ test("a challenge is solved from the list by the keyboard alone, kept, and share
   await press(page, "F2");
   await page.getByText(/\b0 of \d+ solved/).waitFor();
   assert.deepEqual(await axe(page), []);
-  await choose(page, /Make two leaders at the same time/);
-  await says(page, "Make two leaders at the same time.");
-  await page.locator(".ask").getByText("A leads, and all others follow it.").waitFor();
+  await choose(page, new RegExp(LEADERS.task.ask));
+  await says(page, LEADERS.task.ask);
+  await page.locator(".ask").getByText(LEADERS.task.situation).waitFor();
   await page.waitForFunction(() => location.hash === "#challenge=two-leaders");
   await choose(page, "Hint");
-  await terms(page).getByText("The others must miss A").waitFor();
+  await terms(page).getByText(LEADERS.task.hint).waitFor();
   assert.deepEqual(await axe(page), []);
 
-  await act(page, "crash a process: A");
+  await act(page, "Crash a process: A");
   await terms(page).getByText("That did not do it.").waitFor();
   await choose(page, "Undo");
-  await act(page, "cut processes off: A");
-  await says(page, "Two lead, in different terms.");
+  await act(page, "Cut processes off: A");
+  await narrates(page, LEADERS.task.told);
   await terms(page).getByText("Solved.").waitFor();
   assert.deepEqual(await axe(page), []);
   await page.waitForFunction(() => location.hash.startsWith("#challenge=two-leaders/"));
@@ -53,7 +56,7 @@ test("a challenge is solved from the list by the keyboard alone, kept, and share
   const friend = await open(site, { height: 657, view: null, path: `/${await page.evaluate(() => location.hash)}` });
   await terms(friend.page).getByText("Play shows how").waitFor();
   await press(friend.page, " ");
-  await says(friend.page, "Two lead, in different terms.");
+  await narrates(friend.page, LEADERS.task.told);
   assert.deepEqual(await friend.faults(), []);
   await friend.context.close();
 
@@ -67,20 +70,20 @@ test("a challenge is solved from the list by the keyboard alone, kept, and share
 
 test("what can't be done is said with its reason, and can be tried without the rule", async () => {
   const { page, context, faults } = await open(site, { width: 390, height: 844, view: null, path: "/#challenge=second-token" });
-  await says(page, "Let B in while C is still inside.");
+  await says(page, TOKEN.task.ask);
   assert.equal(await overflow(page), 0);
   await choose(page, "Give up");
-  await says(page, "It can’t be done. There is one token");
+  await narrates(page, `It can’t be done. ${TOKEN.impossible.because}`);
   assert.deepEqual(await axe(page), []);
   await choose(page, "Without this rule");
-  await says(page, "Let B in while C is still inside.");
+  await says(page, TOKEN.task.ask);
 
   // By touching the process.
   await press(page, "ArrowDown", "ArrowDown", "ArrowDown");
-  const choices = page.getByRole("group", { name: "C: what to do" });
-  assert.deepEqual(await choices.locator("li").allTextContents(), [await choices.getByRole("button", { name: /^Pause C/ }).textContent()]);
+  const choices = page.getByRole("dialog", { name: "C" }).getByRole("group", { name: "Actions" });
+  assert.deepEqual(await choices.getByRole("button").allTextContents(), [await choices.getByRole("button", { name: /^Pause C/ }).textContent()]);
   await choices.getByRole("button", { name: /^Pause C/ }).click();
-  await says(page, "C was only asleep.");
+  await narrates(page, TOKEN.task.told);
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await axe(page), []);
 

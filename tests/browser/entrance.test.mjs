@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axe, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
+import { firstQuestion, narrates, shippedQuestion } from "./texts.mjs";
 
-const QUESTION = "What can B do now?";
-const CONSEQUENCE = "B must wait: it voted yes and cannot know the decision.";
+const { ask: QUESTION, consequence: CONSEQUENCE, answers: ANSWERS } = firstQuestion();
+const [COMMIT, ABORT, WAIT] = ANSWERS.map(({ text }) => text);
 
 let site;
 before(async () => (site = await start()));
@@ -44,7 +45,7 @@ async function future(page, event) {
 test("a first visit is asked a question, and nothing tells the answer", async () => {
   const { page, context, faults } = await visit();
   await says(page, QUESTION);
-  assert.deepEqual(await answers(page), ["1Commit", "2Abort", "3Only wait"]);
+  assert.deepEqual(await answers(page), [COMMIT, ABORT, WAIT]);
   const stop = await orrery(page, "event");
   for (const steps of [0, 1, 2]) {
     const event = stop - steps;
@@ -60,30 +61,33 @@ test("a first visit is asked a question, and nothing tells the answer", async ()
 
 test("a wrong answer: the run goes on, says what follows, and can be turned", async () => {
   const { page, context, faults } = await visit();
-  await page.getByRole("button", { name: "Commit" }).click();
-  await says(page, CONSEQUENCE);
-  assert.deepEqual(await answers(page), ["Commityour answer", "Abort", "Only waitwhat happened"]);
-  assert.equal(await page.locator(".ask p").textContent(), QUESTION);
-  const reason = page.locator(".reason p");
+  await page.getByRole("button", { name: COMMIT }).click();
+  await narrates(page, CONSEQUENCE);
+  assert.deepEqual(await answers(page), [`${COMMIT}You chose`, ABORT, `${WAIT}Correct`]);
+  assert.match(await heading(page), /^Not quite\. /);
+  assert.equal(await page.locator(".title-line").textContent(), `Two-phase commit · ${QUESTION}`);
+  const reason = page.getByText(ANSWERS[0].why);
   assert.ok(!(await reason.isVisible()));
-  await page.getByText("Why not commit?").click();
+  await page.locator(".reason summary").click();
   assert.ok(await reason.isVisible());
+  await press(page, "Escape");
   await page.getByRole("button", { name: "Recover A" }).click();
-  await says(page, "A comes back. What does it decide?");
-  await page.getByRole("button", { name: "Abort" }).click();
-  await says(page, "A aborts: it finds no decision in its log.");
-  assert.deepEqual(await answers(page), ["Commit", "Abortas you said"]);
+  const next = shippedQuestion("two-phase-commit/both-voted-yes/2");
+  await says(page, next.ask);
+  await page.locator("#answer-2").click();
+  await narrates(page, `Correct. ${next.consequence}`);
+  assert.deepEqual(await answers(page), [next.answers[0].text, `${next.answers[1].text}Correct`]);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
 test("the right answer, and the question that follows", async () => {
   const { page, context, faults } = await visit();
-  await page.getByRole("button", { name: "Only wait" }).click();
-  await says(page, CONSEQUENCE);
-  assert.deepEqual(await answers(page), ["Commit", "Abort", "Only waitas you said"]);
+  await page.getByRole("button", { name: WAIT }).click();
+  await narrates(page, CONSEQUENCE);
+  assert.deepEqual(await answers(page), [COMMIT, ABORT, `${WAIT}Correct`]);
   await page.getByRole("button", { name: "Next question" }).click();
-  await page.waitForFunction((said) => document.querySelector("h1").textContent !== said, CONSEQUENCE);
+  await page.waitForFunction(() => !document.querySelector("h1 .verdict"));
   await until(async () => assert.match(await heading(page), /\?$/));
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -93,8 +97,9 @@ test("the keyboard alone: answers, looks back and comes back", async () => {
   const { page, context, faults } = await visit();
   await says(page, QUESTION);
   const stop = await orrery(page, "event");
-  await press(page, "Tab");
-  assert.equal(await focused(page), "answer-1", "the answers come first");
+  do await press(page, "Tab");
+  while (await page.evaluate(() => document.activeElement.closest(".ask") !== null));
+  assert.equal(await focused(page), "answer-1", "the answers come right after the question");
   await press(page, "ArrowLeft", "ArrowLeft", "ArrowRight", "ArrowRight");
   assert.equal(await orrery(page, "event"), stop, "forward stops at the question");
   await page.evaluate(() => document.activeElement.blur());
@@ -103,11 +108,12 @@ test("the keyboard alone: answers, looks back and comes back", async () => {
   assert.equal(await focused(page), "answer-1", "the next press leads to the answers");
   assert.equal(await heading(page), QUESTION, "it never answers");
   await press(page, "3");
-  await says(page, CONSEQUENCE);
+  await narrates(page, CONSEQUENCE);
   await page.waitForFunction(() => document.activeElement?.id === "turn");
-  assert.equal(await page.locator("[role=status]").first().textContent(), CONSEQUENCE, "it is read out");
+  assert.ok((await page.locator("[role=status]").first().textContent()).startsWith(`Correct. ${CONSEQUENCE}`), "it is read out");
+  await press(page, "Shift+Tab");
+  assert.match(await page.evaluate(() => document.activeElement.textContent), /^Explain/);
   await press(page, "Tab");
-  assert.match(await page.evaluate(() => document.activeElement.textContent), /^Why not/);
   await press(page, "Tab");
   assert.equal(await focused(page), "next-question");
   assert.deepEqual(await faults(), []);
@@ -123,8 +129,8 @@ test("sees only what B knows, and everything again", async () => {
   await page.waitForFunction(() => !document.getElementById("run-so-far").textContent.includes("Crash"));
   await eyes.click();
   await page.waitForFunction(() => document.getElementById("run-so-far").textContent.includes("Crash"));
-  await page.getByRole("button", { name: "Commit" }).click();
-  await says(page, CONSEQUENCE);
+  await page.getByRole("button", { name: COMMIT }).click();
+  await narrates(page, CONSEQUENCE);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -152,9 +158,9 @@ for (const { name, ...screen } of SCREENS) {
     const { height = 657 } = screen;
     // The smallest phone has no room for both the picture and the answers.
     if (screen.width !== 320) assert.ok(last.y + last.height <= height, "the answers are not on the first screen");
-    await page.getByRole("button", { name: "Commit" }).click();
-    await says(page, CONSEQUENCE);
-    await page.getByText("Why not commit?").click();
+    await page.getByRole("button", { name: COMMIT }).click();
+    await narrates(page, CONSEQUENCE);
+    await page.locator(".reason summary").click();
     assert.deepEqual(await axe(page), []);
     assert.ok((await overflow(page)) <= 0, "the page scrolls sideways");
     assert.deepEqual(await faults(), []);
@@ -164,7 +170,7 @@ for (const { name, ...screen } of SCREENS) {
 
 test("a cut is drawn by pressing lanes or by arrow keys, and is an answer", async () => {
   const { page, context, faults } = await visit({ path: "/#question=chandy-lamport/token-ring/1" });
-  await says(page, "In which cut does no process have the token?");
+  await says(page, shippedQuestion("chandy-lamport/token-ring/1").ask);
   const handle = page.getByRole("slider", { name: "The cut at process C" });
   const most = await handle.inputValue();
   await handle.focus();
@@ -177,7 +183,7 @@ test("a cut is drawn by pressing lanes or by arrow keys, and is an answer", asyn
   await page.waitForFunction(() => document.getElementById("handle-2").value === "1");
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "Your cut" }).click();
-  await page.locator("#own-cut small", { hasText: "your answer" }).waitFor();
+  await page.locator("#own-cut small", { hasText: "You chose" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -225,9 +231,9 @@ test("every step that a person takes is painted", async () => {
 
 test("on a phone the reason for a long answer leaves the buttons of time free", async () => {
   const { page, context } = await visit({ width: 390, height: 844, path: "/#question=hotstuff/two-blocks/1" });
-  await page.getByRole("button", { name: "The one with x=5" }).click();
-  const reason = await page.locator("summary", { hasText: "Why not" }).boundingBox();
+  await page.locator("button#answer-1").click();
+  const reason = await page.locator(".reason summary").boundingBox();
   const last = await page.locator(".foot .go:visible").last().boundingBox();
-  assert.ok(last.x + last.width <= reason.x, `${last.x + last.width} > ${reason.x}`);
+  assert.ok(last.x + last.width <= reason.x && reason.x + reason.width <= 390, `${last.x + last.width} > ${reason.x}`);
   await context.close();
 });

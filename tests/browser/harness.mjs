@@ -12,7 +12,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 
-const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
+export const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
 export const DIST = join(TOP, "dist");
 export const SINGLE_FILE = join(DIST, "orrery.html");
 

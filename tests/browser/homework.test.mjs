@@ -121,8 +121,10 @@ test("frames that were due when Next was clicked don't play the next task", asyn
   });
   await page.getByRole("heading", { name: "Get 2 chosen" }).waitFor();
   await painted(page);
-  const moves = () => page.locator(".lesson-acts button").allTextContents();
+  const moves = () => page.locator(".moves button").allTextContents();
   const atOpening = await moves();
+  assert.ok(atOpening.length > 0);
+  await page.locator(".lesson-menu summary").click();
   await button(page, "Again").click();
   await painted(page);
   assert.deepEqual(atOpening, await moves());

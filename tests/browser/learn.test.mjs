@@ -72,7 +72,7 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
   await place(page, 4);
   await choose(page, "Hint");
   await strip(page).getByText("C records when a marker reaches it").waitFor();
-  await choose(page, "Deliver now MARKER A→C");
+  await choose(page, "Deliver now A→C MARKER", false);
   await told(page);
   await choose(page, "Next");
 
@@ -83,7 +83,7 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
     await choose(page, "Next");
   }
   await place(page, BEATS);
-  await choose(page, "Delay PAYMENT B→C");
+  await choose(page, "Delay B→C PAYMENT", false);
   await strip(page).getByText("The marker closed the channel").waitFor();
   await choose(page, "End the lesson");
   await page.getByRole("heading", { name: new RegExp(`^${LESSON}: \\d of ${BEATS} right$`) }).waitFor();

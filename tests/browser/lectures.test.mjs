@@ -4,8 +4,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, open, overflow, painted, press, start } from "./harness.mjs";
+import { firstQuestion, narrates } from "./texts.mjs";
 
 const QUESTION = "two-phase-commit/both-voted-yes/1";
+const { answers, consequence } = firstQuestion();
 
 let site;
 before(async () => (site = await start()));
@@ -23,15 +25,15 @@ test("a lecture is given from Learn: its question, its steps, its votes", async 
   await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
   assert.equal(await page.locator(".room-slide").count(), 0);
   await press(page, "v");
-  await button(page, "+10 hands for “Only wait”").click();
+  await button(page, `+10 hands for “${answers[2].text}”`).click();
   await button(page, "Neighbours have talked: vote again").click();
-  await button(page, "One hand more for “Only wait”").click();
+  await button(page, `One hand more for “${answers[2].text}”`).click();
   assert.match(await page.locator(".room-votes").innerText(), /10 → 1/);
   assert.deepEqual(await axe(page), []);
   await press(page, "v", "PageDown", "PageDown");
-  await page.locator("h1", { hasText: "B must wait" }).waitFor();
+  await narrates(page, consequence);
   await press(page, "PageDown");
-  await page.locator("h1", { hasText: /^A / }).waitFor();
+  await page.waitForFunction((headline) => !headline.includes(document.querySelector("h1").textContent), consequence);
   await press(page, "Escape", "!");
   await button(page, "Continue at step 2").waitFor();
   assert.deepEqual(await faults(), []);
@@ -58,16 +60,17 @@ test("a lecture of one's own is kept, and goes through its link", async () => {
 test("a phone votes: the answer fills its screen, and the outcome waits until it was shown", async () => {
   for (const theme of ["light", "dark"]) {
     const { page, context, faults } = await open(site, { width: 390, height: 844, theme, view: null, path: `/?vote=1#question=${QUESTION}` });
-    await button(page, "2Abort").or(page.locator("#answer-2")).first().click();
+    await page.locator("#answer-2").click();
     const vote = page.getByRole("region", { name: "Your vote" });
     await vote.waitFor();
-    assert.match(await vote.innerText(), /2\s+Abort/);
+    await vote.getByRole("img", { name: "Orange triangle" }).waitFor();
+    assert.equal(await vote.getByRole("status").textContent(), answers[1].text);
     assert.equal(await page.locator("h1", { hasText: "What can B do now?" }).count(), 1);
     assert.deepEqual(await axe(page), []);
-    await button(page, "Another answer").click();
+    await button(page, "Change my vote").click();
     await page.locator("#answer-3").click();
-    await button(page, "It was shown").click();
-    await page.locator("h1", { hasText: "B must wait" }).waitFor();
+    await button(page, "Show the answer").click();
+    await narrates(page, consequence);
     assert.deepEqual(await faults(), []);
     await context.close();
   }
@@ -90,13 +93,13 @@ test("what a class has handed in is marked at once", async () => {
 test("the frame that Share writes asks its question, and scripts get the calm picture", async () => {
   const { page, context, faults } = await open(site, { width: 960, height: 620, path: `/#question=${QUESTION}`, view: null });
   await page.locator("button.answer").first().waitFor();
-  assert.match(await page.evaluate(() => orrery.svg({ view: "watch" })), />What can B do now\?<[^]*>Only wait</);
+  assert.match(await page.evaluate(() => orrery.svg({ view: "watch" })), new RegExp(`>What can B do now\\?<[^]*>${answers[2].text}<`));
   assert.equal(await page.evaluate(async () => (await orrery.png({ view: "watch" })).type), "image/png");
   await press(page, "y");
   const html = await page.getByLabel("HTML for that page").inputValue();
   await page.goto(html.match(/src="([^"]+)"/)[1].replaceAll("&amp;", "&"));
   await page.locator(".is-embedded button#answer-3").click();
-  await page.locator("h1", { hasText: "B must wait" }).waitFor();
+  await narrates(page, consequence);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

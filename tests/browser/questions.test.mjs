@@ -42,13 +42,14 @@ function shown(page, { open = null, told = null, refused = null }) {
           isRight: answer.classList.contains("came"),
           mark: answer.querySelector("small")?.textContent ?? "",
         }));
-        const [line, sentence, notice] = [words(".ask p"), words(".ask h1"), words(".notice span")];
+        const [line, sentence, notice] = [words(".title-line").split(" · ").at(-1), words(".ask h1"), words(".notice span")];
+        const text = `${sentence} ${words(".second-line")}`;
         const canBeGiven = answers.length > 0 && answers.every(({ canBeGiven }) => canBeGiven);
         // The question is the large sentence while it is open, and the small line once the run has decided.
         const isOpen = canBeGiven && (open === true || open === sentence);
         const isTold = !canBeGiven && [told].flat().includes(line);
         if (isOpen || isTold || (refused !== null && notice.includes(refused))) {
-          return { isOpen, line, sentence, answers, turn: words("#turn > span"), notice };
+          return { isOpen, line, sentence, text, answers, turn: words("#turn > span"), notice };
         }
         if (performance.now() > end) throw new Error(`the page stands still at “${line}”, “${sentence}”, “${notice}”`);
         await new Promise(requestAnimationFrame);
@@ -81,9 +82,9 @@ const right = ({ answers }) => answers.flatMap(({ isRight }, place) => (isRight 
 function check(told, place, { consequence }) {
   const all = right(told);
   assert.ok(all.length > 0, "no answer is marked as right");
-  assert.equal(told.answers[place].mark, all.includes(place) ? "as you said" : "your answer");
-  for (const other of all.filter((other) => other !== place)) assert.equal(told.answers[other].mark, "what happened");
-  assert.equal(told.sentence, consequence);
+  assert.equal(told.answers[place].mark, all.includes(place) ? "Correct" : "You chose");
+  for (const other of all.filter((other) => other !== place)) assert.equal(told.answers[other].mark, "Correct");
+  assert.ok(told.text.startsWith(`${all.includes(place) ? "Correct." : "Not quite."} ${consequence}`), told.text);
 }
 
 async function go(page, question) {
@@ -119,7 +120,7 @@ async function turn(page, question) {
     assert.ok(right(told).length > 0, "no answer is marked as right after the change");
     return;
   }
-  assert.equal(turned.sentence, question.turn.then);
+  assert.equal(turned.text.trim(), question.turn.then);
   assert.equal(turned.answers.length > 0, turned.line !== changed);
   assert.notEqual(await digest(), before, "the change has changed nothing");
   await page.keyboard.press("'");

@@ -4,10 +4,11 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, open, orrery, overflow, painted, press, shareAs, start } from "./harness.mjs";
+import { firstQuestion, narrates } from "./texts.mjs";
 
 const SMALLEST = 22;
 const QUESTION = "/#question=two-phase-commit/both-voted-yes/1";
-const CONSEQUENCE = "B must wait: it voted yes and cannot know the decision.";
+const CONSEQUENCE = firstQuestion().consequence;
 
 let site;
 before(async () => (site = await start()));
@@ -45,7 +46,9 @@ for (const [width, height] of SCREENS) {
     assert.equal(await overflow(page), 0);
     const boxes = await page.$$eval(".answer", (all) => all.map((one) => one.getBoundingClientRect().toJSON()));
     assert.equal(boxes.length, 3);
-    for (const { right, bottom, height: tall } of boxes) assert.ok(right <= width && bottom <= height && tall >= 80, `${right} ${bottom} ${tall}`);
+    // The answers share the height of the heading, so that they leave the state table free.
+    const { y: pictureTop } = await page.locator(".sheet canvas").boundingBox();
+    for (const { right, bottom, height: tall } of boxes) assert.ok(right <= width && bottom <= pictureTop && tall >= 56, `${right} ${bottom} ${tall}`);
     assert.deepEqual(await axe(page), []);
     await press(page, "y");
     const code = await page.locator(".room-code svg").boundingBox();
@@ -113,11 +116,11 @@ test("Page Down frames the answers and then reveals the right one, and a digit a
   assert.equal(await page.locator(".is-framed").count(), 1);
   assert.equal(await orrery(page, "event"), stop);
   await press(page, "3");
-  await page.locator("h1", { hasText: CONSEQUENCE }).waitFor();
+  await narrates(page, CONSEQUENCE);
   while ((await orrery(page, "event")) > stop) await press(page, "PageUp");
   await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
   await press(page, "PageDown", "PageDown");
-  await page.locator("h1", { hasText: CONSEQUENCE }).waitFor();
+  await narrates(page, CONSEQUENCE);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -136,7 +139,7 @@ test("no answer runs out of its box, before and after it was given", async () =>
   assert.ok(longest.at(-1).longest > 24);
   const { page, context, faults } = await present(1024, 768);
   const spilt = () =>
-    page.locator(".answer, .turn, .ask p, .ask h1").evaluateAll((all) =>
+    page.locator(".answer, .ask p, .ask h1").evaluateAll((all) =>
       all.filter((one) => one.scrollWidth > one.clientWidth + 2 || one.scrollHeight > one.clientHeight + 3).map((one) => one.textContent),
     );
   for (const { place, ask } of longest) {
@@ -160,7 +163,7 @@ test("a digit answers for the class, and nothing moves behind the curtain", asyn
   await press(page, "PageDown", "PageDown", "ArrowRight", "y");
   assert.equal(await orrery(page, "event"), event);
   await press(page, "b");
-  await page.locator("h1", { hasText: CONSEQUENCE }).waitFor();
+  await narrates(page, CONSEQUENCE);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -172,9 +175,10 @@ test("the code is that of the question, and does not move the picture", async ()
   await press(page, "y");
   assert.deepEqual(await place(), before);
   assert.match(await page.locator(".room-code figcaption").textContent(), /Vote with your phone/);
-  assert.equal(await page.locator(".answer").first().isVisible(), false);
+  const [code, answers] = [await page.locator(".room-code").boundingBox(), await page.locator(".answers").boundingBox()];
+  assert.ok(code.y >= answers.y + answers.height, "the code covers the answers");
   await press(page, "y");
-  assert.equal(await page.locator(".answer").first().isVisible(), true);
+  assert.equal(await page.locator(".room-code").count(), 0);
   await press(page, "Escape");
   await painted(page);
   assert.equal(await page.locator(".is-presenting").count(), 0);

@@ -45,14 +45,10 @@ async function pointAt(page, words) {
   return points[Math.floor(points.length / 2)];
 }
 
-/** Where the now line is in the window: at the column of the diagram with the most dark pixels. */
-function nowLine(page) {
-  return page.$eval(".sheet canvas", (canvas) => {
-    const { data, width } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
-    const dark = Array(width).fill(0);
-    for (let pixel = 0; pixel < data.length / 4; pixel++) dark[pixel % width] += Number(data[4 * pixel + 2] < 80);
-    return canvas.getBoundingClientRect().left + dark.indexOf(Math.max(...dark));
-  });
+/** Where the now line is in the window: it runs through the discs. */
+async function nowLine(page) {
+  const disc = await page.locator("#mark-process-0").boundingBox();
+  return disc.x + disc.width / 2;
 }
 
 async function drag(page, x, y, distance) {
@@ -77,12 +73,11 @@ test("dragging the diagram or the now line, and clicking the timeline, move thro
   assert.equal(await orrery(page, "event"), 5, "dragging the diagram to the right goes back in time");
   await drag(page, await nowLine(page), box.y + 8, -112);
   assert.equal(await orrery(page, "event"), 3, "the now line follows the pointer");
-  const stops = page.getByRole("list", { name: "What matters in this run" }).getByRole("button");
-  assert.equal(await stops.last().getAttribute("aria-label"), "what comes next", "a later stop gives nothing away");
+  const stops = page.getByRole("list", { name: "Key steps" }).getByRole("button");
+  assert.equal(await stops.last().getAttribute("aria-label"), "End");
   await stops.last().click();
   assert.ok((await orrery(page, "event")) > 5);
   assert.equal(await stops.last().getAttribute("aria-current"), "step");
-  assert.notEqual(await stops.last().getAttribute("aria-label"), "what comes next");
   await button(page, "To the start").click();
   assert.equal(await orrery(page, "event"), 0);
   assert.deepEqual(await faults(), []);
@@ -96,7 +91,9 @@ test("a message that has arrived explains itself, and can still be lost", async 
   await painted(page);
   assert.match(await tooltip(page), /^PREPARE from A to B/);
   await page.mouse.click(x, y);
-  await change(page, choice(page, /^Lose it/));
+  assert.equal(await orrery(page, "event"), 3, "looking at a message leaves the run where it is");
+  await choice(page, "Go back to before it arrived").click();
+  await change(page, choice(page, /^Drop/));
   assert.match(await story(page), /PREPARE from A to B is dropped/);
   assert.doesNotMatch(await story(page), /B receives PREPARE/);
   await page.locator(".as-it-was").click();
@@ -116,7 +113,7 @@ test("a process takes a request with a typed value, and shows its own view", asy
   await orrery(page, "seek", 7);
   await press(page, "Escape", "ArrowDown");
   const everything = await description();
-  await choice(page, /^See only what A knows/).click();
+  await choice(page, /^Show only what A knows/).click();
   await painted(page);
   assert.match(everything, /C receives RequestVote/);
   assert.match(await description(), /A receives RequestVote/);
@@ -129,7 +126,7 @@ test("a click on the now line chooses a process, or splits the network between t
   const { page, context, faults } = await watch("raft", "cold-start", 7);
   const [now, atB, atC] = [await nowLine(page), await pointAt(page, /^Step 7\. /), await pointAt(page, /^Step 2\. /)];
   await page.mouse.click(now, atC.y);
-  assert.equal(await page.locator("#touched").getAttribute("aria-label"), "C: what to do");
+  await page.getByRole("dialog", { name: "C" }).waitFor();
   await press(page, "Escape");
   await page.mouse.click(now, (atB.y + atC.y) / 2);
   await change(page, choice(page, /^Split here/));
@@ -157,7 +154,7 @@ test("“What if…?” crashes a process, adds one, and disables a rule", async
   assert.equal((await orrery(page, "scenario")).plan.processes, 6);
   await choose(/^without “/);
   assert.equal((await orrery(page, "scenario")).plan.variants.length, 1);
-  assert.match(await page.locator(".ask p").textContent(), /without the rule “/);
+  assert.match(await page.locator(".title-line").textContent(), /without the rule “/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -211,8 +208,8 @@ test("after three runs of an algorithm, a summary leads to a lab", async () => {
     await orrery(page, "load", { algorithm: "raft", scenario });
     await page.locator(".story .mark > button").last().click();
   }
-  await button(page, /^What was learnt/).click();
-  const summary = page.getByRole("region", { name: "What was learnt" });
+  await button(page, "Summary").click();
+  const summary = page.getByRole("region", { name: "Summary" });
   assert.equal(await summary.getByRole("listitem").count(), 3);
   await summary.getByRole("button", { name: /^Laboratory: / }).click();
   await page.locator(".lab h1").waitFor();

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, open, overflow, painted, press, ready, start } from "./harness.mjs";
+import { narrates, shippedQuestion as question } from "./texts.mjs";
 
 const shipped = (path) => JSON.parse(readFileSync(new URL(`../../dist/${path}`, import.meta.url), "utf8"));
 const CONSENSUS = shipped("lessons/lectures.json").find(({ title }) => title === "Consensus");
@@ -15,13 +16,6 @@ after(() => site?.close());
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const shows = (page, text) => page.getByText(text).first().waitFor();
-const headline = (page, text) => page.locator("h1", { hasText: text }).waitFor();
-
-/** The question that a path such as `raft/two-crowns/1` names. */
-function question(path) {
-  const [algorithm, scenario, number] = path.split("/");
-  return shipped(`questions/${algorithm}.json`).filter((one) => one.scenario === scenario)[number - 1];
-}
 
 async function openNotes(page) {
   const [notes] = await Promise.all([page.waitForEvent("popup"), press(page, "n")]);
@@ -47,17 +41,17 @@ test("a lecture is given with Page Down alone, with notes showing, and survives 
     while (presses-- > 0 && !(await notesText()).includes(progress)) await press(page, "PageDown");
     await shows(notes, progress);
     assert.ok((await notesText()).includes(step.note), await notesText());
-    if (step.show.change) await headline(page, question(step.show.change).turn.then);
+    if (step.show.change) await narrates(page, question(step.show.change).turn.then);
     if (!step.show.question) continue;
     const { ask, answers, consequence } = question(step.show.question);
     const right = answers.find(({ why }) => !why).text;
-    await headline(page, ask);
+    await narrates(page, ask);
     await shows(notes, `${right} (answer`);
     await press(page, "PageDown");
     await shows(notes, "Reveals the answer.");
     assert.equal(await page.locator(".answer.came").count(), 0);
     await press(page, "PageDown");
-    await headline(page, consequence);
+    await narrates(page, consequence);
     if (index === 2) {
       await reload(page);
     } else if (index === 4) {
@@ -66,7 +60,7 @@ test("a lecture is given with Page Down alone, with notes showing, and survives 
       await press(page, "Shift+P");
     }
     await page.getByRole("progressbar", { name: progress }).waitFor();
-    await headline(page, consequence);
+    await narrates(page, consequence);
     await page.locator(".answer.came", { hasText: right }).waitFor();
   }
   await press(page, "PageDown");
@@ -83,12 +77,12 @@ test("Learn starts at any step and continues a paused lecture, and the remote wo
   await press(page, "!");
   await button(page, "Steps and notes: Consensus").click();
   await button(page, "Present from step 5").click();
-  await headline(page, ask);
+  await narrates(page, ask);
   const notes = await openNotes(page);
   await shows(notes, "Step 5 of 8");
   await notes.keyboard.press("PageDown");
   await notes.keyboard.press("PageDown");
-  await headline(page, consequence);
+  await narrates(page, consequence);
   await notes.close({ runBeforeUnload: true });
   await page.bringToFront();
   await press(page, "Escape");
@@ -97,7 +91,7 @@ test("Learn starts at any step and continues a paused lecture, and the remote wo
   await button(page, "Continue at step 5").waitFor();
   assert.deepEqual(await axe(page), []);
   await button(page, "Continue at step 5").click();
-  await headline(page, consequence);
+  await narrates(page, consequence);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -110,7 +104,7 @@ test("a step whose question can't be loaded says so and can be skipped", async (
   await button(page, "Present from step 6").click();
   await shows(page, "This step couldn't be loaded.");
   await press(page, "PageDown");
-  await headline(page, question(CONSENSUS.steps[6].show.question).ask);
+  await narrates(page, question(CONSENSUS.steps[6].show.question).ask);
   await context.close();
 });
 

@@ -4,6 +4,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, open, orrery, overflow, painted, press, ready, start } from "./harness.mjs";
+import { firstQuestion, shippedStory } from "./texts.mjs";
+
+const STORY = shippedStory("consensus/raft", "cold-start");
+const [TIMEOUT, ELECTED] = ["B times out", "B the leader of term 1"];
 
 let site;
 before(async () => (site = await start()));
@@ -24,21 +28,21 @@ const says = (page, words) => page.locator("h1", { hasText: words }).waitFor();
 
 test("play stops at what matters, and a crash shows what comes of it", async () => {
   const { page, context, faults } = await watch();
-  await says(page, "Who will lead?");
+  await says(page, STORY.question);
   await press(page, " ");
-  await says(page, "B’s time ran out first, after 161 ms");
+  await says(page, TIMEOUT);
   await press(page, " ");
-  await says(page, "B has 3 of 5 votes, a majority: B leads term 1.");
+  await says(page, ELECTED);
   // The second process of the list, by key.
   await press(page, "ArrowDown", "ArrowDown");
-  const choices = page.getByRole("group", { name: "B: what to do" });
-  assert.match(await choices.textContent(), /2 messages on their way to B would be lost/);
+  const choices = page.getByRole("dialog", { name: "B" });
+  assert.match(await choices.textContent(), /would lose 2 messages that are in flight to B/);
   assert.deepEqual(await axe(page), []);
   await choices.getByRole("button", { name: /^Crash B/ }).click();
   await says(page, "In the end E leads instead. For 228 ms there was no leader.");
-  await page.getByRole("button", { name: "as it was: B leads" }).waitFor();
+  await page.getByRole("button", { name: "Show the original run (B leads)" }).waitFor();
   await page.getByRole("button", { name: "Undo" }).click();
-  await says(page, "B has 3 of 5 votes");
+  await says(page, ELECTED);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -46,7 +50,7 @@ test("play stops at what matters, and a crash shows what comes of it", async () 
 test("a link shows a friend the same view, run and step", async () => {
   const { page, context, faults } = await watch();
   await press(page, " ");
-  await says(page, "B’s time ran out first");
+  await says(page, TIMEOUT);
   await page.locator(".top").getByRole("button", { name: "Share" }).click();
   const link = await page.locator(".share textarea").first().inputValue();
   assert.match(link, /\?view=watch#/);
@@ -54,7 +58,7 @@ test("a link shows a friend the same view, run and step", async () => {
   const other = await friend.newPage();
   await other.goto(link);
   await ready(other);
-  await says(other, "B’s time ran out first");
+  await says(other, TIMEOUT);
   assert.equal(await orrery(other, "event"), await orrery(page, "event"));
   assert.deepEqual(await faults(), []);
   await friend.close();
@@ -63,7 +67,7 @@ test("a link shows a friend the same view, run and step", async () => {
 
 test("a frame of another page holds the run with its sentence and nothing to leave by", async () => {
   const { page, context, faults } = await watch({ width: 800, height: 500, path: "/?embed=1&view=watch#question=raft/cold-start/1" });
-  await says(page, "Who will lead?");
+  await says(page, STORY.question);
   assert.ok(!(await page.locator(".top").isVisible()) && (await page.locator(".foot").isVisible()));
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await faults(), []);
@@ -84,42 +88,42 @@ test("the wheel goes a step at each notch, and the pseudocode stands beside the 
   await context.close();
 });
 
-test("on a phone everything has its room, and the choices open from below", async () => {
+test("on a phone everything has its room, and a popover opens as a sheet", async () => {
   const { page, context, faults } = await watch({ width: 390, height: 844 });
   await press(page, " ");
-  await says(page, "B’s time ran out first");
+  await says(page, TIMEOUT);
   assert.equal(await overflow(page), 0);
   await press(page, "ArrowDown");
-  const choices = await page.getByRole("group", { name: "A: what to do" }).boundingBox();
-  assert.ok(choices.y > 200 && choices.y + choices.height <= 844 - 64, JSON.stringify(choices));
+  const choices = await page.getByRole("dialog", { name: "A" }).boundingBox();
+  assert.ok(choices.y >= 0 && choices.width > 360 && choices.y + choices.height <= 844 - 64, JSON.stringify(choices));
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
 test("a term of the sentence says what it means", async () => {
   const { page, context, faults } = await watch(SCRIPTED);
-  await says(page, "Who will lead?");
+  await says(page, STORY.question);
   await orrery(page, "seek", 7);
-  const term = page.locator("h1 dfn", { hasText: "majority" });
+  const term = page.locator(".second-line dfn", { hasText: "majority" });
   const meaning = () => term.evaluate((term) => getComputedStyle(term, "::after").content);
   await term.click();
   assert.match(await meaning(), /More than half of all processes/);
   await press(page, "Escape");
   assert.equal(await meaning(), "none");
-  assert.match(await page.getByRole("list", { name: "The processes now" }).textContent(), /B, leader.*3 of 5 votes/);
+  assert.match(await page.getByRole("table", { name: "State of the processes" }).getByRole("row").nth(2).textContent(), /^Bleader.*3 of 5/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
 test("before its event a question waits, and each step has its own sentence", async () => {
   const { page, context, faults } = await watch({ path: "/" });
-  await says(page, "What can B do now?");
-  assert.match(await page.locator(".ask-line").textContent(), /^Two-phase commit: /);
+  await says(page, firstQuestion().ask);
+  assert.match(await page.locator(".title-line").textContent(), /^Two-phase commit · /);
   await press(page, "ArrowLeft", "ArrowLeft");
-  await says(page, "C can commit and votes yes");
+  await says(page, /^C .*PREPARE/);
   assert.ok(!(await page.locator("#answer-1").isVisible()));
   await press(page, "ArrowRight", "ArrowRight");
-  await says(page, "What can B do now?");
+  await says(page, firstQuestion().ask);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -139,7 +143,7 @@ const STATES = [
 
 test("each state of the view comes back from its link, and every algorithm is told step by step", async () => {
   const [{ page, context, faults }, friend] = [await watch(SCRIPTED), await watch(SCRIPTED)];
-  await says(page, "Who will lead?");
+  await says(page, STORY.question);
   const sentenceAt = async (algorithm, scenario, event) => {
     await orrery(page, "load", { algorithm, scenario });
     await orrery(page, "seek", event);

@@ -233,7 +233,7 @@ test("on a phone, the warning that nothing is saved covers no answer", async () 
   await page.locator(".answer").first().click();
   const warning = await page.locator(".work-warning").boundingBox();
   assert.ok(warning.y + warning.height > 0 && warning.y < 844, "the warning is on the screen");
-  for (const button of await page.locator(".answers button:visible, .lesson-foot button:visible, button:focus").all()) {
+  for (const button of await page.locator(".answers button:visible, .lesson-bar button:visible, button:focus").all()) {
     const box = await button.boundingBox();
     assert.ok(box.y + box.height <= warning.y || box.y >= warning.y + warning.height, await button.textContent());
   }

@@ -54,7 +54,7 @@ test("an example is opened, changed, and kept by its name", async () => {
   assert.deepEqual([...(await faults()), ...(await other.faults())], []);
 });
 
-test("a step lights its lines, and a line numbers its events", async () => {
+test("a step lights its lines, and a line marks its events", async () => {
   const { page, faults } = await exclusion();
   await step(page, 8);
   // B has the answers of all others, and enters.
@@ -88,7 +88,7 @@ test("a bug is found, and explained by its lines", async () => {
   await type(page, "phase == held or ", "");
   await button(page, "Find a bug");
   await page.getByRole("button", { name: "Back to your run" }).waitFor();
-  assert.match(await page.locator(".ask p").innerText(), /: a bug, found in \d+ states/);
+  assert.match(await page.locator(".title-line").innerText(), /: a bug, found in \d+ states/);
   assert.ok((await page.locator(".script output em").count()) > 1);
   await button(page, "Language");
   assert.match(await page.locator(".reference").innerText(), /timer name in time\s+sets a timer/);

@@ -302,7 +302,7 @@ fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_see
     let lucky = session.too_late_view().unwrap();
     assert!(lucky.sentence.starts_with("This run goes well, but"), "{lucky:?}");
     assert_eq!(session.workspace.labs.badges, 0);
-    assert!(choose(&mut session, "With the rule").is_solved);
+    assert!(choose(&mut session, "Enable the rule").is_solved);
     assert_eq!(session.workspace.labs.badges, TOO_LATE_BADGE);
     session.update(PanelMessage::Close);
     assert_eq!(session.too_late_view(), None);

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use orrery::catalog;
 use orrery::document::Density;
+use orrery::explore::story;
 use orrery::faults::Fault;
 use orrery::links::{LinkAbstraction, LinkStack};
 use orrery::model::ProcessId;
@@ -109,7 +110,7 @@ fn a_run_on_better_links_is_told_in_the_same_words() {
         (1..recording.len()).map(|event| narrate(&recording, event)).collect()
     };
     let plain = sentences(LinkStack::default());
-    assert!(plain.contains("The client wants to commit: A asks all others for their votes."));
+    assert!(plain.contains("A starts the commit by sending PREPARE to B, C, and D."));
     for kind in [LinkAbstraction::Stubborn, LinkAbstraction::Perfect, LinkAbstraction::PerfectFifo] {
         let missing: Vec<String> = plain.difference(&sentences(LinkStack::of(kind))).cloned().collect();
         assert!(missing.is_empty(), "{kind:?}: {missing:#?}");
@@ -124,13 +125,14 @@ fn playing_goes_from_mark_to_mark_up_to_the_end_of_the_story() {
         play(&mut session);
         told.push(session.watch_view().expect("it is watched").sentence);
     }
+    let story = story("raft", "cold-start").expect("it has a story");
     assert_eq!(
         told,
         [
-            "Who will lead?",
-            "B’s time ran out first, after 161 ms: B asks all for their votes.",
-            "B has 3 of 5 votes, a majority: B leads term 1.",
-            "B stays leader: its heartbeats come before anyone’s time runs out.",
+            story.question,
+            "B times out and sends RequestVote for term 1.",
+            "C’s RequestVoteResponse makes B the leader of term 1.",
+            story.ending,
         ]
     );
     let ways = session.watch_view().expect("it is watched").suggestions;
@@ -149,18 +151,16 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     assert!(choices[0].name.starts_with("Write"), "a client comes first: {choices:?}");
     let crash = choices.iter().find(|choice| choice.name == "Crash B").expect("it can crash");
     session.update(crash.message.clone());
-    assert_eq!(session.watch_view().expect("it is watched").sentence, "You crash B: only what is on its disk is left.");
+    assert_eq!(session.watch_view().expect("it is watched").sentence, "You crash B.");
     play(&mut session);
     assert!(session.playback.event > 8 && session.watch_view().expect("it is watched").can_undo);
     let view = session.watch_view().expect("it is watched");
-    assert_eq!(
-        view.context_line,
-        "You crash B. Without that: B stays leader: its heartbeats come before anyone’s time runs out."
-    );
+    let ending = story("raft", "cold-start").expect("it has a story").ending;
+    assert_eq!(view.context_line, format!("You crash B. Without that: {ending}"));
     assert_eq!(view.sentence, "In the end E leads instead. For 228 ms there was no leader.");
     assert_eq!(
         view.original.map(|original| (original.branch, original.label)),
-        Some((0, "as it was: B leads".to_owned()))
+        Some((0, "Show the original run (B leads)".to_owned()))
     );
     session.update(BranchMessage::Undo);
     assert_eq!((session.run.branch, session.playback.event), (0, 7));
@@ -174,7 +174,7 @@ fn a_change_that_changes_nothing_is_said_to() {
     session.update(SelectionMessage::Select(Selection::Message(heartbeat)));
     let touched = session.selection_menu().expect("it is on its way");
     let choices = || touched.groups.iter().flatten();
-    let twice = choices().find(|choice| choice.name == "Let it come twice").expect("it can be duplicated");
+    let twice = choices().find(|choice| choice.name == "Duplicate").expect("it can be duplicated");
     session.update(twice.message.clone());
     play(&mut session);
     assert_eq!(session.watch_view().expect("it is watched").sentence, "In the end nothing changed.");
@@ -201,7 +201,7 @@ fn a_message_on_its_way_can_be_lost() {
     session.update(SelectionMessage::Select(Selection::Message(serial)));
     let touched = session.selection_menu().expect("it is on its way");
     let names: Vec<&str> = touched.groups[0].iter().map(|choice| choice.name.as_str()).collect();
-    assert_eq!(names, ["Let it arrive now", "Let it come later", "Lose it", "Hold it back", "Let it come twice"]);
+    assert_eq!(names, ["Deliver now", "Delay", "Drop", "Hold back", "Duplicate"]);
     // Once it has arrived nothing can be done to it.
     session.update(PlaybackMessage::Seek(20));
     assert_eq!(session.selection_menu(), None);
@@ -213,7 +213,7 @@ fn a_crash_during_a_run_is_told_as_what_it_does() {
     session.update(PlaybackMessage::Seek(2));
     session.update(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(0) })));
     let sentence = session.watch_view().expect("it is watched").sentence;
-    assert_eq!(sentence, "You pause A: it forgets nothing, and its timers and messages wait.");
+    assert_eq!(sentence, "You pause A.");
 }
 
 #[test]
@@ -242,7 +242,7 @@ fn after_three_runs_it_is_said_what_they_were_about() {
     }
     let ways = session.watch_view().expect("it is watched").suggestions;
     let sum_up = ways.last().expect("the run is over").choice.clone();
-    assert_eq!(sum_up.name, "What was learnt");
+    assert_eq!(sum_up.name, "Show summary");
     session.update(sum_up.message);
     let summary = session.watch_view().and_then(|view| view.summary).expect("it was asked for");
     assert_eq!((summary.name.as_str(), summary.outcomes.len()), ("Raft", 3));
@@ -257,10 +257,7 @@ fn arrow_keys_reach_the_messages_on_their_way() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(1));
     (0..6).for_each(|_| session.update(SelectionMessage::Next(1)));
-    assert_eq!(
-        session.selection_menu().expect("a message follows the five servers").groups[0][0].name,
-        "Let it arrive now"
-    );
+    assert_eq!(session.selection_menu().expect("a message follows the five servers").groups[0][0].name, "Deliver now");
 }
 
 #[test]
@@ -322,5 +319,5 @@ fn a_new_disk_is_told_as_one_and_every_run_goes_on_after_it() {
     for fault in [Fault::Crash { process: ProcessId(1) }, Fault::NewDisk { process: ProcessId(1) }] {
         session.update(ActMessage::Action(Action::Fault(fault)));
     }
-    assert_eq!(session.step_sentence(), "B is back with a new disk: all that it had stored is gone.");
+    assert_eq!(session.step_sentence(), "B restarts with a new, empty disk.");
 }

@@ -1,4 +1,5 @@
 //! Released methods whose code has moved to a feature of the session. They aren't deprecated, so they don't warn.
 
+mod picture_options;
 mod session;
 mod shown;

@@ -8,7 +8,6 @@ use crate::program::{LineTrace, Program};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::overview::legend::LegendEntry;
-use crate::scene::simple::Options;
 use crate::session::{
     Claim, CodeLineView, CompareView, DiagramExtent, DraftView, EventFilter, EventListView, ExplanationView,
     ExportOptions, FaultTrackView, FieldView, GroupView, InspectorView, LinkCellView, MenuChoice, OptionGroupView,
@@ -73,10 +72,6 @@ impl Shown {
 
     pub fn calm_frame(&self, export: &ExportOptions, moment: f32) -> DisplayList {
         page::calm_export::calm_frame(self, export, moment)
-    }
-
-    pub fn add_watch_options(&self, options: &mut Options) {
-        page::calm_picture::add_watch_options(self, options)
     }
 
     pub fn is_playhead_away_from(&self, question: &QuestionView) -> bool {

@@ -16,6 +16,11 @@ pub struct InputCommand {
 pub fn input_commands() -> Vec<InputCommand> {
     vec![
         InputCommand {
+            name: "Show the legend",
+            synonyms: &["symbols", "colors", "what the arrows mean"],
+            input: PanelMessage::Show(Panel::Legend).into(),
+        },
+        InputCommand {
             name: "Show your saved work",
             synonyms: &["my programs", "my drawings", "unfinished questions", "storage"],
             input: WorkMessage::Show.into(),

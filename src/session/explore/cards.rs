@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use orrery_scene::internal::thumbnail;
+
 use crate::catalog::CatalogEntry;
 use crate::explore::{self, Chapter, Story, chapters};
 use crate::question::Question;
 use crate::scene::draw::display_list::DisplayList;
-use crate::scene::simple::thumbnail;
 use crate::session::explore::page::Explore;
 use crate::session::message::{ExplorePage, Panel};
 use crate::session::shown::Shown;

@@ -268,7 +268,7 @@ fn choices_after_curve(
     }
     if let Some(rule) = question.plan.broken_rules().next() {
         let restore_rule = RunMessage::Configure(SetupMessage::Variant(rule.to_owned(), false));
-        choices.push(("With the rule".to_owned(), restore_rule.into()));
+        choices.push(("Enable the rule".to_owned(), restore_rule.into()));
     }
     if question.branch == 0 && matches!(question.plan.network.delay, DelayDistribution::Constant { .. }) {
         choices.push(("Let delays vary".to_owned(), TooLateMessage::VaryDelays.into()));

@@ -1,12 +1,14 @@
 //! The acts that a task offers, as buttons: what can be done at the playhead, and nothing else.
 
+use orrery_scene::internal::message_summary;
+
 use crate::faults::Fault;
 use crate::lesson::ActionKind;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::scene::words::sentence;
 use crate::session::lookup::messages_in_flight;
 use crate::session::shown::Shown;
-use crate::sim::{Action, PendingEvent, World};
+use crate::sim::{Action, InFlight, PendingEvent, World};
 
 /// Delay that is added to a message, µs.
 const DELAY_US: u64 = 100 * MILLISECOND;
@@ -21,15 +23,42 @@ pub struct ActGroup {
     pub acts: Vec<(String, Action)>,
 }
 
+/// The name of a kind of move in a lesson.
+pub(crate) fn move_name(kind: ActionKind) -> String {
+    match kind {
+        ActionKind::Delay => format!("Delay by {} ms", DELAY_US / MILLISECOND),
+        _ => kind.word().to_owned(),
+    }
+}
+
 /// Acts of these kinds that are possible now.
 pub(in crate::session) fn possible_acts(shown: &Shown, kinds: &[ActionKind]) -> Vec<ActGroup> {
     let world = shown.world();
     let group = |action_kind: &ActionKind| {
         let acts =
             candidate_acts(&world, *action_kind).into_iter().filter(|(_, action)| world.refusal(action).is_none());
-        ActGroup { verb: *action_kind, acts: acts.take(MAX_OFFERED).collect() }
+        let mut acts: Vec<(String, Action)> = acts.take(MAX_OFFERED).collect();
+        // Messages are listed in the order of sending, so that a delay doesn't move their buttons.
+        acts.sort_by_key(|(_, action)| target_message(&world, action).map(|message| message.serial));
+        for (label, action) in &mut acts {
+            if let Some(message) = target_message(&world, action) {
+                let summary = message_summary(shown.recording(), message.serial, shown.playback.event);
+                *label = format!("{}→{} {summary}", message.id.from, message.id.to);
+            }
+        }
+        ActGroup { verb: *action_kind, acts }
     };
     kinds.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
+}
+
+/// The message in flight that an act delivers, delays, or drops.
+fn target_message<'a>(world: &'a World, action: &Action) -> Option<&'a InFlight> {
+    match action {
+        Action::Deliver { message } | Action::Fault(Fault::Delay { message, .. } | Fault::Drop { message }) => {
+            world.message(*message)
+        }
+        _ => None,
+    }
 }
 
 pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(String, Action)> {
@@ -72,7 +101,7 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
             timers.map(labelled_act).collect()
         }
         ActionKind::Deliver | ActionKind::Delay | ActionKind::Drop => {
-            let labelled_act = |message: &crate::sim::InFlight| {
+            let labelled_act = |message: &InFlight| {
                 let kind = world.algorithm().kinds().get(usize::from(message.kind)).map_or("message", |kind| kind.name);
                 let id = message.id;
                 let action = match action_kind {

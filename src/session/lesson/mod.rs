@@ -1,6 +1,6 @@
 //! Guided lessons: where the person is in one, what counts there, and what was done.
 
-pub(in crate::session) mod acts;
+pub(crate) mod acts;
 pub(in crate::session) mod blanks;
 pub(in crate::session) mod follow;
 pub(in crate::session) mod homework;

@@ -68,7 +68,7 @@ impl Input {
         match self {
             Input::Released(message) => message.handling(),
             Input::Work(_) | Input::Speaker(_) | Input::PlayOnTo(_) => FULL_PAGE,
-            Input::FileArrived => TOOL,
+            Input::FileArrived | Input::Pin(_) => TOOL,
         }
     }
 }

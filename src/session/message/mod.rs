@@ -24,6 +24,8 @@ mod opening;
 mod questions;
 mod run;
 mod setup;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod view;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
@@ -52,7 +54,7 @@ pub use questions::{DraftField, ExerciseMessage, QuestionMessage};
 pub use run::{BranchMessage, OpenMessage, PlaybackMessage, RunMessage, SetupMessage};
 pub use setup::{ExportField, FieldId, LinkField, NewEntryForm, ScriptMessage};
 pub use view::{
-    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Panel, PanelMessage, ViewMessage,
+    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Panel, PanelMessage, PinMessage, ViewMessage,
 };
 pub use work::{ItemKind, WorkMessage};
 pub use write::WriteMessage;

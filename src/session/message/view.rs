@@ -39,6 +39,17 @@ pub enum ViewMessage {
     ToggleSource,
 }
 
+/// Messages that pin something in the Simple view, or unpin it if it is pinned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PinMessage {
+    /// A variable, as a column of the state table.
+    Column(&'static str),
+    /// The lane of a process.
+    Lane(ProcessId),
+    /// On a phone, the ring, tree, or grid in place of the diagram.
+    Shape,
+}
+
 /// Messages to the lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneMessage {

@@ -11,8 +11,25 @@ use crate::session::watch::touch::selection_menu;
 use crate::session::watch::view::is_violated_at;
 use crate::session::{Phase, QuestionView};
 
+/// A violation is shown with this many of the key steps before it.
+const MAX_CAUSES: usize = 4;
+
 /// The options for the picture of [`Session::calm_run`].
 pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
+    let (shown, pins) = (session.calm_run(), &session.pins);
+    let mut options = RunOptions {
+        pinned_lanes: pins.lanes.clone(),
+        shows_shape: pins.shows_shape,
+        ..guide_options(session, screen)
+    };
+    if session.is_watched() && shown.lens.viewpoint().is_none() {
+        add_watch_marks(shown, &mut options);
+    }
+    options
+}
+
+/// The options that come from a question, a lesson, or the user's notes.
+pub(crate) fn guide_options(session: &Session, screen: Screen) -> RunOptions {
     let shown = session.calm_run();
     if let Some(question) = shown.question_view() {
         return question_options(shown, &question, screen);
@@ -26,11 +43,13 @@ pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
     let (learning, event) = (&session.workspace.learning, shown.playback.event);
     options.highlighted = learning.beat_highlights(session).iter().copied().filter(|other| *other <= event).collect();
     options.cuts = learning.beat_cut(session).map(lesson_cut).into_iter().collect();
-    if session.is_watched() {
-        options.preview = shown.selection.previewed_fault.clone().filter(|_| selection_menu(shown).is_some());
-        options.kept_in_view.extend(events_to_keep(shown));
-    }
     options
+}
+
+/// Adds what only a run without a question has: the preview of a fault, and the events that explain the current step.
+pub(crate) fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
+    options.preview = shown.selection.previewed_fault.clone().filter(|_| selection_menu(shown).is_some());
+    options.kept_in_view.extend(events_to_keep(shown));
 }
 
 /// The user's change until its outcome is reached, and the key steps that led to a violation.
@@ -42,9 +61,6 @@ fn events_to_keep(shown: &Shown) -> Vec<u32> {
     causes.retain(|cause| (1..event).contains(cause));
     causes.into_iter().rev().take(MAX_CAUSES).chain(change).collect()
 }
-
-/// A violation is shown with this many of the key steps before it.
-const MAX_CAUSES: usize = 4;
 
 fn question_options(shown: &Shown, question: &QuestionView, screen: Screen) -> RunOptions {
     let answers = question.answers.iter().map(|answer| answer.text.as_str());

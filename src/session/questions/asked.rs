@@ -16,6 +16,7 @@ use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::state::question::{ActiveQuestion, Phase};
 use crate::session::view::lens::set_lens;
+use crate::session::watch::marks::opening_step;
 use crate::session::watch::summary::show_summary;
 use crate::sim::BuiltinScenario;
 
@@ -176,8 +177,7 @@ pub(in crate::session) fn begin_question(
     let question = all.next();
     let is_reached = question.is_none_or(|question| question.reach(shown.recording_mut()).is_some());
     if question.is_none() && stage.view.density == Density::Simple {
-        // The calm view shows a run from its start.
-        shown.playback.event = 0;
+        shown.playback.event = opening_step(&shown);
     }
     stage.open_run(shown);
     if let Some(question) = question {

@@ -98,6 +98,7 @@ impl Stage<'_> {
         next.questions.exercise = self.questions.exercise.clone();
         (next.selection.selection, next.lens.process) = (selection, lens);
         next.causality.explained = self.causality.explained;
+        next.pins = self.pins.for_processes(next.recording().plan().processes);
         self.replace_run_with_undo(next);
     }
 

@@ -2,4 +2,5 @@
 
 pub(in crate::session) mod lens;
 pub(in crate::session) mod looks;
+pub(in crate::session) mod pins;
 pub(in crate::session) mod question;

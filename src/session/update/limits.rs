@@ -278,6 +278,7 @@ impl Shown {
             lens: Lens::default(),
             questions: questions_so_far(self),
             view: self.view.clone(),
+            pins: self.pins.clone(),
             guide: self.guide,
             waiting: Waiting::default(),
             caches: Caches::default(),

@@ -1,5 +1,6 @@
 //! Opening a panel, and closing whatever is on top, which may belong to any feature.
 
+use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::split::end_split;
 use crate::session::message::{Input, Panel, PanelMessage, SpeakerMessage};
@@ -30,6 +31,9 @@ impl Session {
         if stage.view.panel == Panel::Explore && features.explore.go_back() {
             return;
         }
+        let is_inspected =
+            matches!(stage.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
+        let has_popover = is_inspected && stage.view.density == Density::Simple;
         if stage.view.panel != Panel::None {
             stage.view.panel = Panel::None;
             stage.view.keymap.awaits = None;
@@ -37,7 +41,7 @@ impl Session {
             end_split(stage);
         } else if stage.view.looks.moving {
             stage.view.looks.moving = false;
-        } else if stage.view.presenting.is_some() {
+        } else if stage.view.presenting.is_some() && !has_popover {
             self.handle(Input::Speaker(SpeakerMessage::Escape));
         } else if stage.selection.program_line.take().is_none()
             && stage.causality.slide.take().is_none()

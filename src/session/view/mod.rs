@@ -9,6 +9,7 @@ pub(in crate::session) mod lanes;
 pub(crate) mod legend;
 pub(crate) mod lens;
 pub(crate) mod options;
+pub(in crate::session) mod pins;
 pub(in crate::session) mod scene;
 pub(crate) mod term;
 pub(in crate::session) mod zoom;

@@ -14,7 +14,7 @@ use crate::session::watch::outcome::{Outcome, leaders_phrase};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OriginalRunView {
     pub branch: usize,
-    /// How it ended: “as it was: B leads”.
+    /// The label of the button that returns to it, which says how it ended.
     pub label: String,
     /// Index of the last milestone that both runs share.
     pub last_shared_index: usize,
@@ -79,7 +79,8 @@ pub(in crate::session) fn original_view(shown: &Shown, milestones: &[u32]) -> Op
     let milestone = milestones.partition_point(|milestone| *milestone <= last_shared).saturating_sub(1);
     Some(OriginalRunView {
         branch,
-        label: leaders_text(shown, branch).map_or("as it was".to_owned(), |text| format!("as it was: {text}")),
+        label: leaders_text(shown, branch)
+            .map_or("Show the original run".to_owned(), |text| format!("Show the original run ({text})")),
         last_shared_index: milestone,
     })
 }

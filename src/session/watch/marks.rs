@@ -1,19 +1,20 @@
-//! Milestones of a run that is watched: the important events at which *Play* stops.
+//! The stops on the timeline of a run: its start, its key steps, and its end. *Play* pauses at each of them.
 
 use std::ops::RangeInclusive;
 
+use orrery_scene::internal::{KeyStep, key_steps};
+
 use crate::explore::{self, Story};
-use crate::model::{IndicationKind, RoleStyle, Set};
+use crate::model::{IndicationKind, RoleStyle};
 use crate::session::lookup::first_interesting_event;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::watch::changed::last_change;
 use crate::session::watch::ending::ending_of;
+use crate::session::watch::outline::outline;
 use crate::sim::{EventKind, EventRow, Plan, flags};
 use crate::trace::Recording;
 
-/// Most milestones of a story. More could not be told apart.
-const MAX_MILESTONES: usize = 7;
 /// Least weight of an event that decides something, such as a decision or an election.
 const DECISIVE_WEIGHT: u8 = 4;
 /// Weight of a change of role.
@@ -51,27 +52,36 @@ impl Shown {
     }
 }
 
-/// Milestones of the story, ascending: the start, the most important events, and the end.
-pub(crate) fn story_milestones(shown: &Shown) -> Vec<u32> {
-    let (recording, end) = (shown.recording(), shown.story_end());
-    let requests = (1..=end).filter(|event| recording.row(*event).is_some_and(|row| row.kind == EventKind::Request));
-    let events: Set<u32> =
-        recording.interesting().iter().copied().filter(|event| *event <= end).chain(requests).collect();
-    let mut ranked: Vec<(u8, u32)> = Vec::new();
-    let mut seen_leaders = Set::new();
-    for event in events {
-        let Some(row) = recording.row(event) else { continue };
-        // Further steps of the same leader in the same term do not count as a new leader.
-        let is_new_leader = row.role != RoleStyle::Leader || seen_leaders.insert((row.process, row.badge));
-        ranked.push((milestone_weight(row, is_new_leader), event));
+/// The step at which the Simple view opens the run. It is 0 unless the scenario begins with a long setup.
+pub(in crate::session) fn opening_step(shown: &Shown) -> u32 {
+    let Some(shipped) = &shown.run.shipped else { return 0 };
+    let recording = shown.recording();
+    let step = recording.algorithm().view_spec().scenario(shipped.id).starts_at;
+    let has_same_setup = || {
+        follows_plan(recording, &shipped.plan) && recording.decisions().iter().all(|decision| decision.after >= step)
+    };
+    if step > 0 && step <= recording.last() && has_same_setup() { step } else { 0 }
+}
+
+/// The stops with their labels, in order.
+pub(in crate::session) fn timeline(shown: &Shown) -> Vec<KeyStep> {
+    let end = shown.story_end();
+    let start = Some(opening_step(shown)).filter(|start| *start < end).unwrap_or(0);
+    let stop = |event: u32, label: &str| KeyStep { event, label: label.to_owned() };
+    let mut stops = vec![stop(start, "Start")];
+    if start > 0 {
+        stops.insert(0, stop(0, "Setup"));
     }
-    ranked.sort_by_key(|(weight, event)| (std::cmp::Reverse(*weight), *event));
-    let strongest =
-        ranked.into_iter().filter(|(weight, _)| *weight > 0).take(MAX_MILESTONES - 1).map(|(_, event)| event);
-    let mut milestones: Vec<u32> = strongest.chain([0, end]).collect();
-    milestones.sort_unstable();
-    milestones.dedup();
-    milestones
+    stops.extend(key_steps(shown.recording(), &outline(shown), (start, end)));
+    if stops.last().is_some_and(|last| last.event < end) {
+        stops.push(stop(end, "End"));
+    }
+    stops
+}
+
+/// The steps of the timeline's stops.
+pub(crate) fn story_milestones(shown: &Shown) -> Vec<u32> {
+    timeline(shown).into_iter().map(|stop| stop.event).collect()
 }
 
 /// Speed at which the current playback reaches its milestone in time, in events a second.
@@ -117,15 +127,15 @@ fn follows_plan(recording: &Recording, plan: &Plan) -> bool {
 /// Messages that arrive and are lost don't count, because heartbeats to a crashed process never stop.
 pub(super) fn last_key_event(recording: &Recording, range: RangeInclusive<u32>) -> Option<u32> {
     let last_with_weight = |min_weight: u8| {
-        let counts = |row: &EventRow| !row.kind.is_lost_arrival() && milestone_weight(row, true) >= min_weight;
+        let counts = |row: &EventRow| !row.kind.is_lost_arrival() && event_weight(row) >= min_weight;
         let has_weight = |event: u32| recording.row(event).is_some_and(counts);
         recording.interesting().iter().copied().rfind(|event| range.contains(event) && has_weight(*event))
     };
     [DECISIVE_WEIGHT, ROLE_CHANGE_WEIGHT, 0].into_iter().find_map(last_with_weight)
 }
 
-/// Importance of an event to a viewer; 0 is never a milestone.
-fn milestone_weight(row: &EventRow, is_new_leader: bool) -> u8 {
+/// How much an event says about the outcome of a run.
+fn event_weight(row: &EventRow) -> u8 {
     let indication = row.mark.unwrap_or(IndicationKind::Note);
     match row.kind {
         _ if row.has(flags::VIOLATION) => 9,
@@ -134,7 +144,7 @@ fn milestone_weight(row: &EventRow, is_new_leader: bool) -> u8 {
         kind if kind.is_injected_fault() => 7,
         _ if indication == IndicationKind::Elected => 6,
         EventKind::Request => 5,
-        _ if row.has(flags::ROLE) && row.role == RoleStyle::Leader && is_new_leader => 6,
+        _ if row.has(flags::ROLE) && row.role == RoleStyle::Leader => 6,
         _ if indication > IndicationKind::Deliver => 4,
         _ if row.has(flags::ROLE) => 3,
         _ if indication == IndicationKind::Deliver => 2,

@@ -25,10 +25,11 @@ pub(in crate::session) struct OutlineCache {
     outline: RefCell<Outline>,
 }
 
-/// The columns of the shown run's scenario.
+/// The columns of the shown run's scenario, and those that the user has pinned.
 pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
     ColumnChoice {
         scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id.to_owned()),
+        pinned: shown.pins.columns.clone(),
         ..ColumnChoice::default()
     }
 }

@@ -41,7 +41,7 @@ pub struct MenuChoice {
     pub plays_on: bool,
     /// Reason why it is impossible now.
     pub refusal: Option<String>,
-    /// What it would do: “2 messages on their way to B would be lost.”
+    /// What it would do: “A crash would lose 2 messages that are in flight to B.”
     pub effect: Option<String>,
     /// Label of the keyboard shortcut.
     pub shortcut: Option<String>,
@@ -131,39 +131,30 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     };
     let faults = match status {
         ProcessStatus::Crashed => {
-            let recover =
-                fault(format!("Let {process} come back"), GlyphKind::Recover, "r", Fault::Recover { process });
+            let recover = fault(format!("Recover {process}"), GlyphKind::Recover, "r", Fault::Recover { process });
             let new_disk = world.host(process).is_some_and(|host| host.stable.is_some()).then(|| {
                 fault(format!("Give {process} a new disk"), GlyphKind::Recover, "F8", Fault::NewDisk { process })
-                    .with_effect(Some(format!("{process} would come back with nothing that it has stored.")))
+                    .with_effect(Some(format!(
+                        "With a new disk, {process} would recover without any of its stored state."
+                    )))
             });
             [recover].into_iter().chain(new_disk).collect()
         }
         ProcessStatus::Paused => {
-            vec![fault(format!("Let {process} go on"), GlyphKind::Resume, "r", Fault::Resume { process }), crash()]
+            vec![fault(format!("Resume {process}"), GlyphKind::Resume, "r", Fault::Resume { process }), crash()]
         }
         ProcessStatus::Up => vec![
             crash(),
             fault(format!("Pause {process}"), GlyphKind::Pause, "h", Fault::Pause { process }),
-            fault(
-                format!("Cut {process} off from the others"),
-                GlyphKind::IconKnife,
-                "i",
-                Fault::Isolate { group: vec![process] },
-            ),
+            fault(format!("Isolate {process}"), GlyphKind::IconKnife, "i", Fault::Isolate { group: vec![process] }),
         ],
     };
     let heals = world.has_obstacles().then(|| {
-        action_choice(
-            shown,
-            "Let all links work again".to_owned(),
-            GlyphKind::IconRelease,
-            Action::Fault(Fault::HealAll),
-        )
+        action_choice(shown, "Heal all links".to_owned(), GlyphKind::IconRelease, Action::Fault(Fault::HealAll))
     });
     let see_as = LensMessage::SeeAs(Some(process));
     let see_as =
-        MenuChoice::new(format!("See only what {process} knows"), GlyphKind::IconEye, SessionMessage::Lens(see_as));
+        MenuChoice::new(format!("Show only what {process} knows"), GlyphKind::IconEye, SessionMessage::Lens(see_as));
     let see_as = with_shortcut(shown, see_as, "Shift+e");
     let requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
     let groups = [requests, faults.into_iter().chain(heals).collect(), vec![see_as]];
@@ -266,8 +257,8 @@ fn crash_loss_text(shown: &Shown, process: ProcessId) -> Option<String> {
     let messages = messages_in_flight(&world).filter_map(|message| shown.recording().message(message.serial));
     match messages.filter(|row| row.id.to == process).count() {
         0 => None,
-        1 => Some(format!("1 message on its way to {process} would be lost.")),
-        count => Some(format!("{count} messages on their way to {process} would be lost.")),
+        1 => Some(format!("A crash would lose 1 message that is in flight to {process}.")),
+        count => Some(format!("A crash would lose {count} messages that are in flight to {process}.")),
     }
 }
 
@@ -309,14 +300,13 @@ fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
     let fault = |name: &str, icon, key, fault| {
         with_shortcut(shown, action_choice(shown, name.to_owned(), icon, Action::Fault(fault)), key)
     };
-    let deliver =
-        action_choice(shown, "Let it arrive now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
+    let deliver = action_choice(shown, "Deliver now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
     let delay = reordering_delay(shown, row)
-        .map(|micros| fault("Let it come later", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
+        .map(|micros| fault("Delay", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
     let faults = [
-        fault("Lose it", GlyphKind::Lost, "x", Fault::Drop { message }),
-        fault("Hold it back", GlyphKind::IconHold, "h", Fault::Hold { message }),
-        fault("Let it come twice", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
+        fault("Drop", GlyphKind::Lost, "x", Fault::Drop { message }),
+        fault("Hold back", GlyphKind::IconHold, "h", Fault::Hold { message }),
+        fault("Duplicate", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
     ];
     let group = [with_shortcut(shown, deliver, "Enter")].into_iter().chain(delay).chain(faults);
     let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();

@@ -1,20 +1,20 @@
 //! View data of a run in the calm view: its sentence, milestones and suggestions.
 
+use orrery_scene::internal::{KeyStep, narration};
+
 use crate::explore;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
 use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::draw::text::FontTable;
-use crate::scene::input::scene_input::SceneInput;
-use crate::scene::simple;
 use crate::scene::words::{short, telling};
 use crate::session::message::{
     PlaybackMessage, QuestionMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage,
 };
 use crate::session::shown::Shown;
 use crate::session::watch::changed::{OriginalRunView, change_summary, original_view, outcome_of_change};
-use crate::session::watch::marks::{shown_story, story_milestones};
+use crate::session::watch::marks::{opening_step, shown_story, timeline};
+use crate::session::watch::outline::outline;
 use crate::session::watch::summary::{SummaryView, is_summary_due, summary_view};
 use crate::session::watch::touch::{MenuChoice, action_choice, request_choices};
 use crate::sim::{Action, EventKind, EventRow, ProcessStatus, flags};
@@ -49,7 +49,7 @@ pub struct WatchView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct MilestoneView {
     pub event: u32,
-    /// A few words; none for what is still to come.
+    /// A few words. In a challenge, a stop that is still to come has none.
     pub label: String,
     pub glyph: GlyphKind,
     pub is_past: bool,
@@ -71,16 +71,48 @@ fn context_line(shown: &Shown) -> String {
     change_summary(shown).unwrap_or_else(|| shown.run.title.clone())
 }
 
-fn watched_sentence(shown: &Shown, event: u32) -> String {
-    match shown_story(shown) {
-        Some(story) if event == 0 => story.question.to_owned(),
-        Some(story) if event == story.ends_at => story.ending.to_owned(),
-        None if event > 0 && event == shown.story_end() && !is_violated_at(shown, event) => {
-            outcome_of_change(shown).unwrap_or_else(|| telling::narrate(shown.recording(), event))
-        }
-        _ if event == 0 => shown.run.title.clone(),
-        _ => telling::narrate(shown.recording(), event),
+/// The step that the text is about. During playback, routine steps leave the text of the last other step on screen.
+fn described_step(shown: &Shown) -> u32 {
+    let event = shown.playback.event;
+    if !shown.playback.playing {
+        return event;
     }
+    let (start, end, outline) = (opening_step(shown), shown.story_end(), outline(shown));
+    (0..=event).rfind(|step| [0, start, end].contains(step) || !outline.is_routine(*step)).unwrap_or(event)
+}
+
+/// The headline and the second line of a run without a question.
+///
+/// At the start they introduce the scenario. At the end the headline draws the conclusion, and the step's own
+/// narration moves to the second line.
+pub(in crate::session) fn watched_text(shown: &Shown) -> (String, String) {
+    let (event, story) = (described_step(shown), shown_story(shown));
+    let conclusion = match story {
+        Some(story) if event == 0 || event == opening_step(shown) => {
+            return (story.question.to_owned(), story.situation.to_owned());
+        }
+        None if event == 0 => {
+            let rule = explore::idea(shown.run.entry.card.id).map_or("", |idea| idea.rule);
+            return (shown.run.title.clone(), rule.to_owned());
+        }
+        Some(story) if event == story.ends_at => Some(story.ending.to_owned()),
+        None if event == shown.story_end() && !is_violated_at(shown, event) => outcome_of_change(shown),
+        _ => None,
+    };
+    let step = narration(shown.recording(), event);
+    match conclusion.filter(|conclusion| *conclusion != step.headline) {
+        Some(conclusion) => (conclusion, format!("{} {}", step.headline, step.reason).trim_end().to_owned()),
+        None => (step.headline, step.reason),
+    }
+}
+
+/// The headline and the second line of the current step alone.
+pub(in crate::session) fn step_text(shown: &Shown) -> (String, String) {
+    if shown.playback.event == 0 {
+        return (step_sentence(shown), String::new());
+    }
+    let step = narration(shown.recording(), shown.playback.event);
+    (step.headline, step.reason)
 }
 
 /// What happened in the step that is shown, and why.
@@ -111,28 +143,16 @@ pub(in crate::session) fn is_violated_at(shown: &Shown, event: u32) -> bool {
     shown.recording().row(event).is_some_and(|row| row.has(flags::VIOLATION))
 }
 
-fn milestone_view(shown: &Shown, milestone: u32, event: u32, last_passed: u32) -> MilestoneView {
-    let is_past = milestone <= event;
-    let label = match shown.recording().row(milestone).filter(|_| is_past) {
-        _ if milestone == 0 => "start".to_owned(),
-        Some(row) => milestone_label(shown, milestone, row),
-        None => String::new(),
-    };
-    let glyph = shown.recording().row(milestone).map_or(GlyphKind::Local, milestone_glyph);
-    MilestoneView { event: milestone, label, glyph, is_past, is_current: milestone == last_passed }
-}
-
-fn milestone_label(shown: &Shown, event: u32, row: &EventRow) -> String {
-    let input = SceneInput::at(shown.recording(), event, &FontTable);
-    let label = simple::event_text(&input, event);
-    match row.at_process() {
-        Some(process) if row.kind != EventKind::Request && !label.is_empty() => format!("{process} {label}"),
-        _ => label,
-    }
+fn milestone_view(shown: &Shown, stop: KeyStep, last_passed: u32) -> MilestoneView {
+    let KeyStep { event, label } = stop;
+    let is_past = event <= shown.playback.event;
+    // In a challenge, the label of a later step could give the solution away.
+    let label = if is_past || !shown.is_in_challenge() { label } else { String::new() };
+    let glyph = shown.recording().row(event).map_or(GlyphKind::Local, milestone_glyph);
+    MilestoneView { event, label, glyph, is_past, is_current: event == last_passed }
 }
 
 /// What to do next: three suggestions at the end; before it, playing on and one act; none while the run plays.
-/// Called in every frame.
 pub(crate) fn suggestions(shown: &Shown) -> Vec<SuggestionView> {
     let (event, end) = (shown.playback.event, shown.story_end());
     if event == 0 || shown.playback.playing || shown.lens.viewpoint().is_some() {
@@ -162,7 +182,7 @@ pub(crate) fn suggestions(shown: &Shown) -> Vec<SuggestionView> {
     let change = match (crashed, target) {
         (Some(process), _) => {
             let recover = Fault::Recover { process };
-            Some(fault(process, format!("What if {process} comes back?"), GlyphKind::Recover, recover))
+            Some(fault(process, format!("What if {process} recovers?"), GlyphKind::Recover, recover))
         }
         (None, Some(process)) if world.cuts().next().is_some() => {
             Some(fault(process, "What if the network heals?".to_owned(), GlyphKind::IconRelease, Fault::HealAll))
@@ -174,8 +194,8 @@ pub(crate) fn suggestions(shown: &Shown) -> Vec<SuggestionView> {
         _ => None,
     };
     if event < end {
-        let play = MenuChoice::new("Go on".to_owned(), GlyphKind::IconPlay, PlaybackMessage::TogglePlay.into());
-        let play = SuggestionView { choice: play, description: "to what matters next".to_owned(), process: None };
+        let play = MenuChoice::new("Continue".to_owned(), GlyphKind::IconPlay, PlaybackMessage::TogglePlay.into());
+        let play = SuggestionView { choice: play, description: "to the next key step".to_owned(), process: None };
         return [play].into_iter().chain(change).filter(|suggestion| suggestion.choice.refusal.is_none()).collect();
     }
     let target_requests = target.map(|process| (process, request_choices(shown, process)));
@@ -191,13 +211,13 @@ pub(crate) fn suggestions(shown: &Shown) -> Vec<SuggestionView> {
 fn suggest_restoring_rule(shown: &Shown) -> Option<SuggestionView> {
     let rule = shown.run.entry.card.variants.iter().find(|variant| shown.has_variant(variant.id))?;
     let message: SessionMessage = RunMessage::Configure(SetupMessage::Variant(rule.id.to_owned(), false)).into();
-    let choice = MenuChoice::new("With the rule".to_owned(), GlyphKind::IconTurn, message).then_play();
+    let choice = MenuChoice::new("Enable the rule".to_owned(), GlyphKind::IconTurn, message).then_play();
     Some(SuggestionView { choice, description: "the same run again".to_owned(), process: None })
 }
 
 fn suggest_summary(shown: &Shown) -> SuggestionView {
     let message = QuestionMessage::ShowSummary.into();
-    let choice = MenuChoice::new("What was learnt".to_owned(), GlyphKind::IconTick, message);
+    let choice = MenuChoice::new("Show summary".to_owned(), GlyphKind::IconTick, message);
     SuggestionView { choice, description: format!("after these runs of {}", shown.run.entry.card.name), process: None }
 }
 
@@ -221,11 +241,10 @@ fn suggest_too_late() -> SuggestionView {
 }
 
 pub(in crate::session) fn build_watch_view(shown: &Shown, can_undo: bool) -> WatchView {
-    let milestones = story_milestones(shown);
+    let stops = timeline(shown);
+    let milestones: Vec<u32> = stops.iter().map(|stop| stop.event).collect();
     let event = shown.playback.event;
     let last_passed = milestones.iter().rfind(|milestone| **milestone <= event).copied().unwrap_or(0);
-    // During playback the sentence stays that of the last milestone, so that it can be read.
-    let described_event = if shown.playback.playing { last_passed } else { event };
     let story = shown_story(shown);
     let idea = explore::idea(shown.run.entry.card.id);
     let introduction = match (event, idea) {
@@ -239,9 +258,9 @@ pub(in crate::session) fn build_watch_view(shown: &Shown, can_undo: bool) -> Wat
     WatchView {
         context_line: context_line(shown),
         disabled_rules: disabled_rules.map(|variant| variant.rule).collect(),
-        sentence: watched_sentence(shown, described_event),
+        sentence: watched_text(shown).0,
         introduction,
-        milestones: milestones.iter().map(|milestone| milestone_view(shown, *milestone, event, last_passed)).collect(),
+        milestones: stops.into_iter().map(|stop| milestone_view(shown, stop, last_passed)).collect(),
         suggestions: suggestions(shown),
         now_panel_heading: idea.map_or("", |idea| idea.heading),
         can_undo,

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
+use orrery_scene::internal::{Outline, RunOptions, Screen, run_view};
+
 use crate::model::{ProcessId, Set};
 use crate::program::{LineTrace, Program};
 use crate::program_run;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::simple::{Layout, Options, Screen, simple};
 use crate::scene::words::telling;
 use crate::session::cache::Cache;
 use crate::session::shown::Shown;
@@ -70,9 +71,9 @@ pub(in crate::session) fn unused_lines(shown: &Shown, program: &Program) -> Vec<
 /// The beginning of the run as a small picture without labels, of at most this size in px.
 pub(crate) fn run_thumbnail(shown: &Shown, width: f32, height: f32) -> DisplayList {
     let input = SceneInput::at(shown.recording(), shown.recording().last().min(MAX_THUMBNAIL_EVENTS), &FontTable);
-    let options = Options { screen: Screen::Card, whole: true, ..Options::default() };
-    let mut picture = simple(&input, &options, width, height);
-    // Crop the picture at the playhead.
-    picture.width = Layout::of(&input, &options, width, height).playhead();
-    picture
+    let options = RunOptions { screen: Screen::Card, first_event: Some(0), ..RunOptions::default() };
+    let mut picture = run_view(&input, &Outline::default(), &options, (width, height));
+    // Crop the picture at the now line.
+    picture.list.width = picture.geometry.now;
+    picture.list
 }

@@ -12,13 +12,13 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::view::question_progress;
 use crate::session::{Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
 use crate::ui::browser::reach;
-use crate::ui::calm::WatchParts;
+use crate::ui::calm::{card_class, card_name};
 use crate::ui::layout::header::{button, on_click_send};
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
 /// Greatest side of a QR code, in modules, that the back of a lecture hall can scan when it takes only the space of the
-/// answers.
+/// diagram.
 const MAX_SMALL_QR_MODULES: u16 = 49;
 
 /// Overlay of the calm view while presenting. It takes the full session because the QR code links to the whole run, of
@@ -45,19 +45,6 @@ pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-/// Heading for a lesson's exercise that is no question, while presenting: the lesson's strip is hidden then.
-pub fn exercise_parts(session: &Session) -> Option<WatchParts> {
-    session.view.presenting?;
-    let lesson_step =
-        session.beat_view().filter(|lesson_step| !lesson_step.is_elsewhere && session.question_view().is_none())?;
-    let (lead_in, headline) = match lesson_step.told {
-        Some(explanation) => (lesson_step.ask, explanation),
-        None => (lesson_step.situation, lesson_step.ask),
-    };
-    let heading = html! { <div class="ask"><p>{ lead_in }</p><h1>{ headline.clone() }</h1></div> };
-    Some(WatchParts { heading, overlay: html! {}, footer: html! {}, announcement: headline })
-}
-
 /// The QR code alone, over the workbench, which has its own buttons.
 pub fn workbench_overlay(session: &Session) -> Html {
     if session.view.presenting.is_some_and(|presenting| presenting.code) {
@@ -77,7 +64,7 @@ pub fn page_classes(session: &Shown) -> Classes {
     )
 }
 
-/// The QR code. A coarse one replaces the answers, and nothing else moves; any other fills the screen.
+/// The QR code. A coarse one lies over the diagram, so the answers stay visible; any other fills the screen.
 fn qr_figure(session: &Session) -> Html {
     let is_drawing = session.workspace.lectures.lecture_drawing_link().is_some();
     let has_question = session.question_view().is_some() && !is_drawing;
@@ -116,7 +103,7 @@ fn vote_counter(view: &VotesView, dispatch: &Callback<Input>) -> Html {
         let counts_text = votes.iter().map(u16::to_string).collect::<Vec<_>>().join(" → ");
         html! {
             <li key={index}>
-                <span>{ format!("{} {text}", index + 1) }</span>
+                <span><i class={classes!("vote-shape", card_class(index.into()))} role="img" aria-label={card_name(index.into())}></i>{ text.clone() }</span>
                 <span class="vote-bars">{ for bars }</span><b>{ counts_text }</b>
                 { count_button(-1, "−", "One hand less") }{ count_button(1, "+", "One hand more") }{ count_button(10, "+10", "+10 hands") }
                 <span class="unseen">{ format!("{latest_count} hands") }</span>

@@ -1,72 +1,124 @@
-//! Buttons for the answers to a question, and the turn button, which changes the run so that another answer is right.
+//! The answers to a question, which stay beside it when they are graded.
 
 use yew::prelude::*;
 
-use super::picture::{CUT_BUTTON_ID, TURN_BUTTON_ID, answer_id, cut_handle_id};
+use super::heading::with_names;
+use super::vote::card_class;
 use crate::model::ProcessId;
-use crate::question::GivenAnswer;
+use crate::question::{AnswerTarget, GivenAnswer};
+use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{AnswerView, DrawnCut, Input, Phase, QuestionMessage, QuestionView};
+use crate::session::{AnswerView, DrawnCut, Input, Phase, QuestionMessage, QuestionView, Shown};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;
-use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::widgets::icon::icon;
 
-/// Lengths of an answer beyond which its font gets smaller: each answer has the same space.
-const LONG_ANSWER_CHARS: usize = 18;
-const VERY_LONG_ANSWER_CHARS: usize = 36;
+/// Id of the button that gives the drawn cut as the answer.
+const CUT_BUTTON_ID: &str = "own-cut";
 
-/// Buttons of the answers. With `is_vote` a chosen answer is only shown, not graded.
-pub fn answer_buttons(question: &QuestionView, is_vote: bool, dispatch: &Callback<Input>) -> Html {
-    let list = question.answers.iter().enumerate().map(|(index, answer)| {
-        let id = answer_id(index);
+/// More answers than this form a grid.
+const MAX_STACKED: usize = 3;
+
+/// Id of the slider with which the keyboard moves the cut at this process.
+pub fn cut_handle_id(process: u32) -> String {
+    format!("handle-{process}")
+}
+
+/// Id of an answer's element, by its index.
+pub fn answer_id(index: usize) -> String {
+    format!("answer-{}", index + 1)
+}
+
+/// Whether the playhead is before the event of an unanswered question.
+pub fn is_before_question(shown: &Shown, question: &QuestionView) -> bool {
+    question.phase == Phase::Open && shown.playback.event < question.stop
+}
+
+/// The answer that this mark stands for, while it can be given.
+pub fn answer_message(question: &QuestionView, hit: HitTarget) -> Option<QuestionMessage> {
+    let is_open = question.phase == Phase::Open;
+    let (_, number) = question.answer_marks().into_iter().find(|(choice, _)| is_open && *choice == hit)?;
+    Some(QuestionMessage::Answer(GivenAnswer::Choice(number - 1)))
+}
+
+/// The list of answers. While the class votes, a chosen answer is only shown, not graded.
+pub fn answer_list(shown: &Shown, question: &QuestionView, dispatch: &Callback<Input>) -> Html {
+    let is_vote = shown.view.is_voting;
+    let item = |(index, answer): (usize, &AnswerView)| {
+        let has_mark = matches!(answer.thing, Some(AnswerTarget::Event(_) | AnswerTarget::Message(_)));
+        let letter = ('a'..='z').nth(index).filter(|_| has_mark && question.phase != Phase::Coming);
+        let text = html! {
+            <>
+                if let Some(letter) = letter { <span class="answer-letter" aria-hidden="true">{ letter }</span> }
+                <span class="answer-text">{ with_names(shown, &answer.text) }</span>
+            </>
+        };
         let message = match is_vote {
             true => QuestionMessage::Vote(Some(index as u16)),
             false => QuestionMessage::Answer(GivenAnswer::Choice(index as u16)),
         };
-        let content = if question.phase == Phase::Open {
-            answer_button(&id, index, answer, on_click_send(dispatch, message))
-        } else {
-            decided_answer(&id, answer)
+        let id = answer_id(index);
+        let content = match question.phase {
+            Phase::Open => html! {
+                <button type="button" id={id.clone()} class="answer" aria-keyshortcuts={(index + 1).to_string()} onclick={on_click_send(dispatch, message)}>
+                    <span class={classes!("answer-key", card_class(index))} aria-hidden="true"></span>{ text }
+                </button>
+            },
+            phase => closed_answer(&id, text, (answer.chosen, answer.happened), phase),
         };
         html! { <li key={id}>{ content }</li> }
-    });
+    };
+    let count = question.answers.len() + usize::from(question.cut.is_some());
+    let class = classes!(
+        "answers",
+        (count > MAX_STACKED).then_some("is-grid"),
+        is_vote.then_some("is-vote"),
+        is_before_question(shown, question).then_some("waits"),
+    );
     html! {
-        <>
-            if let Some(label) = question.turn.as_ref().filter(|_| !question.turned) {
-                <button key={TURN_BUTTON_ID} type="button" id={TURN_BUTTON_ID} class={classes!("turn", "primary", size_class(label))}
-                    onclick={on_click_send(dispatch, QuestionMessage::Turn)}>
-                    { sized_icon(GlyphKind::IconTurn, 18, "") }<span>{ label.clone() }</span>
-                    if label.chars().count() <= LONG_ANSWER_CHARS { <small>{ "change it" }</small> }
-                </button>
-            }
-            if let Some(cut) = &question.cut { { cut_answer(cut, question, dispatch) } }
-            <ol key="answers" class="answers" aria-label={question.ask.clone()}>{ for list }</ol>
-        </>
+        <ol {class} aria-label={question.ask.clone()}>
+            { for question.answers.iter().enumerate().map(item) }
+            if let Some(cut) = &question.cut { <li>{ cut_answer(cut, question, dispatch) }</li> }
+        </ol>
     }
 }
 
-fn answer_button(id: &str, index: usize, answer: &AnswerView, onclick: Callback<MouseEvent>) -> Html {
-    let number = (index + 1).to_string();
+/// An answer that can't be chosen anymore. A symbol and a label show the result, so that color doesn't have to.
+fn closed_answer(id: &str, text: Html, (is_chosen, is_correct): (bool, bool), phase: Phase) -> Html {
+    let (class, label, symbol) = match (is_chosen, is_correct) {
+        (_, true) => ("came", "Correct", Some(GlyphKind::IconTick)),
+        (true, false) if phase == Phase::Told => ("yours", "You chose", Some(GlyphKind::IconClose)),
+        (true, false) => ("chosen", "You chose", None),
+        (false, false) => ("past", "", None),
+    };
     html! {
-        <button type="button" id={id.to_owned()} class={classes!("answer", size_class(&answer.text))} aria-keyshortcuts={number.clone()} {onclick}>
-            <span class="answer-key" aria-hidden="true">{ number }</span><span>{ answer.text.clone() }</span>
+        <div id={id.to_owned()} class={classes!("answer", class)}>
+            <span class="answer-key" aria-hidden="true">{ symbol.map(icon) }</span>
+            { text }
+            if !label.is_empty() { <small>{ label }</small> }
+        </div>
+    }
+}
+
+/// The answer that stands for the cut that the user has drawn.
+fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<Input>) -> Html {
+    let text = html! { <span class="answer-text">{ "Your cut" }</span> };
+    if question.phase != Phase::Open {
+        let is_chosen = matches!(question.given, Some(GivenAnswer::Cut(_)));
+        let is_correct = is_chosen && question.is_right == Some(true);
+        return closed_answer(CUT_BUTTON_ID, text, (is_chosen, is_correct), question.phase);
+    }
+    let message = QuestionMessage::Answer(GivenAnswer::Cut(cut.lanes.clone()));
+    html! {
+        <button type="button" id={CUT_BUTTON_ID} class="answer" title="Click a lane to move the cut there" onclick={on_click_send(dispatch, message)}>
+            <span class="answer-key" aria-hidden="true"></span>{ text }
         </button>
     }
 }
 
-/// The cut that is drawn: a handle on each lane for the keyboard, and the answer itself.
-fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<Input>) -> Html {
-    if question.phase != Phase::Open {
-        let (class, label) = match question.is_right {
-            Some(true) => ("came", "right"),
-            _ => ("yours", "your answer"),
-        };
-        return html! {
-            <div key={CUT_BUTTON_ID} id={CUT_BUTTON_ID} class={classes!("answer", class)}>
-                <span class="answer-key" aria-hidden="true"></span><span>{ "Your cut" }</span><small>{ label }</small>
-            </div>
-        };
-    }
+/// A slider on each lane, with which the keyboard moves the cut.
+pub fn cut_handles(question: &QuestionView, dispatch: &Callback<Input>) -> Html {
+    let Some(cut) = question.cut.as_ref().filter(|_| question.phase == Phase::Open) else { return html! {} };
     let handle = |index: usize| {
         let process = ProcessId(index as u16);
         let dispatch = dispatch.clone();
@@ -86,38 +138,5 @@ fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<Input
                 aria-label={format!("The cut at process {process}")} aria-valuetext={position_text} oninput={on_move} />
         }
     };
-    let message = QuestionMessage::Answer(GivenAnswer::Cut(cut.lanes.clone()));
-    html! {
-        <>
-            { for (0..cut.lanes.len()).map(handle) }
-            <button key={CUT_BUTTON_ID} type="button" id={CUT_BUTTON_ID} class="answer" title="Press a lane to move the cut there" onclick={on_click_send(dispatch, message)}>
-                <span class="answer-key" aria-hidden="true"></span><span>{ "Your cut" }</span>
-            </button>
-        </>
-    }
-}
-
-/// An answer after the run has decided. Its border and its label show the result, without relying on colour.
-fn decided_answer(id: &str, answer: &AnswerView) -> Html {
-    let (class, label) = match (answer.chosen, answer.happened) {
-        (true, true) => ("came", "as you said"),
-        (false, true) => ("came", "what happened"),
-        (true, false) => ("yours", "your answer"),
-        (false, false) => ("past", ""),
-    };
-    html! {
-        <div id={id.to_owned()} class={classes!("answer", class, size_class(&answer.text))}>
-            <span class="answer-key" aria-hidden="true">if answer.happened { { icon(GlyphKind::IconTick) } }</span>
-            <span>{ answer.text.clone() }</span>
-            if !label.is_empty() { <small>{ label }</small> }
-        </div>
-    }
-}
-
-fn size_class(text: &str) -> Option<&'static str> {
-    match text.chars().count() {
-        0..=LONG_ANSWER_CHARS => None,
-        count if count <= VERY_LONG_ANSWER_CHARS => Some("is-long"),
-        _ => Some("is-very-long"),
-    }
+    (0..cut.lanes.len()).map(handle).collect()
 }

@@ -1,36 +1,56 @@
-//! Footer of a question: the playback controls, a hint on what to do, and the buttons that follow the answer.
+//! The footer of a question: the playback controls, a hint on what to do, and the buttons that follow the answer.
 
 use yew::prelude::*;
 
-use super::picture;
+use super::answers::is_before_question;
+use super::heading::with_names;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, Shown};
+use crate::session::{
+    AnswerView, Input, LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, Shown,
+};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::widgets::menu;
 
 /// Id of the button that leads to the next question.
 pub const NEXT_BUTTON_ID: &str = "next-question";
 
+/// Id of the button that changes the run so that its question has another answer.
+pub const TURN_BUTTON_ID: &str = "turn";
+
 pub fn footer(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
+    let next = question.and_then(|question| match question.phase {
+        Phase::Told if question.has_next => Some(("Next question", QuestionMessage::Next)),
+        _ => question.is_last.then_some(("Show summary", QuestionMessage::ShowSummary)),
+    });
     html! {
         <footer class="foot">
             // In the order of the Tab key this follows the answers.
             <div class="foot-next">
-                if let Some(question) = question {
-                    { lens_button(shown, question, dispatch) }
-                    { wrong_answer_reason(question) }
-                    if question.phase == Phase::Told && question.has_next {
-                        <button key="next" type="button" id={NEXT_BUTTON_ID} class="wide boxed" onclick={on_click_send(dispatch, QuestionMessage::Next)}>{ "Next question" }</button>
-                    } else if question.is_last {
-                        <button key="next" type="button" id={NEXT_BUTTON_ID} class="wide boxed" onclick={on_click_send(dispatch, QuestionMessage::ShowSummary)}>{ "What was learnt" }</button>
-                    }
+                if let Some(question) = question { { question_buttons(shown, question, dispatch) } }
+                if let Some((label, message)) = next {
+                    <button type="button" id={NEXT_BUTTON_ID} class="wide primary onward" onclick={on_click_send(dispatch, message)}>{ label }</button>
                 }
             </div>
-            <div class="foot-time">
-                { playback_controls(shown, question, dispatch) }
-                <p class="foot-hint">{ hint(shown, question) }</p>
-            </div>
+            <div class="foot-time">{ playback_controls(shown, question, dispatch) }</div>
+            <p class="foot-hint">{ hint(shown, question) }</p>
         </footer>
+    }
+}
+
+/// The buttons that help with a question before it is answered, and those that explore it afterward.
+pub fn question_buttons(shown: &Shown, question: &QuestionView, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <>
+            { lens_button(shown, question, dispatch) }
+            { wrong_answer_reasons(shown, question) }
+            if let Some(label) = question.turn.as_ref().filter(|_| !question.turned) {
+                <button type="button" id={TURN_BUTTON_ID} class="wide boxed turn" title="Change the run and see what happens"
+                    onclick={on_click_send(dispatch, QuestionMessage::Turn)}>
+                    { icon(GlyphKind::IconTurn) }<span>{ with_names(shown, label) }</span>
+                </button>
+            }
+        </>
     }
 }
 
@@ -48,7 +68,7 @@ pub fn playback_button(
     }
 }
 
-fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
+pub fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
     let playing = shown.playback.playing;
     // Playback stops at an open question.
     let is_blocked =
@@ -59,23 +79,21 @@ fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &
     html! {
         <>
             { button(PlaybackMessage::Start, "go only-wide", "To the start", shown.playback.event == 0, GlyphKind::IconStart) }
-            { button(PlaybackMessage::Step(-1), "go", "Back one event", shown.playback.event == 0, GlyphKind::IconPrev) }
+            { button(PlaybackMessage::Step(-1), "go", "Back one step", shown.playback.event == 0, GlyphKind::IconPrev) }
             { button(PlaybackMessage::TogglePlay, "go boxed", play.1, is_blocked, play.0) }
-            { button(PlaybackMessage::Step(1), "go", "Forward one event", is_blocked, GlyphKind::IconNext) }
+            { button(PlaybackMessage::Step(1), "go", "Forward one step", is_blocked, GlyphKind::IconNext) }
         </>
     }
 }
 
-/// Hint on what the person can do now.
-fn hint(shown: &Shown, question: Option<&QuestionView>) -> &'static str {
+/// What the user can do now.
+pub fn hint(shown: &Shown, question: Option<&QuestionView>) -> &'static str {
     match question {
-        Some(question) if picture::is_before_question(shown, question) => {
-            "You look back. Forward leads to the question again."
-        }
+        Some(question) if is_before_question(shown, question) => "Step forward to return to the question.",
         Some(question) if question.phase == Phase::Open && question.cut.is_some() => {
-            "Press a lane to move your cut there, or choose an answer."
+            "Click a lane to move your cut, or choose an answer."
         }
-        Some(question) if question.phase == Phase::Open => "Choose an answer, and the run goes on.",
+        Some(question) if question.phase == Phase::Open => "Choose an answer to continue.",
         _ => "",
     }
 }
@@ -94,32 +112,32 @@ fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<Input
         dispatch.emit(PanelMessage::Dismiss.into());
     });
     html! {
-        <button key="eyes" type="button" class="wide" aria-pressed={lens_process.is_some().to_string()} onclick={on_toggle}>
+        <button type="button" class="wide" aria-pressed={lens_process.is_some().to_string()} onclick={on_toggle}>
             { icon(GlyphKind::IconEye) }
-            <span><span class="only-wide">{ "See only what " }</span><span class="only-narrow">{ "What " }</span>{ format!("{process} knows") }</span>
+            <span><span class="only-wide">{ "Show only what " }</span><span class="only-narrow">{ "What " }</span><b>{ process.to_string() }</b>{ " knows" }</span>
         </button>
     }
 }
 
-/// Why an answer is wrong: the chosen one if it is wrong, else the first wrong one. The element is keyed by the
-/// question, so that it starts collapsed for each.
-fn wrong_answer_reason(question: &QuestionView) -> Html {
-    let wrong_answers = || question.answers.iter().filter(|answer| !answer.happened && answer.why.is_some());
-    let Some(answer) = wrong_answers().find(|answer| answer.chosen).or_else(|| wrong_answers().next()) else {
+/// Why each wrong answer is wrong, starting with the one that the user chose.
+fn wrong_answer_reasons(shown: &Shown, question: &QuestionView) -> Html {
+    let wrong = || question.answers.iter().filter(|answer| !answer.happened && answer.why.is_some());
+    if wrong().next().is_none() {
         return html! {};
-    };
-    html! {
-        <details key={question.ask.clone()} class="reason">
-            <summary class="wide"><span>{ format!("Why not {}?", inline_answer(&answer.text)) }</span></summary>
-            <p>{ answer.why.clone().unwrap_or_default() }</p>
-        </details>
     }
-}
-
-/// An answer as a part of a sentence: one word stands as it is, several are a quotation.
-fn inline_answer(answer: &str) -> String {
-    match answer.chars().any(|letter| !letter.is_alphabetic()) || answer.chars().count() < 2 {
-        true => format!("“{answer}”"),
-        false => answer.to_lowercase(),
+    let reason = |answer: &AnswerView| {
+        html! {
+            <>
+                <dt>{ format!("Why not “{}”?", answer.text.trim_end_matches('.')) }</dt>
+                <dd>{ with_names(shown, answer.why.as_deref().unwrap_or_default()) }</dd>
+            </>
+        }
+    };
+    let answers = wrong().filter(|answer| answer.chosen).chain(wrong().filter(|answer| !answer.chosen));
+    html! {
+        <details class="foot-menu reason" onkeydown={menu::close_on_escape}>
+            <summary class="wide">{ "Explain" }<span class="only-wide">{ "\u{a0}answers" }</span></summary>
+            <dl class="foot-list">{ for answers.map(reason) }</dl>
+        </details>
     }
 }

@@ -1,31 +1,89 @@
-//! Heading of the calm view: the question, and later its answer.
+//! The heading of the Simple view: the title line, the headline, and the second line.
 
+use std::ops::Range;
+
+use orrery_scene::internal::split_names;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::session::page::calm_export::algorithm_heading;
-use crate::session::page::calm_picture::is_playhead_away_from;
-use crate::session::{Input, QuestionView, Shown};
+use crate::model::ProcessId;
+use crate::session::page::heading::Heading;
+use crate::session::{Input, Panel, PanelMessage, Shown};
+use crate::ui::layout::header::on_click_send;
 use crate::ui::tools;
 
-/// Heading of the question; at any other step of its run, the sentence of that step.
-pub fn heading(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
-    let algorithm_name = shown.card().name.to_owned();
-    let Some(question) = question else {
-        return html! { <div class="ask"><p>{ algorithm_name }</p><h1>{ shown.run.title.clone() }</h1></div> };
+pub const HEADING_ID: &str = "heading";
+
+/// Only this many processes have their names marked in a text.
+const MAX_MARKED_NAMES: u16 = 128;
+
+/// The glossary's terms in a text: where each one is, in bytes, and its definition.
+pub type Terms = Vec<(Range<usize>, &'static str)>;
+
+/// The heading. `extra` goes at the end of the title line.
+pub fn heading(shown: &Shown, heading: &Heading, extra: Html, dispatch: &Callback<Input>) -> Html {
+    let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
+    let title = html! {
+        <>
+            <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button>
+            <span>{ heading.title.iter().map(|part| format!(" · {part}")).collect::<String>() }</span>
+            { extra }
+        </>
     };
-    let (lead_in, sentence) = question.heading();
-    let (lead_in, sentence) =
-        step_sentence(shown, question).map_or_else(|| (lead_in, sentence.to_owned()), |step| ("step by step", step));
-    let topic = algorithm_heading(shown) + ": ";
+    heading_under(title, shown, heading, dispatch)
+}
+
+/// The heading with a title line of the caller's own.
+pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &Callback<Input>) -> Html {
+    let tools = tools::watching().filter(|_| shown.view.presenting.is_none());
+    let terms = tools.map(|tools| (tools.glossary_terms)(shown, &heading.detail, dispatch)).unwrap_or_default();
     html! {
-        <div class="ask">
-            <div class="ask-line"><span>{ topic }</span><p>{ lead_in.to_owned() }</p></div>
-            if let Some(tools) = tools::watching() { { (tools.sentence_heading)(shown, sentence, dispatch) } } else { <h1>{ sentence }</h1> }
+        <div id={HEADING_ID} class="ask">
+            <p class="title-line">{ title }</p>
+            <h1>
+                if let Some(is_correct) = heading.verdict {
+                    <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
+                }
+                { with_names(shown, &heading.headline) }
+            </h1>
+            <p class="second-line">{ marked(shown, &heading.detail, &terms) }</p>
         </div>
     }
 }
 
-/// Sentence for the current step, unless the question is asked or answered at that step.
-pub fn step_sentence(shown: &Shown, question: &QuestionView) -> Option<String> {
-    tools::watching().filter(|_| is_playhead_away_from(shown, question)).map(|tools| (tools.step_sentence)(shown))
+/// A text with the names of processes in bold.
+pub fn with_names(shown: &Shown, text: &str) -> Html {
+    marked(shown, text, &Terms::new())
+}
+
+/// A text with the names of processes in bold, and with terms that show their definitions when they have the focus.
+fn marked(shown: &Shown, text: &str, terms: &Terms) -> Html {
+    let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_MARKED_NAMES));
+    let names: Vec<String> = processes.map(|process| process.to_string()).collect();
+    let (mut parts, mut start) = (Vec::new(), 0);
+    for (piece, is_name) in split_names(text, &names) {
+        let end = start + piece.len();
+        if is_name {
+            parts.push(html! { <b>{ piece.to_owned() }</b> });
+        } else {
+            let mut written = start;
+            for (term, meaning) in terms.iter().filter(|(term, _)| start <= term.start && term.end <= end) {
+                parts.push(html! { { text[written..term.start].to_owned() } });
+                parts.push(html! {
+                    <dfn tabindex="0" aria-description={*meaning} onkeydown={blur_on_escape}>{ text[term.clone()].to_owned() }</dfn>
+                });
+                written = term.end;
+            }
+            parts.push(html! { { text[written..end].to_owned() } });
+        }
+        start = end;
+    }
+    parts.into_iter().collect()
+}
+
+fn blur_on_escape(event: KeyboardEvent) {
+    if let Some(term) = event.target_dyn_into::<HtmlElement>().filter(|_| event.key() == "Escape") {
+        // If this fails, the definition stays until the focus moves on.
+        let _ = term.blur();
+    }
 }

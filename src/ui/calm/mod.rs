@@ -1,17 +1,22 @@
-//! The calm view: one question, one picture, and the actions that make sense now. A first visit opens it.
+//! The Simple view: a heading, one picture, and the actions that make sense now. A first visit opens it.
 
 mod answers;
-mod foot;
+mod fit;
+pub mod foot;
 mod heading;
-mod picture;
+mod marks;
 mod sheet;
+mod state;
 mod top;
 mod vote;
 
+pub use fit::TIMELINE_ID;
 pub use foot::playback_button;
-pub use picture::ElementRects;
+pub use heading::{Terms, heading, heading_under, with_names};
+pub use marks::POPOVER_ID;
 pub use sheet::CalmPicture;
 pub use top::top_bar;
+pub use vote::{card_class, card_name};
 
 use yew::html::Scope;
 use yew::prelude::*;
@@ -21,14 +26,17 @@ use crate::question::QuestionRef;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::Selection;
 use crate::session::page::calm_picture::is_playhead_away_from;
+use crate::session::page::heading::Heading;
+use crate::session::page::spoken_state::spoken_state;
 use crate::session::view::arena;
 use crate::session::write::act::is_writing;
 use crate::session::{
-    ActMessage, BranchMessage, Density, Input, Phase, PlaybackMessage, QuestionMessage, QuestionView, SelectionMessage,
-    Session, SessionMessage, Shown, ViewMessage,
+    ActMessage, BranchMessage, Density, Input, Panel, PanelMessage, Phase, PinMessage, PlaybackMessage,
+    QuestionMessage, QuestionView, SelectionMessage, Session, SessionMessage, Shown, ViewMessage,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
+use crate::ui::tools;
 
 /// The first question of a first visit.
 pub fn first_question_message() -> QuestionMessage {
@@ -36,66 +44,109 @@ pub fn first_question_message() -> QuestionMessage {
     QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 })
 }
 
-/// Parts of the page for a run that is watched.
+/// The parts of the page that differ between a run, a question, a lesson, and a challenge.
+#[derive(Default)]
 pub struct WatchParts {
     pub heading: Html,
+    /// What goes beside the heading, such as the answers or the parameters.
+    pub beside: Option<Html>,
     /// Elements that lie over the picture.
     pub overlay: Html,
     pub footer: Html,
-    /// The sentence for screen readers.
+    /// The text for screen readers.
     pub announcement: String,
 }
 
-/// The page. `shown` is what may be shown: while a question is open it holds nothing that comes later.
+/// The page, and what a screen reader announces about it.
 pub fn page(
-    shown: &Shown,
+    session: &Session,
     (canvas, tooltip): (&NodeRef, &NodeRef),
     link: &Scope<App>,
     dispatch: &Callback<Input>,
-    watch_parts: Option<&WatchParts>,
-) -> Html {
-    let question = shown.question_view();
-    let question = question.as_ref();
-    let label = format!("{} up to now", shown.card().name);
-    // The question is unanswered, and the playhead is not at its event.
-    let is_question_waiting =
-        question.is_some_and(|question| question.phase == Phase::Open && is_playhead_away_from(shown, question));
-    // The top bar comes last so that Tab reaches the answers first; `static/calm.css` moves it to the top.
-    html! {
+) -> (Html, String) {
+    // While a question is open, this holds nothing that comes later.
+    let shown = session.visible();
+    let (question, tools) = (shown.question_view(), tools::loaded());
+    let parts = tools::watching().and_then(|watching| (watching.watch_parts)(session, dispatch));
+    let parts = parts.unwrap_or_else(|| question_parts(session, dispatch));
+    let state = spoken_state(session);
+    let announcement = match parts.announcement {
+        // No one could follow a sentence for each step that goes by.
+        _ if shown.playback.playing => String::new(),
+        text if text.is_empty() => text,
+        text => state.changes().iter().fold(text, |text, change| format!("{text} {change}.")),
+    };
+    let switch_label = if session.pins.shows_shape { "Show diagram" } else { "Show network" };
+    // The canvas must survive every render, so each optional part around it is an `if`, which keeps its place.
+    // The top bar comes last so that Tab reaches the question first; `static/calm.css` moves it to the top.
+    let page = html! {
         <>
             <main class="question">
-                { watch_parts.map_or_else(|| heading::heading(shown, question, dispatch), |watch_parts| watch_parts.heading.clone()) }
-                <div class={classes!("sheet", is_question_waiting.then_some("waits"))}>
-                    <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::DESCRIPTION_ID}
-                        onpointerdown={link.callback(AppMessage::CalmPress)} onwheel={link.callback(AppMessage::CalmWheel)}
-                        onpointermove={link.callback(AppMessage::CalmMove)} onclick={link.callback(AppMessage::CalmClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
+                { parts.heading }
+                if let Some(beside) = parts.beside { <div id={fit::BESIDE_ID} class="beside">{ beside }</div> }
+                <div class="sheet">
+                    if let Some(tools) = tools { { (tools.popover)(session, dispatch) } }
+                    { parts.overlay }
+                    <div id={sheet::SCROLLER_ID} class="picture">
+                        <canvas ref={canvas.clone()} role="img" aria-label={format!("{} up to now", shown.card().name)} aria-describedby={sheet::DESCRIPTION_ID}
+                            onpointerdown={link.callback(AppMessage::CalmPress)} onwheel={link.callback(AppMessage::CalmWheel)}
+                            onpointermove={link.callback(AppMessage::CalmMove)} onclick={link.callback(AppMessage::CalmClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
+                        if let Some(question) = &question { { answers::cut_handles(question, dispatch) } }
+                        { marks::container(link.callback(|_| AppMessage::CalmFocus), dispatch) }
+                    </div>
+                    <button type="button" id={sheet::SHAPE_SWITCH_ID} class="boxed shape-switch" onclick={dispatch.reform(|_| Input::Pin(PinMessage::Shape))}>{ switch_label }</button>
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
-                    if let Some(question) = question { { answers::answer_buttons(question, shown.view.is_voting, dispatch) }{ vote::vote_card(question, dispatch) } }
-                    if let Some(watch_parts) = watch_parts { { watch_parts.overlay.clone() } }
+                    { state::hidden_table(&state) }
+                    if let Some(card) = question.as_ref().and_then(|question| vote::vote_card(question, dispatch)) { { card } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
                 </div>
             </main>
-            { watch_parts.map_or_else(|| foot::footer(shown, question, dispatch), |watch_parts| watch_parts.footer.clone()) }
+            { parts.footer }
             { top_bar(shown, dispatch) }
         </>
+    };
+    (page, announcement)
+}
+
+/// The parts of the page for a question.
+pub fn question_parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
+    let shown = session.visible();
+    let question = shown.question_view();
+    let footer = foot::footer(shown, question.as_ref(), dispatch);
+    let Some(question) = question else {
+        // The tools that show a run without a question haven't loaded yet.
+        let text = Heading { headline: shown.run.title.clone(), ..Heading::default() };
+        return WatchParts { heading: heading(shown, &text, html! {}, dispatch), footer, ..WatchParts::default() };
+    };
+    let text = Heading::of_question(session, &question);
+    let is_news = question.phase == Phase::Told || is_playhead_away_from(shown, &question);
+    WatchParts {
+        heading: heading(shown, &text, html! {}, dispatch),
+        beside: Some(answers::answer_list(shown, &question, dispatch)),
+        overlay: html! {},
+        footer,
+        announcement: if is_news { text.spoken() } else { session.feedback.spoken.clone() },
     }
 }
 
-/// Message for a press on this mark of the picture.
+/// Message for a click on this mark of the picture.
 pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage> {
-    if session.is_watched() {
-        return Some(match hit {
-            HitTarget::Process(process) => SelectionMessage::Select(Selection::Process(ProcessId(process))).into(),
-            HitTarget::Message(serial) => SelectionMessage::Select(Selection::Message(serial)).into(),
-            HitTarget::Link(from, to) => {
-                SelectionMessage::Select(Selection::Link(ProcessId(from), ProcessId(to))).into()
-            }
-            HitTarget::Event(event) => PlaybackMessage::Seek(event).into(),
-            _ => SelectionMessage::Select(Selection::Nothing).into(),
-        });
+    let question = session.question_view();
+    if let Some(answer) = question.as_ref().and_then(|question| answers::answer_message(question, hit)) {
+        return Some(answer.into());
     }
-    let question = session.question_view()?;
-    picture::answer_message(&question, hit).map(SessionMessage::from)
+    // A click in the diagram moves the cut, even if it hits a message.
+    let moves_cut = question.is_some_and(|question| question.phase == Phase::Open && question.cut.is_some());
+    let selection = match hit {
+        HitTarget::Process(process) | HitTarget::Cell(process, _) => Selection::Process(ProcessId(process)),
+        HitTarget::Tray(_) => return Some(PanelMessage::Show(Panel::Legend).into()),
+        _ if moves_cut => return None,
+        HitTarget::Message(serial) => Selection::Message(serial),
+        HitTarget::Link(from, to) if session.is_watched() => Selection::Link(ProcessId(from), ProcessId(to)),
+        HitTarget::Event(event) if session.is_watched() => return Some(PlaybackMessage::Seek(event).into()),
+        _ => Selection::Nothing,
+    };
+    Some(session.to_whole_run(SelectionMessage::Select(selection).into()))
 }
 
 /// Is this a session that the calm view shows?
@@ -107,10 +158,10 @@ pub fn is_calm(shown: &Shown) -> bool {
 pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
     let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
     if key == "ArrowRight"
-        && question.as_ref().is_some_and(|question| !picture::is_before_question(session.visible(), question))
+        && question.as_ref().is_some_and(|question| !answers::is_before_question(session.visible(), question))
     {
         // At the question itself, Forward moves the focus to the answers.
-        browser::focus(&picture::answer_id(0));
+        browser::focus(&answers::answer_id(0));
         return None;
     }
     let message = arena::key(session, key, shift)?;
@@ -122,30 +173,11 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
     let is_allowed = match &message {
         SessionMessage::Act(ActMessage::Choose(_)) => question.is_some(),
         SessionMessage::Branch(message) => matches!(message, BranchMessage::Undo | BranchMessage::Redo),
-        SessionMessage::Act(_) | SessionMessage::Select(_) | SessionMessage::View(ViewMessage::ToggleCode) => {
-            session.is_watched()
-        }
+        SessionMessage::Act(_) | SessionMessage::View(ViewMessage::ToggleCode) => session.is_watched(),
         SessionMessage::Field(..) => false,
         message => !message.handling().needs_workbench,
     };
     is_allowed.then_some(message)
-}
-
-/// Text for screen readers: the consequence once the run has decided, and each step that a person takes.
-pub fn announcement(full_session: &Session) -> String {
-    let session = full_session.visible();
-    match session.question_view() {
-        Some(question)
-            if question.phase == Phase::Told && session.playback.event == question.until.unwrap_or_default() =>
-        {
-            question.consequence.unwrap_or_default()
-        }
-        // Nobody could follow a sentence for each event that goes by.
-        _ if session.playback.playing => String::new(),
-        question => question
-            .and_then(|question| heading::step_sentence(session, &question))
-            .unwrap_or_else(|| full_session.feedback.spoken.clone()),
-    }
 }
 
 /// The question that was on the page last, so that the keyboard follows it.
@@ -163,8 +195,8 @@ impl QuestionFocus {
         let is_first = std::mem::replace(&mut self.0, current).is_none();
         match question.map(|question| question.phase) {
             _ if is_first || !browser::has_lost_focus() => {}
-            Some(Phase::Told) => _ = browser::focus(picture::TURN_BUTTON_ID) || browser::focus(foot::NEXT_BUTTON_ID),
-            Some(Phase::Open) => _ = browser::focus(&picture::answer_id(0)),
+            Some(Phase::Told) => _ = browser::focus(foot::TURN_BUTTON_ID) || browser::focus(foot::NEXT_BUTTON_ID),
+            Some(Phase::Open) => _ = browser::focus(&answers::answer_id(0)),
             _ => {}
         }
     }

@@ -1,17 +1,21 @@
-//! The canvas of the calm view, and the buttons that stand in its picture.
+//! The canvas of the Simple view, and the elements that are placed over it.
 
 use std::rc::Rc;
 
+use orrery_scene::internal::{RunOptions, RunPicture, Screen, run_view};
 use web_sys::HtmlCanvasElement;
 
-use super::picture::{self, ElementRects};
+use super::answers::cut_handle_id;
+use super::fit;
+use super::marks::{self, POPOVER_ID};
 use crate::paint::colours::Colours;
 use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
-use crate::scene::simple::{Layout, Options, Screen, Way, simple};
 use crate::session::page::calm_export::calm_timing;
+use crate::session::page::run_picture::run_options;
+use crate::session::watch::outline::outline;
 use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
 use crate::ui::canvas::motion::Motion;
@@ -21,14 +25,20 @@ use crate::ui::tools;
 /// Media query for windows in which time runs down. `static/calm.css` has the same.
 const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
 
-/// Media query for windows in which the answers stand above the picture. `static/calm.css` has the same.
-const LOW_WINDOW_QUERY: &str = "(max-width: 720px) and (max-height: 460px)";
-
 /// The size of a handle's element, in pixels.
 const HANDLE_SIZE: f32 = 32.0;
+/// The distance of a popover from its mark, and from the edges of the picture, in pixels.
+const POPOVER_GAP: f32 = 36.0;
+const POPOVER_MARGIN: f32 = 6.0;
+/// A lane counts as visible when it is this far from the edge of a picture that scrolls, in pixels.
+const LANE_MARGIN: f32 = 32.0;
 
 /// Id of the element that describes the picture for screen readers.
 pub const DESCRIPTION_ID: &str = "run-so-far";
+/// Id of the element around the canvas, which scrolls sideways on a phone.
+pub const SCROLLER_ID: &str = "picture";
+/// Id of the button that swaps the diagram with the ring or tree.
+pub const SHAPE_SWITCH_ID: &str = "shape-switch";
 
 /// Canvas of the calm view, with its colours and its animation.
 pub struct CalmPicture {
@@ -40,10 +50,13 @@ pub struct CalmPicture {
     description: String,
     /// Position of the playhead along time, as it was painted last, px.
     playhead_px: f32,
-    /// Event and canvas size for which the buttons were placed; `None` after a change of the session.
-    buttons_placed_for: Option<(u32, (f32, f32))>,
-    /// Lines from the lanes to those buttons.
-    connectors: Vec<Way>,
+    is_vertical: bool,
+    /// Whether the page has changed since its text was last fitted.
+    needs_fitting: bool,
+    /// The step whose lane was last scrolled into view.
+    followed_event: Option<u32>,
+    /// The message under the pointer, which gets a full label.
+    pub hover: Option<HitTarget>,
 }
 
 impl CalmPicture {
@@ -55,8 +68,10 @@ impl CalmPicture {
             reduces_motion: false,
             description: String::new(),
             playhead_px: 0.0,
-            buttons_placed_for: None,
-            connectors: Vec::new(),
+            is_vertical: false,
+            needs_fitting: true,
+            followed_event: None,
+            hover: None,
         })
     }
 
@@ -69,9 +84,9 @@ impl CalmPicture {
         self.surface.invalidate();
     }
 
-    /// Catches up with a change of the session: starts the animation of a step, and has the buttons placed again.
+    /// Catches up with a change of the session, and starts the animation of a step.
     pub fn follow(&mut self, full_session: &Session) {
-        self.buttons_placed_for = None;
+        self.needs_fitting = true;
         self.motion.follow(full_session.calm_run(), full_session.pace(), self.reduces_motion);
     }
 
@@ -82,101 +97,105 @@ impl CalmPicture {
         (events_due, full_session.playback.playing || self.motion.is_animating())
     }
 
-    /// Paints the picture and positions the buttons on it.
+    /// Paints the picture and positions the elements that lie over it.
     pub fn paint(&mut self, full_session: &Session) {
-        let (width, height) = self.surface.size();
-        if width <= 0.0 || height <= 0.0 {
+        if std::mem::take(&mut self.needs_fitting) {
+            fit::fit_text();
+        }
+        let size = self.surface.size();
+        if size.0 <= 0.0 || size.1 <= 0.0 {
             return;
         }
+        let shown = full_session.calm_run();
+        let RunPicture { list, geometry, has_shape, min_width, .. } = self.draw(full_session, size);
+        (self.playhead_px, self.is_vertical) = (geometry.now, geometry.is_vertical());
+        self.surface.show(list, &self.colours, Tone::Panel, browser::pixel_ratio());
+        let min_width = if self.is_vertical { min_width } else { 0.0 };
+        let lengths = [("--now", geometry.now), ("--picture-width", min_width)];
+        browser::set_style("page", &lengths.map(|(name, length)| (name, format!("{length}px"))));
+        let switch_display = if has_shape && self.is_vertical { "flex" } else { "none" };
+        browser::set_style(SHAPE_SWITCH_ID, &[("display", switch_display.to_owned())]);
+        self.move_popover(shown, size);
+        self.update_description();
+        if self.motion.is_animating() {
+            return;
+        }
+        self.move_handles();
+        marks::update(&self.surface.list.hits);
+        let acting = shown.recording().row(shown.playback.event).and_then(|row| row.at_process());
+        let lane = geometry.lanes.iter().find(|(process, _)| Some(*process) == acting).map(|(_, lane)| *lane);
+        let event = Some(shown.playback.event);
+        if self.is_vertical
+            && size.0 >= min_width.floor()
+            && std::mem::replace(&mut self.followed_event, event) != event
+        {
+            scroll_to_lane(lane);
+        }
+    }
+
+    fn draw(&self, full_session: &Session, size: (f32, f32)) -> RunPicture {
         let screen = match full_session.view.presenting {
+            _ if browser::matches_media(NARROW_WINDOW_QUERY) => Screen::Phone,
             Some(_) => Screen::Room,
-            None if browser::matches_media(NARROW_WINDOW_QUERY) => Screen::Phone,
             None => Screen::Laptop,
         };
-        let session = full_session.calm_run();
-        let watch_tools = tools::watching().filter(|_| full_session.is_watched());
-        let (moment, lag) = match self.motion.step_progress() {
+        let shown = full_session.calm_run();
+        let (moment, scroll_lag) = match self.motion.step_progress() {
             Some((to, progress)) => calm_timing(to as f32 - 1.0, progress),
-            None => (session.playback.event as f32, 0.0),
+            None => (shown.playback.event as f32, 0.0),
         };
-        let mut input = session.scene_input(moment, None, 1.0);
-        if watch_tools.is_none() || matches!(input.selection, Selection::Event(_)) {
-            // The question or the sentence says what to look at.
+        let mut input = shown.scene_input(moment, self.hover.or_else(marks::focused), 1.0);
+        if matches!(input.selection, Selection::Event(_)) {
+            // The picture highlights the current step by itself.
             input.selection = Selection::Nothing;
         }
-        let mut options = Options { scroll_lag: lag, ..full_session.calm_options(screen) };
-        if let Some(tools) = watch_tools {
-            (tools.set_watch_options)(session, &mut options);
+        let mut options = RunOptions { scroll_lag, ..run_options(full_session, screen) };
+        if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
+            (tools.mark_program_events)(shown, &mut options);
         }
-        // The buttons rest while a step is animated, so most frames need no layout for them.
-        let layout_key = (input.event, (width, height));
-        if self.buttons_placed_for.replace(layout_key) != Some(layout_key) {
-            self.place_buttons(full_session, &Layout::of(&input, &options, width, height), (width, height));
-        }
-        // No connectors if a QR code replaces the answers, or if a low window has them above the picture.
-        let has_qr_code = full_session.view.presenting.is_some_and(|presenting| presenting.code);
-        if !(has_qr_code || (screen == Screen::Phone && browser::matches_media(LOW_WINDOW_QUERY))) {
-            options.ways.clone_from(&self.connectors);
-        }
-        self.surface.show(simple(&input, &options, width, height), &self.colours, Tone::Panel, browser::pixel_ratio());
-        move_elements(&self.handle_rects());
-        self.move_touch_menu(session, (width, height));
-        self.update_description();
+        run_view(&input, &outline(shown), &options, size)
     }
 
-    /// Moves the buttons to their positions in this layout, and stores the connectors that lead to them.
-    fn place_buttons(&mut self, full_session: &Session, layout: &Layout, size: (f32, f32)) {
-        let session = full_session.calm_run();
-        self.playhead_px = layout.playhead();
-        self.connectors.clear();
-        if let Some(tools) = tools::watching().filter(|_| full_session.is_watched()) {
-            move_elements(&(tools.watch_button_rects)(session, layout, size));
-        }
-        if let Some(question) = session.question_view() {
-            move_elements(&picture::button_rects(
-                layout,
-                &mut self.connectors,
-                &question,
-                picture::is_before_question(session, &question),
-            ));
-        }
-    }
-
-    /// Positions the menu of actions beside the selected mark, inside the picture.
-    fn move_touch_menu(&self, shown: &Shown, (width, height): (f32, f32)) {
-        let Some(target) = shown.selection.selection.hit() else { return };
-        // A process has two hit areas, its name and its disc; the disc comes last.
-        let hit = self.surface.list.hits.iter().rfind(|hit| hit.id == target);
-        let at = hit.map(|hit| match hit.shape {
-            HitShape::Circle(at, _) => at,
+    /// Positions the popover beside the selected mark, over the diagram. On a phone, the style sheet places it.
+    fn move_popover(&self, shown: &Shown, (width, height): (f32, f32)) -> Option<()> {
+        let target = shown.selection.selection.hit().filter(|_| !self.is_vertical)?;
+        let popover = browser::element(POPOVER_ID)?.get_bounding_client_rect();
+        let (popover_width, popover_height) = (popover.width() as f32, popover.height() as f32);
+        let hits = self.surface.list.hits.iter().filter(|hit| hit.id == target);
+        let points = hits.map(|hit| match hit.shape {
+            HitShape::Circle(center, _) => center,
             HitShape::Segment(from, to) => from.lerp(to, 0.5),
-            _ => pt(0.5 * width, 0.5 * height),
+            HitShape::Rect(area) => pt(area.x, area.centre().y),
         });
-        let link_segment =
-            self.link_segments().into_iter().find(|(_, _, ends)| HitTarget::Link(ends.0, ends.1) == target);
-        let Some(at) = at.or(link_segment.map(|(from, to, _)| from.lerp(to, 0.5))) else { return };
-        let left = (at.x + 40.0).min(width - 320.0).max(8.0);
-        // Shifted by the same share of its own height, so that the menu stays inside the picture.
-        let percent = (100.0 * at.y / height).clamp(4.0, 96.0);
-        browser::set_style("touched", &[("top", format!("{percent}%")), ("translate", format!("0 -{percent}%"))]);
-        browser::set_style("touched", &[("left", format!("{left}px"))]);
+        let links = self.link_segments().into_iter().filter(|(.., ends)| HitTarget::Link(ends.0, ends.1) == target);
+        let points = points.chain(links.map(|(from, to, _)| from.lerp(to, 0.5)));
+        let distance_from_now = |point: &Point| (point.x - self.playhead_px).abs();
+        let nearest = points.min_by(|a, b| distance_from_now(a).total_cmp(&distance_from_now(b)));
+        let mark = nearest.unwrap_or(pt(self.playhead_px, 0.5 * height));
+        let rightmost = (self.playhead_px - POPOVER_GAP).min(width) - popover_width;
+        let before_mark = mark.x - POPOVER_GAP - popover_width;
+        let left = if before_mark >= POPOVER_MARGIN { before_mark } else { mark.x + 3.0 * POPOVER_GAP };
+        let top = (mark.y - 0.5 * popover_height).min(height - popover_height - POPOVER_MARGIN);
+        let corner = [("--left", left.min(rightmost)), ("--top-edge", top)];
+        browser::set_style(
+            POPOVER_ID,
+            &corner.map(|(name, length)| (name, format!("{}px", length.max(POPOVER_MARGIN)))),
+        );
+        Some(())
     }
 
-    /// Boxes of the handles of a cut.
-    fn handle_rects(&self) -> ElementRects {
-        let top = self.surface.offset_top();
-        let handle = |hit: &Hit| match (hit.id, &hit.shape) {
-            (HitTarget::Handle(process), HitShape::Circle(at, _)) => {
-                Some((picture::cut_handle_id(process), Rect::centred(*at + pt(0.0, top), HANDLE_SIZE, HANDLE_SIZE)))
+    /// Moves the sliders of a cut onto its handles.
+    fn move_handles(&self) {
+        for hit in &self.surface.list.hits {
+            if let (HitTarget::Handle(process), HitShape::Circle(center, _)) = (hit.id, &hit.shape) {
+                marks::place(&cut_handle_id(process), Rect::centred(*center, HANDLE_SIZE, HANDLE_SIZE));
             }
-            _ => None,
-        };
-        self.surface.list.hits.iter().filter_map(handle).collect()
+        }
     }
 
     /// Position of a point along time, px.
     pub fn axis_position(&self, x: f32, y: f32) -> f32 {
-        if browser::matches_media(NARROW_WINDOW_QUERY) { y } else { x }
+        if self.is_vertical { y } else { x }
     }
 
     pub fn playhead_px(&self) -> f32 {
@@ -204,11 +223,7 @@ impl CalmPicture {
         let point = pt(x, y);
         let is_near = |(from, to, _): &(Point, Point, (u16, u16))| {
             let is_within = |value: f32, start: f32, end: f32| value > start.min(end) && value < start.max(end);
-            let (across, start, end) = if browser::matches_media(NARROW_WINDOW_QUERY) {
-                (point.x, from.x, to.x)
-            } else {
-                (point.y, from.y, to.y)
-            };
+            let (across, start, end) = if self.is_vertical { (point.x, from.x, to.x) } else { (point.y, from.y, to.y) };
             (self.axis_position(x, y) - self.playhead_px).abs() < MIN_HIT_SIZE && is_within(across, start, end)
         };
         self.link_segments().into_iter().find(is_near).map(|(_, _, (from, to))| HitTarget::Link(from, to))
@@ -216,8 +231,7 @@ impl CalmPicture {
 
     /// The lane at this point, and the last event on it that stands before the point.
     pub fn event_before(&self, x: f32, y: f32, is_on_lane: impl Fn(u32, u16) -> bool) -> Option<(u16, u32)> {
-        let (hits, point, is_vertical) =
-            (&self.surface.list.hits, pt(x, y), browser::matches_media(NARROW_WINDOW_QUERY));
+        let (hits, point, is_vertical) = (&self.surface.list.hits, pt(x, y), self.is_vertical);
         let lane = hits.iter().find_map(|hit| match (hit.id, &hit.shape) {
             (HitTarget::Lane(process), HitShape::Rect(lane)) if lane.distance(point) == 0.0 => Some(process),
             _ => None,
@@ -250,9 +264,11 @@ impl CalmPicture {
     }
 }
 
-fn move_elements(rects: &ElementRects) {
-    for (id, rect) in rects {
-        let sides = [("left", rect.x), ("top", rect.y), ("width", rect.w), ("height", rect.h)];
-        browser::set_style(id, &sides.map(|(name, length)| (name, format!("{length}px"))));
+/// Scrolls a picture that is wider than the phone, unless the lane at this position is in view already.
+fn scroll_to_lane(lane: Option<f32>) {
+    let Some((lane, scroller)) = lane.zip(browser::element(SCROLLER_ID)) else { return };
+    let (left, width) = (scroller.scroll_left() as f32, scroller.client_width() as f32);
+    if !(left + LANE_MARGIN..left + width - LANE_MARGIN).contains(&lane) {
+        scroller.set_scroll_left((lane - 0.5 * width) as i32);
     }
 }

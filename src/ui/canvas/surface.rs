@@ -35,11 +35,6 @@ impl Surface {
         (area.left() as f32, area.top() as f32)
     }
 
-    /// Distance from the upper edge of its parent, px.
-    pub fn offset_top(&self) -> f32 {
-        self.canvas.offset_top() as f32
-    }
-
     /// Forgets what was painted and cached, after the browser has lost and restored the canvas context.
     pub fn invalidate(&mut self) {
         self.painter.clear_caches();

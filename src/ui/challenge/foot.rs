@@ -4,9 +4,7 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::sentence::capital;
-use crate::session::{
-    ActGroup, ActMessage, BranchMessage, ChallengeMessage, ChallengeView, Input, Phase, Session, WatchView,
-};
+use crate::session::{BranchMessage, ChallengeMessage, ChallengeView, Input, Phase, Session, WatchView};
 use crate::ui::browser::{browser, clipboard};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::watch;
@@ -47,37 +45,16 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
                     onclick={on_click_send(dispatch, ChallengeMessage::ToggleHint)}>{ "Hint" }</button>
                 <button key="give-up" type="button" class="wide" title="It can’t be done, or I don’t see how"
                     onclick={on_click_send(dispatch, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
-                { action_menu(view, dispatch) }
+                { watch::move_menu(&view.act_groups, |kind| capital(kind.phrase()), dispatch) }
             </>
         },
     };
     html! {
         <footer class="foot watch-foot challenge-foot">
             <div class="foot-next">{ buttons }</div>
-            <div class="foot-time">{ watch::playback_controls(session, dispatch) }{ watch::story_timeline(watch, dispatch) }</div>
+            <div class="foot-time">{ watch::playback_controls(session, dispatch) }</div>
+            { watch::story_timeline(session, watch, dispatch) }
         </footer>
-    }
-}
-
-/// Menu of all actions that are possible now.
-fn action_menu(view: &ChallengeView, dispatch: &Callback<Input>) -> Html {
-    let group = |group: &ActGroup| {
-        let phrase = group.verb.phrase();
-        let choices = group.acts.iter().map(|(target_label, action)| {
-            let on_choose = on_click_send(dispatch, ActMessage::Action(action.clone()));
-            html! { <li><button type="button" aria-label={format!("{phrase}: {target_label}")} onclick={on_choose}>{ target_label.clone() }</button></li> }
-        });
-        html! { <li key={phrase}><b>{ capital(phrase) }</b><ul>{ for choices }</ul></li> }
-    };
-    html! {
-        // The key changes with each action, which closes the list.
-        <details key={format!("acts-{}", view.acts_done)} class="reason what-if">
-            <summary class="wide boxed">{ "Act" }</summary>
-            <ul class="what-if-list">
-                if view.act_groups.is_empty() { <li><b>{ "Nothing that counts is possible here. Undo, or go to another step." }</b></li> }
-                { for view.act_groups.iter().map(group) }
-            </ul>
-        </details>
     }
 }
 

@@ -1,16 +1,17 @@
 //! A challenge: the page of a watched run, with a goal instead of the step's sentence, and the allowed actions.
 
 mod foot;
-mod heading;
+mod status;
 
-pub use heading::act_count_text;
+pub use status::act_count_text;
 
 use yew::prelude::*;
 
 use super::browser::sheets;
-use super::calm::WatchParts;
-use super::{audience, watch, write};
+use super::calm::{self, WatchParts};
+use super::{learn, watch, write};
 use crate::embedded::embedded_text;
+use crate::session::page::heading::Heading;
 use crate::session::{ChallengeView, Input, Phase, Session};
 
 /// The styles of challenges and of their list.
@@ -21,18 +22,19 @@ pub fn styles() -> &'static str {
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
     let Some(view) = session.challenge_view().filter(|_| session.view.presenting.is_none()) else {
-        return audience::exercise_parts(session).or_else(|| write::watch_parts(session, dispatch));
+        return learn::lesson_parts(session, dispatch).or_else(|| write::watch_parts(session, dispatch));
     };
     let watch = session.watch_view()?;
     sheets::adopt_styles(styles());
     Some(WatchParts {
-        heading: heading::heading(session, &view, &watch, dispatch),
-        overlay: html! {
-            <>
-                if session.view.looks.code { { watch::pseudocode_pane(session, dispatch) } }
-                if let Some(touch_view) = session.challenge_selection_menu() { { watch::touch_menu(&touch_view, dispatch) } }
-            </>
-        },
+        heading: calm::heading(
+            session,
+            &Heading::of_challenge(&view, &watch),
+            watch::title_extras(session, &watch, dispatch),
+            dispatch,
+        ),
+        beside: Some(status::status(&view)),
+        overlay: html! { if session.view.looks.code { { watch::pseudocode_pane(session, dispatch) } } },
         footer: foot::footer(session, &view, &watch, dispatch),
         announcement: announcement(&view, &watch.sentence),
     })

@@ -1,5 +1,6 @@
 //! Pointer on the pictures: what it is over, and what pressing and dragging there mean.
 
+use orrery_scene::internal::sign_meaning;
 use web_sys::{HtmlElement, PointerEvent};
 use yew::prelude::*;
 
@@ -9,8 +10,6 @@ use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::pt;
 use crate::scene::input::scene_input::Selection;
-use crate::scene::simple::sign_meaning;
-use crate::session::watch::touch::last_event_in_flight;
 use crate::session::{
     CompareMessage, PlaybackMessage, QuestionMessage, SelectionMessage, SessionMessage, SplitMessage, ViewMessage,
 };
@@ -98,7 +97,20 @@ impl App {
     /// Shows the tooltip of the mark under the pointer in the calm view.
     pub(in crate::ui) fn hover_calm_picture(&self, event: &PointerEvent) {
         presentation::follow_pointer(&self.pointer_marks, event);
-        self.show_mark_tooltip(self.mark_at(event), event);
+        let mark = self.mark_at(event);
+        self.label_hovered_message(mark.as_ref().map(|(id, _)| *id));
+        self.show_mark_tooltip(mark, event);
+    }
+
+    /// Gives the message under the pointer its full label in the Simple view.
+    fn label_hovered_message(&self, mark: Option<HitTarget>) {
+        let message = mark.filter(|mark| matches!(mark, HitTarget::Message(_)));
+        let mut picture = self.calm_picture.borrow_mut();
+        let has_changed =
+            picture.as_mut().is_some_and(|picture| std::mem::replace(&mut picture.hover, message) != message);
+        if let Some(animation) = self.animation.as_ref().filter(|_| has_changed) {
+            animation.request_frame();
+        }
     }
 
     /// Mark of the calm view under the pointer, with its sentence. A touch has a larger hit area.
@@ -131,18 +143,13 @@ impl App {
         let hit = hit.filter(|id| !id.is_ground()).or_else(link_hit).or(hit);
         let message = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
         let message = message.or_else(|| self.move_cut_message(x, y));
-        let opens_touch_menu = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
-        if let Some(in_flight_event) =
-            hit.filter(|_| opens_touch_menu).and_then(|hit| last_event_in_flight(&self.session.borrow(), hit))
-        {
-            self.perform(ctx, PlaybackMessage::Seek(in_flight_event).into());
-        }
+        let opens_popover = matches!(hit, Some(HitTarget::Message(_)));
         let is_answer = matches!(message, Some(SessionMessage::Question(_)));
         if let Some(message) = message {
             self.perform(ctx, message.into());
         }
         // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.
-        self.show_mark_tooltip(mark.filter(|_| !is_answer && !opens_touch_menu), event);
+        self.show_mark_tooltip(mark.filter(|_| !is_answer && !opens_popover), event);
     }
 
     /// Message that moves the cut of a question's answer to the pressed point of a lane.
@@ -159,6 +166,7 @@ impl App {
 
     /// Highlights the mark under the pointer and shows its sentence as a tooltip.
     pub(in crate::ui) fn set_hover(&mut self, hit: Option<(HitTarget, String)>, event: Option<&PointerEvent>) {
+        self.label_hovered_message(None);
         let id = hit.as_ref().map(|(id, _)| *id).filter(|id| !id.is_ground());
         let changed = self.canvases.borrow().as_ref().is_some_and(|canvases| canvases.hover != id);
         if changed {

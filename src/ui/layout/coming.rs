@@ -12,7 +12,7 @@ pub fn loading_page(shown: &Shown, view: &LoadingView, has_top_bar: bool, dispat
     html! {
         <>
             <main class="question">
-                <div class="ask"><p>{ category.clone() }</p><h1>{ title.clone() }</h1></div>
+                <div class="ask"><p class="title-line">{ category.clone() }</p><h1>{ title.clone() }</h1></div>
                 <div class="sheet is-coming">
                     if *has_failed {
                         <p role="alert">{ "This could not be loaded. Check the connection, or reload the page." }</p>

@@ -34,8 +34,10 @@ impl LessonFocus {
 /// Strip with the current beat of the lesson; empty if no lesson is open.
 pub fn lesson_strip(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(beat) = session.beat_view() else { return html! {} };
-    // The calm view asks a question in its picture.
-    let is_asked_in_picture = session.view.density == Density::Simple && beat.exercise == ExerciseView::Answer;
+    if session.view.density == Density::Simple && !beat.is_elsewhere {
+        // The Simple view has the lesson in its heading and its footer.
+        return html! {};
+    }
     let label = format!("Lesson: {}", beat.title);
     html! {
         <section class="lesson" aria-label={label} inert={session.view.panel != Panel::None}>
@@ -44,7 +46,7 @@ pub fn lesson_strip(session: &Session, dispatch: &Callback<Input>) -> Html {
                     <p>{ "This is another run than the lesson's." }</p>
                     <p><button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Back to the lesson" }</button></p>
                 </div>
-            } else if !is_asked_in_picture {
+            } else {
                 <div class="lesson-task">
                     { beat_heading(&beat) }
                     <div class="lesson-work">{ exercise(session, &beat, dispatch) }</div>
@@ -70,7 +72,7 @@ fn beat_heading(beat: &BeatView) -> Html {
     }
 }
 
-fn exercise(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Html {
+pub(super) fn exercise(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Html {
     match &beat.exercise {
         ExerciseView::Answer => answer_buttons(session, dispatch),
         ExerciseView::Act { groups, faults } => action_exercise(groups, *faults, dispatch),
@@ -84,16 +86,15 @@ pub fn answer_buttons(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(question) = session.visible().question_view() else { return html! {} };
     let answer = |(index, answer): (u16, &crate::session::AnswerView)| {
         let note = match (answer.chosen, answer.happened) {
-            (true, true) => "as you said",
-            (false, true) => "what happened",
-            (true, false) => "your answer",
+            (_, true) => "Correct",
+            (true, false) => "You chose",
             (false, false) => "",
         };
         let message = QuestionMessage::Answer(GivenAnswer::Choice(index));
         html! {
             <li>
-                <button type="button" class="boxed" disabled={question.phase != Phase::Open} onclick={on_click_send(dispatch, message)}>
-                    <span class="kbd" aria-hidden="true">{ index + 1 }</span>{ answer.text.clone() }
+                <button type="button" class="boxed" disabled={question.phase != Phase::Open} aria-keyshortcuts={(index + 1).to_string()} onclick={on_click_send(dispatch, message)}>
+                    { answer.text.clone() }
                     if !note.is_empty() { <small>{ note }</small> }
                 </button>
             </li>
@@ -212,28 +213,47 @@ fn check_button(dispatch: &Callback<Input>, label: &'static str) -> Html {
 }
 
 fn footer(beat: &BeatView, dispatch: &Callback<Input>) -> Html {
-    let (number, count) = (beat.place + 1, beat.done.len());
-    let next_label = match (number == count, matches!(beat.phase, Phase::Running | Phase::Told)) {
+    html! {
+        <footer class="lesson-foot">
+            <b>{ beat.title.clone() }</b>
+            { progress_dots(beat) }
+            <span>{ format!("{} of {}", beat.place + 1, beat.done.len()) }</span>
+            <span class="lesson-ways">
+                { hint_button(beat, "", dispatch) }{ navigation_buttons(beat, dispatch) }{ next_button(beat, "boxed", dispatch) }
+            </span>
+        </footer>
+    }
+}
+
+pub(super) fn progress_dots(beat: &BeatView) -> Html {
+    let dot = |(index, is_done): (usize, &bool)| {
+        html! { <i class={classes!(is_done.then_some("is-done"), (index == beat.place).then_some("is-here"))} /> }
+    };
+    html! { <span class="lesson-dots" aria-hidden="true">{ for beat.done.iter().enumerate().map(dot) }</span> }
+}
+
+pub(super) fn hint_button(beat: &BeatView, class: &'static str, dispatch: &Callback<Input>) -> Html {
+    let Some(hint) = &beat.hint else { return html! {} };
+    html! {
+        <button type="button" {class} aria-expanded={hint.is_some().to_string()} onclick={on_click_send(dispatch, LessonMessage::Hint)}>{ "Hint" }</button>
+    }
+}
+
+pub(super) fn navigation_buttons(beat: &BeatView, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <>
+            <button type="button" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Again" }</button>
+            <button type="button" disabled={beat.place == 0} onclick={on_click_send(dispatch, LessonMessage::Previous)}>{ "Back" }</button>
+            <button type="button" onclick={on_click_send(dispatch, LessonMessage::Leave)}>{ "Leave" }</button>
+        </>
+    }
+}
+
+pub(super) fn next_button(beat: &BeatView, class: &'static str, dispatch: &Callback<Input>) -> Html {
+    let label = match (beat.place + 1 == beat.done.len(), matches!(beat.phase, Phase::Running | Phase::Told)) {
         (true, _) => "End the lesson",
         (false, true) => "Next",
         (false, false) => "Skip",
     };
-    html! {
-        <footer class="lesson-foot">
-            <b>{ beat.title.clone() }</b>
-            <span class="lesson-dots" aria-hidden="true">
-                { for beat.done.iter().enumerate().map(|(index, done)| html! { <i class={classes!(done.then_some("is-done"), (index == beat.place).then_some("is-here"))} /> }) }
-            </span>
-            <span>{ format!("{number} of {count}") }</span>
-            <span class="lesson-ways">
-                if let Some(hint) = &beat.hint {
-                    <button type="button" aria-expanded={hint.is_some().to_string()} onclick={on_click_send(dispatch, LessonMessage::Hint)}>{ "Hint" }</button>
-                }
-                <button type="button" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Again" }</button>
-                <button type="button" disabled={beat.place == 0} onclick={on_click_send(dispatch, LessonMessage::Previous)}>{ "Back" }</button>
-                <button type="button" onclick={on_click_send(dispatch, LessonMessage::Leave)}>{ "Leave" }</button>
-                <button type="button" id={NEXT_BUTTON_ID} class="boxed" onclick={on_click_send(dispatch, LessonMessage::Next)}>{ next_label }</button>
-            </span>
-        </footer>
-    }
+    html! { <button type="button" id={NEXT_BUTTON_ID} {class} onclick={on_click_send(dispatch, LessonMessage::Next)}>{ label }</button> }
 }

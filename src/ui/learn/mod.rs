@@ -5,9 +5,11 @@ mod challenges;
 mod gradebook;
 mod lectures;
 mod list;
+mod simple;
 mod summary;
 
 pub use beat::{LessonFocus, answer_buttons, lesson_strip};
+pub use simple::lesson_parts;
 
 use yew::html::Scope;
 use yew::prelude::*;

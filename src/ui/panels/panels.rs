@@ -48,6 +48,7 @@ pub fn panel(
         Panel::Exercise => ("A question of your own", exercise::panel(session, dispatch)),
         Panel::Share => ("Share or save this run", share::panel(session, canvas_inputs.0, link)),
         Panel::Picture => ("Pictures, print, film", export::panel(visible, link, film_progress)),
+        Panel::Legend if crate::ui::calm::is_calm(session) => ("Legend", crate::ui::watch::legend_panel(session)),
         Panel::Legend => ("What every mark means", legend::panel(visible)),
         Panel::Events => ("Events", events::panel(session, dispatch)),
         Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::panel(session, dispatch))),

@@ -1,4 +1,4 @@
-//! Footer of a watched run: playback controls, the timeline of its milestones, and the “What if…?” menu.
+//! The footer of a run: the playback controls, the timeline, the “What if…?” menu, and the button that continues.
 
 use yew::prelude::*;
 
@@ -6,30 +6,65 @@ use super::on_choose;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::view::code::pseudocode;
 use crate::session::watch::touch::what_if_choices;
-use crate::session::{BranchMessage, Input, MenuChoice, MilestoneView, PlaybackMessage, Shown, ViewMessage, WatchView};
-use crate::ui::calm::playback_button;
+use crate::session::{
+    BranchMessage, Input, MenuChoice, MilestoneView, PlaybackMessage, QuestionMessage, Session, SessionMessage, Shown,
+    TooLateMessage, ViewMessage, WatchView,
+};
+use crate::ui::calm::{TIMELINE_ID, playback_button, with_names};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
+/// Id of the button at the bottom right, which continues the run or opens the next one.
+const CONTINUE_BUTTON_ID: &str = "continue";
+
 /// Speeds on offer, by their indices in [`SPEEDS`](crate::session::SPEEDS), with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
-pub fn footer(shown: &Shown, view: &WatchView, dispatch: &Callback<Input>) -> Html {
+pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
+    let suggested = view.suggestions.iter().map(|suggestion| &suggestion.choice);
+    let (onward, changes): (Vec<&MenuChoice>, Vec<&MenuChoice>) = suggested
+        .partition(|choice| matches!(choice.message, SessionMessage::Question(_) | SessionMessage::Playback(_)));
+    let too_late = changes.iter().skip(1).find(|choice| choice.message == TooLateMessage::Ask.into());
     html! {
         <footer class="foot watch-foot">
             <div class="foot-next">
                 if view.can_undo {
-                    <button key="undo" type="button" class="wide" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+                    <button type="button" class="wide undo" aria-label="Undo" onclick={on_click_send(dispatch, BranchMessage::Undo)}>
+                        { icon(GlyphKind::IconBack) }<span class="only-wide">{ "Undo" }</span>
+                    </button>
                 }
                 if pseudocode(shown).iter().any(|(_, lines)| !lines.is_empty()) {
-                    <button key="code" type="button" class="wide only-wide" aria-pressed={shown.view.looks.code.to_string()}
+                    <button type="button" class="wide only-wide code-switch" aria-pressed={shown.view.looks.code.to_string()}
                         onclick={on_click_send(dispatch, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
                 }
-                { what_if_menu(shown, dispatch) }
+                if let Some(choice) = too_late {
+                    <button type="button" class="wide boxed suggested" onclick={on_choose(dispatch, choice)}>{ choice.name.clone() }</button>
+                }
+                { what_if_menu(shown, &changes, dispatch) }
+                { continue_button(shown, view, onward.first().copied(), dispatch) }
             </div>
-            <div class="foot-time">{ playback_controls(shown, dispatch) }{ story_timeline(view, dispatch) }</div>
+            <div class="foot-time">{ playback_controls(shown, dispatch) }</div>
+            { story_timeline(shown, view, dispatch) }
         </footer>
+    }
+}
+
+/// Plays to the next key step, or skips there if the run is playing already. At the end it leads to what follows.
+fn continue_button(shown: &Shown, view: &WatchView, onward: Option<&MenuChoice>, dispatch: &Callback<Input>) -> Html {
+    let next_stop = view.milestones.iter().find(|stop| !stop.is_past).filter(|_| shown.playback.playing);
+    let (label, title, message) = match onward.map(|choice| (&choice.message, choice.name.clone())) {
+        Some((message @ SessionMessage::Question(QuestionMessage::Open(_)), name)) => {
+            ("Next run", name, message.clone())
+        }
+        Some((message @ SessionMessage::Question(_), name)) => ("Summary", name, message.clone()),
+        _ => {
+            let message = next_stop.map_or(PlaybackMessage::TogglePlay, |stop| PlaybackMessage::Seek(stop.event));
+            ("Continue", "Go to the next key step".to_owned(), message.into())
+        }
+    };
+    html! {
+        <button type="button" id={CONTINUE_BUTTON_ID} class="wide primary onward" {title} onclick={on_click_send(dispatch, message)}>{ label }</button>
     }
 }
 
@@ -39,7 +74,7 @@ pub fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let at_start = shown.playback.event == 0;
     let (play_glyph, label) = match shown.playback.playing {
         true => (GlyphKind::IconPause, "Pause"),
-        false => (GlyphKind::IconPlay, "Play to what matters next"),
+        false => (GlyphKind::IconPlay, "Play to the next key step"),
     };
     html! {
         <>
@@ -70,36 +105,30 @@ fn speed_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-/// The milestones of the story on a line. Those ahead of the playhead have no label.
-pub fn story_timeline(view: &WatchView, dispatch: &Callback<Input>) -> Html {
-    let original = view.original.as_ref();
-    let milestone = |(index, milestone): (usize, &MilestoneView)| {
-        let class = classes!("mark", milestone.is_past.then_some("past"), milestone.is_current.then_some("here"));
-        let label = if milestone.is_past { milestone.label.clone() } else { "what comes next".to_owned() };
+/// The key steps of the run on a line, which is filled up to the current step.
+pub fn story_timeline(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
+    let event = shown.visible().playback.event;
+    let stop = |(index, stop): (usize, &MilestoneView)| {
+        let class = classes!("mark", stop.is_past.then_some("past"), stop.is_current.then_some("here"));
+        let label = if stop.label.is_empty() { "A later key step".to_owned() } else { stop.label.clone() };
         html! {
-            <li key={milestone.event} {class}>
-                <button type="button" aria-label={label.clone()} title={label} aria-current={milestone.is_current.then_some("step")}
-                    onclick={on_click_send(dispatch, PlaybackMessage::Seek(milestone.event))}>
-                    if milestone.is_past && !milestone.is_current && milestone.event > 0 { { sized_icon(milestone.glyph, 16, "") } } else { <i></i> }
-                </button>
-                <span aria-hidden="true">{ milestone.label.clone() }</span>
-                // The button back to the original run is at the last milestone that both runs share.
-                if let Some(original) = original.filter(|original| original.last_shared_index == index) {
-                    <button type="button" class="as-it-was" title="Show the run as it was"
-                        onclick={on_click_send(dispatch, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>
+            <li key={stop.event} {class}>
+                if let Some(next) = view.milestones.get(index + 1) {
+                    <progress max={(next.event - stop.event).to_string()} value={event.saturating_sub(stop.event).to_string()} aria-hidden="true"></progress>
                 }
+                <button type="button" aria-label={label.clone()} title={label} aria-current={stop.is_current.then_some("step")}
+                    onclick={on_click_send(dispatch, PlaybackMessage::Seek(stop.event))}>
+                    <i class={(stop.event == event).then_some("is-now")}></i>
+                </button>
+                <span class="stop-label" aria-hidden="true">{ with_names(shown, &stop.label) }</span>
             </li>
         }
     };
-    html! {
-        <ol class={classes!("story", original.map(|_| "has-original"))} aria-label="What matters in this run">
-            { for view.milestones.iter().enumerate().map(milestone) }
-        </ol>
-    }
+    html! { <ol id={TIMELINE_ID} class="story" aria-label="Key steps">{ for view.milestones.iter().enumerate().map(stop) }</ol> }
 }
 
-/// Menu of the changes that concern the whole run.
-fn what_if_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+/// The menu of changes to the run. Where there is room, the first suggestion is a button of its own beside it.
+fn what_if_menu(shown: &Shown, suggested: &[&MenuChoice], dispatch: &Callback<Input>) -> Html {
     let choice_group = |(name, choices): (&'static str, Vec<MenuChoice>)| {
         html! {
             <li key={name}>
@@ -112,10 +141,18 @@ fn what_if_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             </li>
         }
     };
+    let suggestions = (!suggested.is_empty()).then(|| ("Suggestions", suggested.iter().copied().cloned().collect()));
     html! {
-        <details key="what-if" class="reason what-if" onkeydown={|event: KeyboardEvent| if event.key() == "Escape" { menu::close_enclosing(&event) }}>
-            <summary class="wide boxed">{ "What if…?" }</summary>
-            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ for what_if_choices(shown).into_iter().map(choice_group) }</ul>
-        </details>
+        <div class="what-if-pair">
+            if let Some(choice) = suggested.first() {
+                <button type="button" class="wide boxed suggested" onclick={on_choose(dispatch, choice)}><span>{ with_names(shown, &choice.name) }</span></button>
+            }
+            <details class="foot-menu what-if" onkeydown={menu::close_on_escape}>
+                <summary class="wide boxed has-menu" aria-label="What if…?"><span>{ "What if…?" }</span></summary>
+                <ul class="foot-list what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
+                    { for suggestions.into_iter().chain(what_if_choices(shown)).map(choice_group) }
+                </ul>
+            </details>
+        </div>
     }
 }

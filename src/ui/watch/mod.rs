@@ -1,107 +1,87 @@
-//! A watched run: one sentence for each step, its milestones under the picture, and a menu of actions for the selected
-//! mark.
+//! A run without a question: its narration, its timeline, its parameters, and the popovers of its messages and processes.
 
 mod foot;
 mod late;
-mod picture;
-mod sentence;
-mod touch;
+mod legend;
+mod moves;
+mod parameters;
+mod popover;
+mod terms;
 
 pub use foot::{playback_controls, story_timeline};
-pub use picture::{button_rects, set_picture_options};
-pub use sentence::sentence_heading;
-pub use touch::touch_menu;
+pub use legend::legend_panel;
+pub use moves::move_menu;
+pub use popover::popover;
+pub use terms::glossary_terms;
 
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::page::heading::Heading;
 use crate::session::view::code::event_for_code;
-use crate::session::watch::touch::selection_menu;
-use crate::session::watch::view::{process_descriptions, suggest_next_run};
+use crate::session::watch::view::suggest_next_run;
 use crate::session::{
-    Input, LabMessage, MenuChoice, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, Shown,
-    SuggestionView, SummaryView, ViewMessage, WatchView, WriteMessage, equivalent_program,
+    BranchMessage, Input, LabMessage, MenuChoice, PlaybackMessage, SelectionMessage, Session, Shown, SummaryView,
+    ViewMessage, WatchView, WriteMessage, equivalent_program,
 };
-use crate::ui::calm::WatchParts;
+use crate::ui::calm::{self, WatchParts};
 use crate::ui::layout::code::listing;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
-/// The parts of the page for a run that is watched; none while something else is asked or taught.
+/// The parts of the page for a run without a question, a lesson, or a challenge.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
-    let view = session.watch_view()?;
-    Some(WatchParts {
-        heading: heading(session, &view, dispatch),
-        overlay: overlay(session, &view, dispatch),
-        footer: foot::footer(session, &view, dispatch),
-        announcement: view.sentence,
-    })
+    session.watch_view().map(|view| run_parts(session, &view, dispatch))
 }
 
-/// The small line with the algorithm, which opens its card, and the sentence of the step.
-fn heading(shown: &Shown, view: &WatchView, dispatch: &Callback<Input>) -> Html {
-    let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
-    html! {
-        <div class="ask">
-            <p>
-                <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button>
-                { match view.disabled_rules.as_slice() {
-                    // At the start of a program the context line would repeat the sentence.
-                    [] if view.context_line == view.sentence => String::new(),
-                    // A recorded run without a title is called by the name of its card.
-                    [] if view.context_line == shown.card().name => String::new(),
-                    [] => format!(": {}", view.context_line),
-                    [rule] => format!(" without the rule “{}”", rule.trim_end_matches('.')),
-                    rules => format!(" without {} rules", rules.len()),
-                } }
-            </p>
-            { sentence_heading(shown, view.sentence.clone(), dispatch) }
-        </div>
+/// The same parts, for a caller that has the view already.
+pub fn run_parts(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> WatchParts {
+    let text = Heading::of_run(session, view);
+    WatchParts {
+        heading: calm::heading(session, &text, title_extras(session, view, dispatch), dispatch),
+        beside: parameters::parameters(session, dispatch),
+        overlay: overlay(session, view, dispatch),
+        footer: foot::footer(session, view, dispatch),
+        announcement: text.spoken(),
     }
 }
 
-/// Elements over the picture: the introduction at the start, buttons that continue the run, and the choices for what is
-/// touched.
+/// The end of the title line: the step for an audience, who sees no timeline, and otherwise the way back from a change.
+pub fn title_extras(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
+    if session.view.presenting.is_some() {
+        let event = session.visible().playback.event;
+        let last = view.milestones.last().map_or(event, |stop| stop.event).max(event);
+        return html! { <span class="step-count">{ format!("Step {event} of {last}") }</span> };
+    }
+    let Some(original) = &view.original else { return html! {} };
+    let onclick = on_click_send(dispatch, BranchMessage::Switch(original.branch));
+    html! { <button type="button" class="card-link as-it-was" {onclick}>{ original.label.clone() }</button> }
+}
+
+/// The elements over the picture: the introduction, the summary, the pseudocode, and "When was it too late?"
 fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
-    let suggestion = |(index, suggestion): (usize, &SuggestionView)| {
-        let class = classes!("way", (index == 0 && view.suggestions.len() > 1).then_some("primary"));
-        html! {
-            <button key={index} type="button" id={picture::continue_button_id(index)} {class} onclick={on_choose(dispatch, &suggestion.choice)}>
-                { sized_icon(suggestion.choice.icon, 18, "") }
-                <span>{ suggestion.choice.name.clone() }if view.suggestions.len() > 1 { <small>{ suggestion.description.clone() }</small> }</span>
-            </button>
-        }
-    };
-    let on_play = on_click_send(dispatch, PlaybackMessage::TogglePlay);
     html! {
         <>
-            if !view.introduction.is_empty() {
-                <div key="start" class="watch-start">
-                    for paragraph in view.introduction.clone() { <p>{ paragraph }</p> }
-                    for rule in session.run.entry.card.variants.iter().filter(|rule| session.has_variant(rule.id)) {
-                        <p class="left-out"><span class="unseen">{ "Left out: " }</span><s>{ rule.rule }</s>{ rule.instead }</p>
-                    }
-                    <button type="button" class="primary" onclick={on_play}>{ sized_icon(GlyphKind::IconPlay, 18, "") }{ "Play" }</button>
-                </div>
-            }
-            <ul class="unseen" aria-label="The processes now">
-                for process in process_descriptions(session.visible()) { <li>{ process }</li> }
-            </ul>
-            if let Some(summary) = &view.summary {
-                { self::summary(session, summary, dispatch) }
-            }
+            if let Some(purpose) = view.introduction.first() { { introduction(session, purpose, dispatch) } }
+            if let Some(summary) = &view.summary { { self::summary(session, summary, dispatch) } }
             if let Some(too_late_view) = session.workspace.labs.too_late_view(session) {
                 <late::TooLateStrip key="late" view={too_late_view} is_presenting={session.view.presenting.is_some()} dispatch={dispatch.clone()} />
             }
-            if session.view.looks.code {
-                { pseudocode_pane(session, dispatch) }
-            }
-            if let Some(touch_view) = selection_menu(session) {
-                { touch::touch_menu(&touch_view, dispatch) }
-            } else {
-                { for view.suggestions.iter().enumerate().map(suggestion) }
-            }
+            if session.view.looks.code { { pseudocode_pane(session, dispatch) } }
         </>
+    }
+}
+
+/// What the algorithm is for, and which rules are disabled. It lies over the diagram, which is still empty.
+fn introduction(shown: &Shown, purpose: &str, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <div class="watch-start" tabindex="0" role="group" aria-label="Introduction">
+            <p>{ purpose.to_owned() }</p>
+            for rule in shown.run.entry.card.variants.iter().filter(|rule| shown.has_variant(rule.id)) {
+                <p class="left-out"><span class="unseen">{ "Disabled rule: " }</span><s>{ rule.rule }</s>{ rule.instead }</p>
+            }
+            <button type="button" class="primary" onclick={on_click_send(dispatch, PlaybackMessage::TogglePlay)}>{ sized_icon(GlyphKind::IconPlay, 18, "") }{ "Play" }</button>
+        </div>
     }
 }
 
@@ -109,7 +89,7 @@ fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> H
 fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<Input>) -> Html {
     let next_run = suggest_next_run(shown);
     html! {
-        <section key="summary" class="summary" aria-label="What was learnt">
+        <section key="summary" class="summary" aria-label="Summary">
             <p>{ format!("That was {}.", summary.name) }</p>
             <h2>{ summary.takeaway.clone() }</h2>
             <ul>

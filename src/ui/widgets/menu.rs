@@ -1,7 +1,7 @@
 //! Menus made of a `details` element, which a browser would leave open.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlElement};
+use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
 /// Closes the menu that contains the event's target, and returns the focus to the menu's button.
 pub fn close_enclosing(event: &Event) {
@@ -12,5 +12,12 @@ pub fn close_enclosing(event: &Event) {
     if let Some(button) = menu.first_element_child().and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
         // Has no effect on a hidden button, which needs no focus.
         let _ = button.focus();
+    }
+}
+
+/// Handles a key in a menu: Escape closes it.
+pub fn close_on_escape(event: KeyboardEvent) {
+    if event.key() == "Escape" {
+        close_enclosing(&event);
     }
 }

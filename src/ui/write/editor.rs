@@ -194,7 +194,7 @@ impl Editor {
             html! {
                 <output class={(text.chars().count() + line_view.value.chars().count() > VISIBLE_COLUMNS).then_some("is-behind")} title={line_view.value.clone()}>
                     <span>{ line_view.value.clone() }</span>
-                    for number in line_view.event_numbers.iter() { <em>{ number.to_string() }</em> }
+                    for letter in line_view.event_numbers.iter().filter_map(|number| ('a'..='z').nth(usize::from(*number).checked_sub(1)?)) { <em>{ letter }</em> }
                 </output>
             }
         });

@@ -5,7 +5,7 @@ mod reference;
 mod run;
 mod start;
 
-pub use run::{button_rects, set_picture_options, watch_parts};
+pub use run::{mark_program_events, watch_parts};
 
 use yew::prelude::*;
 

@@ -1,28 +1,25 @@
 //! The run beside a program: the page of a watched run, with the program's properties and the search for bugs.
 
+use orrery_scene::internal::{QuestionMarks, RunOptions};
 use yew::prelude::*;
 
 use super::start;
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::draw::path::Rect;
-use crate::scene::simple::{Layout, Options, Screen};
-use crate::session::watch::marks::story_milestones;
+use crate::session::page::heading::Heading;
 use crate::session::write::view::{numbered_events, program_properties};
 use crate::session::{
     BugSearch, CheckMessage, Input, Panel, PanelMessage, Session, SessionMessage, Shown, StatusTone, WriteHeading,
     WriteMessage, WriteView,
 };
 use crate::ui::browser::browser;
-use crate::ui::calm::WatchParts;
+use crate::ui::calm::{self, WatchParts};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::layout::property::status_icon;
 use crate::ui::panels::check::format_thousands;
 use crate::ui::watch;
 
-/// Size of the button that sends a request to a process, and its distance from the lane, px.
-const BUTTON_WIDTH: f32 = 184.0;
-const BUTTON_HEIGHT: f32 = 36.0;
-const BUTTON_LANE_GAP: f32 = 18.0;
+/// The number of events that can be marked with a letter.
+const MAX_LETTERS: u16 = 26;
 
 /// The page *Write*. `None` in a presentation and in an embedded page, which only have space for the run.
 pub fn visible_write_view(session: &Session) -> Option<WriteView> {
@@ -31,39 +28,32 @@ pub fn visible_write_view(session: &Session) -> Option<WriteView> {
 
 /// The parts of the page for a run that is watched, whether it has a program beside it or not.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
-    let base_parts = watch::watch_parts(session, dispatch)?;
-    let Some(view) = visible_write_view(session) else { return Some(base_parts) };
-    let heading = match &view.heading {
-        Some(write_heading) => heading(session, write_heading, &base_parts.announcement, dispatch),
-        None => base_parts.heading,
-    };
-    if view.is_choosing_program {
-        return Some(WatchParts {
-            heading,
-            overlay: start::program_list(session, dispatch),
-            footer: start::footer(session, dispatch),
-            announcement: String::new(),
-        });
+    let run = session.watch_view()?;
+    let mut parts = watch::run_parts(session, &run, dispatch);
+    let Some(view) = visible_write_view(session) else { return Some(parts) };
+    if let Some(write_heading) = &view.heading {
+        let text = match write_heading.sentence.clone() {
+            Some(headline) => Heading { headline, ..Heading::default() },
+            None => Heading::of_run(session, &run),
+        };
+        let title = title_line(session, write_heading, dispatch);
+        (parts.heading, parts.announcement) = (calm::heading_under(title, session, &text, dispatch), text.spoken());
     }
-    let announcement = view
-        .heading
-        .as_ref()
-        .and_then(|write_heading| write_heading.sentence.clone())
-        .unwrap_or(base_parts.announcement);
-    let foot = html! { <>{ properties_row(session, &view, dispatch) }{ base_parts.footer }</> };
-    Some(WatchParts { heading, overlay: base_parts.overlay, footer: foot, announcement })
+    if view.is_choosing_program {
+        let (overlay, footer) = (start::program_list(session, dispatch), start::footer(session, dispatch));
+        return Some(WatchParts { heading: parts.heading, overlay, footer, ..WatchParts::default() });
+    }
+    let footer = html! { <>{ properties_row(session, &view, dispatch) }{ parts.footer }</> };
+    Some(WatchParts { footer, ..parts })
 }
 
-fn heading(shown: &Shown, write_heading: &WriteHeading, step_sentence: &str, dispatch: &Callback<Input>) -> Html {
+fn title_line(shown: &Shown, write_heading: &WriteHeading, dispatch: &Callback<Input>) -> Html {
     let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
     html! {
-        <div class="ask">
-            <p>
-                if write_heading.shows_algorithm { <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button> }
-                { write_heading.context_line.clone() }
-            </p>
-            <h1 key="sentence">{ write_heading.sentence.clone().unwrap_or_else(|| step_sentence.to_owned()) }</h1>
-        </div>
+        <>
+            if write_heading.shows_algorithm { <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button> }
+            { write_heading.context_line.clone() }
+        </>
     }
 }
 
@@ -128,35 +118,12 @@ fn bug_search(view: &WriteView, is_fifo: bool, dispatch: &Callback<Input>) -> Ht
     }
 }
 
-/// Sets the picture options for a watched run. Events of a line, or those that explain a violation, get numbers.
-pub fn set_picture_options(shown: &Shown, options: &mut Options) {
-    watch::set_picture_options(shown, options);
-    if shown.recording().plan().program.is_some() {
-        if let Some(panel) = options.now_panel.as_mut().filter(|_| options.screen == Screen::Laptop) {
-            // The button is above its lane, so the values can use the lane's full width.
-            panel.buttons_width = 0.0;
-        }
-        // Beside a program the picture is narrow: it is compressed to keep the story's events in sight.
-        options.kept_in_view.extend(story_milestones(shown));
-        let events = numbered_events(shown);
-        options.lit.extend(events.iter().copied());
-        options.choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..).collect();
-    }
-}
-
-/// Boxes of the buttons in the picture, by element id.
-pub fn button_rects(shown: &Shown, layout: &Layout, size: (f32, f32)) -> Vec<(String, Rect)> {
-    let mut rects = watch::button_rects(shown, layout, size);
-    if shown.recording().plan().program.is_some() && !layout.is_vertical() {
-        for (_, rect) in &mut rects {
-            let lane_y = rect.y + rect.h / 2.0;
-            *rect = Rect::new(
-                rect.right() - BUTTON_WIDTH,
-                lane_y - BUTTON_HEIGHT - BUTTON_LANE_GAP,
-                BUTTON_WIDTH,
-                BUTTON_HEIGHT,
-            );
-        }
-    }
-    rects
+/// Marks the events of the selected line, or those that explain a violation. The editor shows the same letters.
+pub fn mark_program_events(shown: &Shown, options: &mut RunOptions) {
+    let events = shown.recording().plan().program.as_ref().map(|_| numbered_events(shown));
+    let Some(events) = events.filter(|events| !events.is_empty()) else { return };
+    options.highlighted.extend(events.iter().copied());
+    let choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..=MAX_LETTERS).collect();
+    let stop = shown.playback.event;
+    options.question = Some(QuestionMarks { stop, is_answered: true, choices, ..QuestionMarks::default() });
 }

@@ -1,0 +1,58 @@
+//! Fits text into the fixed space around the picture, so that the picture doesn't move from one step to the next.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+
+use super::heading::HEADING_ID;
+use crate::ui::browser::browser;
+
+/// Id of the area beside the heading, which holds the answers or the parameters.
+pub const BESIDE_ID: &str = "beside";
+pub const TIMELINE_ID: &str = "timeline";
+
+/// The values of `--fit` to try. `static/calm.css` multiplies font sizes by it, down to a minimum for each screen.
+const SCALES: [&str; 5] = ["1", "0.92", "0.84", "0.76", "0.68"];
+/// The least distance between two labels of the timeline, px.
+const LABEL_GAP: f64 = 8.0;
+
+/// Call this after the page has changed, and before measuring the canvas.
+pub fn fit_text() {
+    for id in [BESIDE_ID, HEADING_ID] {
+        shrink_to_fit(id);
+    }
+    thin_out_timeline();
+}
+
+/// Shrinks the text of an element until the element is no taller than its `min-height`. If even the smallest text is
+/// too tall, the element grows, so nothing is ever cut off.
+fn shrink_to_fit(id: &str) -> Option<()> {
+    let element = browser::element(id)?;
+    let style = web_sys::window()?.get_computed_style(&element).ok()??;
+    let room: f64 = style.get_property_value("min-height").ok()?.strip_suffix("px")?.parse().unwrap_or(0.0);
+    for scale in SCALES {
+        browser::set_style(id, &[("--fit", scale.to_owned())]);
+        if room == 0.0 || element.get_bounding_client_rect().height() <= room + 0.5 {
+            break;
+        }
+    }
+    Some(())
+}
+
+/// Hides the labels of the timeline that would overlap others. The current stop and those after it come first.
+fn thin_out_timeline() -> Option<()> {
+    let nodes = browser::element(TIMELINE_ID)?.query_selector_all(".stop-label").ok()?;
+    let labels = (0..nodes.length()).filter_map(|index| nodes.get(index)?.dyn_into::<HtmlElement>().ok());
+    let mut labels: Vec<_> = labels.map(|label| (label.get_bounding_client_rect(), label)).collect();
+    let is_current = |label: &Element| label.closest(".here").is_ok_and(|stop| stop.is_some());
+    let current = labels.iter().position(|(_, label)| is_current(label)).unwrap_or(0);
+    labels[..current].reverse();
+    labels.rotate_left(current);
+    let mut taken: Vec<(f64, f64)> = Vec::new();
+    for (area, label) in labels {
+        let is_free =
+            taken.iter().all(|(left, right)| area.right() + LABEL_GAP <= *left || right + LABEL_GAP <= area.left());
+        taken.extend(is_free.then(|| (area.left(), area.right())));
+        label.style().set_property("visibility", if is_free { "" } else { "hidden" }).ok()?;
+    }
+    Some(())
+}

@@ -1,0 +1,78 @@
+//! A lesson in the Simple view: its exercise goes beside the heading, and its progress takes the place of the timeline.
+
+use yew::prelude::*;
+
+use super::beat::{exercise, hint_button, navigation_buttons, next_button, progress_dots};
+use crate::session::lesson::acts::move_name;
+use crate::session::page::heading::Heading;
+use crate::session::{BeatView, ExerciseView, Input, Phase, Session};
+use crate::ui::calm::{self, WatchParts, foot};
+use crate::ui::watch::move_menu;
+use crate::ui::widgets::menu;
+
+/// The parts of the page while a lesson's run is shown.
+pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
+    let beat = session.beat_view().filter(|beat| !beat.is_elsewhere && !session.is_watched())?;
+    let footer = footer(session, &beat, dispatch);
+    if session.question_view().is_some() {
+        return Some(WatchParts { footer, ..calm::question_parts(session, dispatch) });
+    }
+    let text = Heading::of_exercise(session, &beat);
+    let beside = match &beat.exercise {
+        // The audience of a presentation works on the exercise, so the projector shows only its text.
+        _ if session.view.presenting.is_some() => None,
+        ExerciseView::Answer => None,
+        ExerciseView::Act { faults, .. } => Some(task_status(&beat, *faults)),
+        _ => Some(html! { <div class="lesson-work">{ exercise(session, &beat, dispatch) }</div> }),
+    };
+    let is_stepping = beat.told.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
+    Some(WatchParts {
+        heading: calm::heading(session, &text, html! {}, dispatch),
+        beside,
+        overlay: html! {},
+        footer,
+        announcement: if is_stepping { session.feedback.spoken.clone() } else { text.spoken() },
+    })
+}
+
+/// How to make a move, how many faults are left, and the feedback or the hint.
+fn task_status(beat: &BeatView, faults: Option<(usize, u16)>) -> Html {
+    let notes: Vec<&String> = beat.remark.iter().chain(beat.hint.iter().flatten()).collect();
+    html! {
+        <div class="task-status">
+            if let Some((used, allowed @ 1..)) = faults { <p><b>{ format!("Faults used: {used} of {allowed}") }</b></p> }
+            if notes.is_empty() && beat.phase == Phase::Open {
+                <p>{ "Click a message or a process to act on it, or choose from “Make a move.”" }</p>
+            }
+            <div role="status">{ for notes.into_iter().map(|note| html! { <p class="task-remark">{ note.clone() }</p> }) }</div>
+        </div>
+    }
+}
+
+fn footer(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Html {
+    let shown = session.visible();
+    let question = shown.question_view();
+    let is_done = matches!(beat.phase, Phase::Running | Phase::Told);
+    html! {
+        <footer class="foot lesson-bar">
+            <section aria-label={format!("Lesson: {}", beat.title)}>
+                <div class="foot-next">
+                    if let Some(question) = &question { { foot::question_buttons(shown, question, dispatch) } }
+                    { hint_button(beat, "wide", dispatch) }
+                    if let (ExerciseView::Act { groups, .. }, Phase::Open) = (&beat.exercise, beat.phase) {
+                        { move_menu(groups, move_name, dispatch) }
+                    }
+                    { next_button(beat, if is_done { "wide primary onward" } else { "wide" }, dispatch) }
+                </div>
+                <div class="foot-time">{ foot::playback_controls(shown, question.as_ref(), dispatch) }</div>
+                <details class="foot-menu lesson-menu" onkeydown={menu::close_on_escape}>
+                    <summary class="wide has-menu" title="Restart this part, go back, or leave the lesson">
+                        <b>{ beat.title.clone() }</b><span>{ format!("{} of {}", beat.place + 1, beat.done.len()) }</span>{ progress_dots(beat) }
+                    </summary>
+                    <div class="foot-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(beat, dispatch) }</div>
+                </details>
+                <p class="foot-hint">{ foot::hint(shown, question.as_ref()) }</p>
+            </section>
+        </footer>
+    }
+}

@@ -1,0 +1,61 @@
+//! The full legend of the Simple view, of which the strip under the diagram shows only a part.
+
+use orrery_scene::internal::{Screen, run_view};
+use yew::prelude::*;
+
+use crate::session::Session;
+use crate::session::page::run_picture::run_options;
+use crate::session::watch::outline::outline;
+
+/// The size of the picture whose legend is listed, in pixels.
+const PICTURE_SIZE: (f32, f32) = (1366.0, 431.0);
+
+/// Each part of the view, with its symbols and their meanings.
+const SYMBOLS: [(&str, &[(&str, &str)]); 3] = [
+    (
+        "Messages",
+        &[
+            ("Color", "A request and its reply have the same color."),
+            ("Hollow arrowhead", "The message is a reply."),
+            ("Minus sign", "The reply is a rejection."),
+            ("Dotted arrow", "The message is still in flight."),
+            ("Bar at the end", "A partition or a cut link blocked the message."),
+            ("Thin cross", "The message was lost."),
+        ],
+    ),
+    (
+        "Events",
+        &[
+            ("Yellow", "This is the current step: its message, its event, and the cells that it changed."),
+            ("Star", "The process makes a final decision, such as a commit."),
+            ("Crown", "The process is elected. Its lane is gold while it is the leader."),
+            ("Hexagon", "A timer expires."),
+            ("Hollow dot", "The process ignores the message."),
+            ("Thick cross", "The process crashes. Its lane is dotted while it is down."),
+        ],
+    ),
+    (
+        "State table",
+        &[
+            ("Disk symbol", "The column is on disk, so it survives a crash."),
+            ("Bar under a log", "The process knows that these entries are committed."),
+            ("Outlined cell", "The rule of this step compares the cell with another one."),
+            ("Row of discs", "Each filled disc is a reply, and a dashed one is in flight. The line marks the quorum."),
+        ],
+    ),
+];
+
+pub fn legend_panel(session: &Session) -> Html {
+    let shown = session.calm_run();
+    let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
+    let on_screen = run_view(&input, &outline(shown), &run_options(session, Screen::Laptop), PICTURE_SIZE).legend;
+    html! {
+        <div class="run-legend">
+            if !on_screen.is_empty() { <h3>{ "At this step" }</h3><p>{ on_screen.join(" · ") }</p> }
+            for (part, symbols) in SYMBOLS {
+                <h3>{ part }</h3>
+                <dl>for (symbol, meaning) in symbols.iter() { <dt>{ *symbol }</dt><dd>{ *meaning }</dd> }</dl>
+            }
+        </div>
+    }
+}

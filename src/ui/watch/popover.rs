@@ -1,0 +1,130 @@
+//! The popover of a message or a process: its contents first, and then its actions.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::on_choose;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::page::popover::{self, Entry, Section};
+use crate::session::{Input, MenuChoice, PinMessage, RequestValue, SelectionMessage, Session, SessionMessage};
+use crate::sim::{CellItem, StateCell};
+use crate::ui::calm::{POPOVER_ID, with_names};
+use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::icon::icon;
+
+pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let Some(view) = popover::popover(session) else { return html! {} };
+    let close = on_click_send(dispatch, SelectionMessage::Select(Default::default()));
+    let choices = || view.actions.iter().flatten();
+    let notes = choices().filter_map(|choice| choice.refusal.as_ref().or(choice.effect.as_ref()));
+    html! {
+        <div id={POPOVER_ID} class="popover" role="dialog" tabindex="-1" aria-labelledby="popover-title">
+            <div class="popover-head">
+                <h2 id="popover-title">{ view.title.clone() }</h2>
+                <p>{ with_names(session, &view.status) }</p>
+                <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
+            </div>
+            if !view.sections.is_empty() {
+                // It can take the focus, so that the keyboard can scroll it.
+                <div class="popover-contents" tabindex="0" role="group" aria-label="Contents">
+                    <table>{ for view.sections.iter().map(|section| self::section(section, dispatch)) }</table>
+                </div>
+            }
+            if !view.actions.is_empty() || view.lane.is_some() {
+                <div class="popover-actions" role="group" aria-label="Actions">
+                    { for choices().map(|choice| action(choice, dispatch)) }
+                    if let Some((process, is_pinned)) = view.lane {
+                        <button type="button" class="boxed" aria-pressed={is_pinned.to_string()}
+                            onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
+                    }
+                    { for notes.map(|note| html! { <p>{ with_names(session, note) }</p> }) }
+                </div>
+            }
+        </div>
+    }
+}
+
+fn section(section: &Section, dispatch: &Callback<Input>) -> Html {
+    let row = |entry: &Entry| {
+        let variable = entry.id;
+        html! {
+            <tr>
+                <th scope="row">{ entry.name }</th>
+                <td class="entry-value">
+                    if let Some(was) = &entry.was {
+                        <mark>{ value(&entry.value) }<small>{ format!(" was {was}") }</small></mark>
+                    } else {
+                        { value(&entry.value) }
+                    }
+                </td>
+                <td class="entry-meaning">{ entry.meaning }</td>
+                <td class="entry-pin">
+                    if let Some(is_pinned) = entry.is_pinned {
+                        <button type="button" aria-pressed={is_pinned.to_string()} aria-label={format!("Pin {} as a column", entry.name)}
+                            title="Show this variable in the state table"
+                            onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Column(variable)))}>{ "Pin" }</button>
+                    }
+                </td>
+            </tr>
+        }
+    };
+    html! {
+        <tbody>
+            if !section.heading.is_empty() { <tr><td class="entry-group" colspan="4">{ section.heading }</td></tr> }
+            { for section.entries.iter().map(row) }
+        </tbody>
+    }
+}
+
+/// A value as text, or a list as one box for each item.
+fn value(cell: &StateCell) -> Html {
+    let item = |item: &CellItem| {
+        html! {
+            <span class={classes!("entry-item", item.is_struck.then_some("is-struck"))}>
+                if !item.note.is_empty() { <small>{ format!("{} ", item.note) }</small> }
+                { item.value.clone() }
+            </span>
+        }
+    };
+    if cell.items().is_empty() {
+        html! { { cell.to_string() } }
+    } else {
+        cell.items().iter().map(item).collect()
+    }
+}
+
+fn action(choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
+    // Going back in time leaves the popover open, because the message can be changed there.
+    let onclick = match choice.message {
+        SessionMessage::Playback(_) => on_click_send(dispatch, choice.message.clone()),
+        _ => on_choose(dispatch, choice),
+    };
+    html! {
+        <span class="popover-action">
+            <button type="button" class="boxed" disabled={choice.refusal.is_some()} {onclick}
+                onpointerenter={send_on_event(dispatch, choice.preview_message())} onpointerleave={send_on_event(dispatch, SelectionMessage::Preview(None))}
+                onfocus={send_on_event(dispatch, choice.preview_message())} onblur={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                { choice.name.clone() }
+                if let Some(key) = &choice.shortcut { <kbd class="kbd">{ key.clone() }</kbd> }
+            </button>
+            if let Some(value) = &choice.request_value { { value_field(value, dispatch) } }
+        </span>
+    }
+}
+
+fn send_on_event<Event: 'static>(dispatch: &Callback<Input>, message: SelectionMessage) -> Callback<Event> {
+    dispatch.reform(move |_| message.clone().into())
+}
+
+/// Field for the value of a request. The button beside it says what will be asked.
+fn value_field(value: &RequestValue, dispatch: &Callback<Input>) -> Html {
+    let request_index = value.offer;
+    let typed = dispatch.filter_reform(move |event: InputEvent| {
+        let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+        Some(SelectionMessage::RequestValue(request_index, typed).into())
+    });
+    html! {
+        <input class="field" type="number" aria-label={value.name.clone()} min={value.range.start().to_string()} max={value.range.end().to_string()}
+            placeholder={value.current.to_string()} oninput={move |event| _ = typed.emit(event)} />
+    }
+}

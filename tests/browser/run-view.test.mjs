@@ -1,0 +1,164 @@
+// The page around the run view: a picture that stays in place, popovers, parameters, and what a screen reader gets.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { firstQuestion, narrates, shippedStory } from "./texts.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const SCREENS = { "a laptop": { height: 657 }, "a phone": { width: 390, height: 844 } };
+
+async function watch(algorithm, scenario, step, options = {}) {
+  const opened = await open(site, { height: 657, view: null, path: "/?view=watch", ...options });
+  await orrery(opened.page, "load", { algorithm, scenario });
+  await orrery(opened.page, "seek", step);
+  await painted(opened.page);
+  return opened;
+}
+
+const picture = (page) => page.locator(".sheet canvas").boundingBox();
+const table = (page) => page.getByRole("table", { name: "State of the processes" });
+const focused = (page) => page.evaluate(() => document.activeElement.id);
+
+/** Whether an element ends before the now line, which is where the state table begins. */
+async function isClearOfTable(page, element) {
+  const [box, disc] = [await element.boundingBox(), await page.locator("#mark-process-0").boundingBox()];
+  const isPhone = page.viewportSize().width <= 720;
+  return isPhone ? box.y >= 0 && box.y + box.height <= disc.y : box.x >= 0 && box.x + box.width <= disc.x;
+}
+
+for (const [name, screen] of Object.entries(SCREENS)) {
+  test(`on ${name}, the picture stays in place at every step, and nothing covers the table`, async () => {
+    const { page, context, faults } = await watch("raft", "deposed-leader", 0, screen);
+    assert.ok(await isClearOfTable(page, page.getByRole("group", { name: "Introduction" })));
+    const place = await picture(page);
+    for (let step = 1; step <= shippedStory("consensus/raft", "deposed-leader").endsAt; step += 1) {
+      await orrery(page, "seek", step);
+      assert.deepEqual(await picture(page), place, `step ${step}`);
+    }
+    await press(page, "ArrowDown", "ArrowDown");
+    assert.ok(await isClearOfTable(page, page.getByRole("dialog", { name: "B" })));
+    assert.deepEqual(await axe(page), []);
+    assert.equal(await overflow(page), 0);
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+
+  test(`on ${name}, the answers are outside the picture, and a question's processes can be inspected but not changed`, async () => {
+    const { page, context, faults } = await open(site, { view: null, ...screen });
+    const [place, answers] = [await picture(page), await page.locator(".answers").boundingBox()];
+    assert.ok(answers.y + answers.height <= place.y || answers.y >= place.y + place.height, JSON.stringify([place, answers]));
+    const disc = await page.locator("#mark-process-1").boundingBox();
+    await page.mouse.click(disc.x + disc.width / 2, disc.y + disc.height / 2);
+    const popover = page.getByRole("dialog", { name: "B" });
+    assert.ok((await popover.getByRole("rowheader").count()) > 0);
+    assert.equal(await popover.getByRole("group", { name: "Actions" }).count(), 0);
+    await press(page, "Escape", "1");
+    await narrates(page, `Not quite. ${firstQuestion().consequence}`);
+    assert.equal((await picture(page)).y, place.y);
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+}
+
+test("Tab reaches the discs and the labeled messages, Enter opens one, and Escape returns to it", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 1);
+  await page.locator(".title-line button").focus();
+  const reached = [];
+  while (!reached.at(-1)?.startsWith("mark-message-") && reached.length < 20) {
+    await press(page, "Tab");
+    reached.push(await focused(page));
+  }
+  assert.deepEqual(reached.filter((id) => id.startsWith("mark-process-")), [0, 1, 2, 3, 4].map((process) => `mark-process-${process}`));
+  await press(page, "Enter");
+  const popover = page.getByRole("dialog", { name: "RequestVote" });
+  assert.equal(await focused(page), "touched");
+  const [value, meaning] = await popover.getByRole("row", { name: /^term / }).getByRole("cell").allTextContents();
+  assert.ok(value === "1" && meaning.length > 0, `${value}, ${meaning}`);
+  await popover.getByRole("button", { name: /^Drop/ }).waitFor();
+  assert.deepEqual(await axe(page), []);
+  await press(page, "Escape");
+  assert.equal(await popover.count(), 0);
+  assert.equal(await focused(page), reached.at(-1));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a screen reader gets the state as a table and hears which cell changed, and a variable can be pinned", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 0);
+  await press(page, "ArrowRight");
+  assert.match(await page.locator(".main > [role=status]").textContent(), /RequestVote.* currentTerm of B: 1, was 0\./);
+  assert.deepEqual(await table(page).getByRole("rowheader").allTextContents(), ["A", "B", "C", "D", "E"]);
+  assert.match(await table(page).getByRole("row").nth(2).textContent(), /^Bcandidate1, was 0/);
+  await press(page, "ArrowDown", "ArrowDown");
+  const pin = page.getByRole("button", { name: /^Pin .* as a column$/ }).first();
+  const [, variable] = (await pin.getAttribute("aria-label")).match(/^Pin (.*) as/);
+  const column = table(page).getByRole("columnheader", { name: new RegExp(`^${variable}`) });
+  assert.equal(await column.count(), 0);
+  await pin.click();
+  await column.waitFor({ state: "attached" });
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the steppers change the parameters that a run is about, and the note follows", async () => {
+  const { page, context, faults } = await watch("dynamo-quorum", "read-repair", 5);
+  const parameters = page.getByRole("group", { name: "Parameters" });
+  const note = await parameters.locator("p").textContent();
+  await parameters.getByRole("listitem").filter({ hasText: "R = 2" }).getByRole("button", { name: /^Decrease/ }).click();
+  await parameters.getByText("R = 1").waitFor();
+  assert.notEqual(await parameters.locator("p").textContent(), note);
+  assert.equal(await orrery(page, "event"), 5);
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the labels of the timeline never overlap, and search finds the legend", async () => {
+  const { page, context, faults } = await watch("raft", "figure-8", 20);
+  const boxes = await page.locator(".stop-label:visible").evaluateAll((labels) => labels.map((label) => label.getBoundingClientRect().toJSON()));
+  assert.ok(boxes.length >= 4 && boxes.every((box, index) => index === 0 || boxes[index - 1].right < box.left), JSON.stringify(boxes));
+  assert.ok(await page.locator(".here .stop-label").isVisible());
+  await press(page, "/");
+  await page.keyboard.type("legend");
+  await page.getByText("Show the legend").first().click();
+  assert.match(await page.getByRole("dialog", { name: "Legend" }).textContent(), /Hollow arrowhead/);
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("on a phone, a switch swaps the ring with the diagram, and many lanes scroll sideways", async () => {
+  const { page, context, faults } = await watch("chord", "ten-nodes", 3, SCREENS["a phone"]);
+  const pixels = () => page.$eval(".sheet canvas", (canvas) => canvas.toDataURL());
+  const diagram = await pixels();
+  await page.getByRole("button", { name: "Show network" }).click();
+  await painted(page);
+  assert.notEqual(await pixels(), diagram);
+  await page.getByRole("button", { name: "Show diagram" }).click();
+  await painted(page);
+  assert.equal(await pixels(), diagram);
+  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "one-no" });
+  await painted(page);
+  assert.ok((await picture(page)).width > 390);
+  assert.equal(await overflow(page), 0);
+  assert.ok(!(await page.locator("#shape-switch").isVisible()));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("on a phone, the moves of a lesson are behind one button, and the picture and the hint stay on the screen", async () => {
+  const { page, context, faults } = await open(site, { view: "simple", path: "/#lesson=raft/15", ...SCREENS["a phone"] });
+  await page.getByText("Make a move", { exact: true }).click();
+  assert.ok((await page.locator(".moves button:visible").count()) > 3);
+  for (const part of [page.locator(".sheet canvas"), page.getByRole("button", { name: "Hint" })]) {
+    const box = await part.boundingBox();
+    assert.ok(box.y + box.height <= 844, JSON.stringify(box));
+  }
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
