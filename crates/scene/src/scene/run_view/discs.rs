@@ -167,10 +167,7 @@ pub fn draw_process(
         _ => (Tone::Canvas, Stroke::new(Tone::Ink0, 1.75)),
     };
     list.circle(at, radius, Some(Fill::Solid(if is_highlighted { Tone::Selection } else { fill })), Some(edge));
-    // A long name is written out at the start of its lane, so its disc gets the first and the last letter.
-    let name: Vec<char> = process.to_string().chars().collect();
-    let name: String =
-        if name.len() > 3 { [name[0], name[name.len() - 1]].iter().collect() } else { name.iter().collect() };
+    let name = abbreviation(&process.to_string());
     let font = Font::new((0.9 * radius).max(sizes.small().size)).weight(FontWeight::Id);
     let (font, name) = fit_name(input.measure, &name, font, if sizes.is_projector() { 1.9 } else { 1.55 } * radius);
     if radius >= 0.5 * font.size {
@@ -188,5 +185,14 @@ pub fn draw_process(
         let center = at + pt(0.8, -0.8) * radius;
         list.circle(center, 0.4 * radius, Some(Fill::Solid(Tone::Panel)), None);
         list.glyph(Glyph::new(kind, center, Tone::Hue(hue)).size(0.65 * radius));
+    }
+}
+
+/// A long name is written out at the start of its lane, so its disc gets only its number or its first and last letters.
+pub(super) fn abbreviation(name: &str) -> String {
+    match name.chars().collect::<Vec<char>>()[..] {
+        [_, _, .., tens, ones] if tens.is_ascii_digit() && ones.is_ascii_digit() => [tens, ones].iter().collect(),
+        [first, _, _, .., last] => [first, last].iter().collect(),
+        _ => name.to_owned(),
     }
 }

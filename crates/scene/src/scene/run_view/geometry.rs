@@ -204,7 +204,7 @@ impl Geometry {
             (false, false) => 1.5 * width,
         };
         let role = TextBlock::wrapped(&[Span::new(role, font, tone)], width)
-            .cut_to((width, if has_two_lines { height } else { 0.0 }));
+            .cut_to((width, if has_two_lines { height + 1.0 } else { 0.0 }));
         let note = TextBlock::line([Span::new(note, sizes.small(), Tone::Ink1)]);
         let has_room = self.is_vertical()
             || self.plot.w <= 0.0

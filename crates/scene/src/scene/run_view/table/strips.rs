@@ -6,6 +6,7 @@ use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Stroke};
 use crate::scene::draw::path::Rect;
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::discs::abbreviation;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::sizes::Sizes;
 use crate::sim::{CellItem, StateCell};
@@ -187,7 +188,7 @@ pub fn slot_heading(table: &StateTable, column: usize, slot: Slot, max_width: f3
     let text = match (kind, slot) {
         (Some(StateCell::Log { .. }), Slot::Entry(index)) => index.to_string(),
         (Some(StateCell::Log { .. }), Slot::Earlier(from, to)) => format!("{from}–{to}"),
-        (Some(StateCell::Slots(_)), Slot::Entry(index)) => ProcessId(index as u16 - 1).to_string(),
+        (Some(StateCell::Slots(_)), Slot::Entry(index)) => abbreviation(&ProcessId(index as u16 - 1).to_string()),
         _ => String::new(),
     };
     let is_current = matches!(slot, Slot::Entry(index) if cells().any(|cell| is_changed(cell, index) || cell.compared.contains(&Some(index))));
