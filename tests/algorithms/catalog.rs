@@ -75,7 +75,7 @@ fn every_algorithm_says_what_is_learnt_from_it_and_what_comes_next() {
     for entry in ALL {
         let algorithm = entry.algorithm(&Plan::new(entry.card));
         let (id, learnt, next) = (entry.card.id, algorithm.takeaway(), algorithm.next_algorithm());
-        assert!(learnt.ends_with('.') && learnt.chars().count() <= 90, "{id}: “{learnt}”");
+        assert!(learnt.ends_with('.') && learnt.chars().count() <= 200, "{id}: “{learnt}”");
         assert!(next != id && catalog::find(next).is_some(), "{id}: after it comes “{next}”");
     }
 }

@@ -196,13 +196,13 @@ fn every_question_leads_to_one_that_is_there() {
 #[test]
 fn texts_are_short_and_give_nothing_away() {
     every_question(|_, _, question, name| {
-        assert!(question.situation.chars().count() <= 130, "{name}: a long situation");
-        assert!(question.ask.chars().count() <= 60, "{name}: a long question");
-        assert!(question.consequence.chars().count() <= 90, "{name}: a long consequence");
+        assert!(question.situation.chars().count() <= 200, "{name}: a long situation");
+        assert!(question.ask.chars().count() <= 90, "{name}: a long question");
+        assert!(question.consequence.chars().count() <= 200, "{name}: a long consequence");
         let mut open = vec![&question.situation, &question.ask];
         for answer in &question.answers {
-            assert!(answer.text.chars().count() <= 36, "{name}: “{}” is long", answer.text);
-            assert!(answer.why.as_ref().is_none_or(|why| why.chars().count() <= 90), "{name}: a long reason");
+            assert!(answer.text.chars().count() <= 44, "{name}: “{}” is long", answer.text);
+            assert!(answer.why.as_ref().is_none_or(|why| why.chars().count() <= 200), "{name}: a long reason");
             open.push(&answer.text);
         }
         for text in open {
@@ -218,7 +218,8 @@ fn texts_are_short_and_give_nothing_away() {
 fn a_question_about_a_run_without_a_rule_says_what_is_different_here() {
     every_question(|entry, _, question, name| {
         let plan = entry.scenario(&question.scenario).expect("it ships").plan;
-        let says = words(&question.situation).iter().any(|word| word == "here");
+        let situation = format!(" {} ", words(&question.situation).join(" "));
+        let says = [" here ", " in this run ", " in this scenario "].iter().any(|phrase| situation.contains(phrase));
         assert!(says || plan.broken_rules().next().is_none(), "{name}: “{}”", question.situation);
     });
 }

@@ -7,6 +7,9 @@ use super::{generic, recorded, sentence};
 use crate::sim::{Action, EventKind, EventRow, Narration, PropertyKind, PropertyStatus, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
+/// A second line of this length still fits on every screen.
+const MAX_REASON_CHARS: usize = 220;
+
 /// What happened in this event, and why.
 pub fn narration(recording: &Recording, event: u32) -> Narration {
     if recording.row(event).is_none() {
@@ -60,8 +63,13 @@ fn with_violation(mut narration: Narration, recording: &Recording, event: u32, r
     let property = if label.is_empty() { name } else { label };
     let what = sentence::with_full_stop(sentence::capital(&what));
     let step = std::mem::take(&mut narration.headline);
+    let verdict = format!("This violates the property “{property}.”");
+    // The step's own reason often explains the disabled rule, so it stays if there is room.
+    let with_reason = format!("{step} {} {verdict}", narration.reason);
+    let keeps_reason = !narration.reason.is_empty() && with_reason.chars().count() <= MAX_REASON_CHARS;
     (narration.headline, narration.reason) = match fits(&what) {
-        true => (what, format!("{step} This violates the property “{property}.”")),
+        true if keeps_reason => (what, with_reason),
+        true => (what, format!("{step} {verdict}")),
         false => (format!("The property “{property}” is violated."), what),
     };
     narration.is_routine = false;

@@ -59,7 +59,15 @@ pub fn is_committed(cell: &StateCell, index: u32) -> bool {
 
 /// Whether the current step wrote or removed this entry.
 pub fn is_changed(cell: &TableCell, index: u32) -> bool {
-    cell.was.as_ref().is_some_and(|was| entry(was, index) != entry(&cell.content, index))
+    let Some(was) = &cell.was else { return false };
+    let is_new = |item: &CellItem| !was.items().contains(item);
+    match (&cell.content, entry(&cell.content, index)) {
+        // An entry that has only moved up or down a queue is the same entry.
+        (StateCell::Queue(items), Some(item)) if items.len() < was.items().len() || items.iter().any(is_new) => {
+            is_new(item)
+        }
+        (_, item) => entry(was, index) != item,
+    }
 }
 
 /// Draws the bar beside the committed entries. It is on yellow if the current step has changed nothing but the bar.
