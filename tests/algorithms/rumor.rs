@@ -1,4 +1,4 @@
-//! Rumour mongering against its own card: the runs that come with it, the literature's numbers, and random schedules.
+//! Rumor mongering against its own card: the runs that come with it, the literature's numbers, and random schedules.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -267,16 +267,16 @@ fn whatever_is_wrong_is_one_sentence_and_exit_status_two() {
     );
     refused(
         &["run", "rumor-mongering", "--processes", "1001"],
-        "processes: Rumour mongering runs with 2 to 1000 processes, not 1001",
+        "processes: Rumor mongering runs with 2 to 1000 processes, not 1001",
     );
     refused(&["run", "rumor-mongering", "--set", "k=0"], "parameters: k must be between 1 and 100, not 0");
     refused(
         &["run", "rumor-mongering", "--variant", "fig8"],
-        "variants: Rumour mongering has no variant “fig8”; it has fixed-peer, too-early, resurrect",
+        "variants: Rumor mongering has no variant “fig8”; it has fixed-peer, too-early, resurrect",
     );
     let output = orrery(&["run", "rumor-mongering", "--scenario", "nothing"]);
     let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert!(said.starts_with("orrery: --scenario: Rumour mongering has no scenario “nothing”; it has one-rumour, fan"));
+    assert!(said.starts_with("orrery: --scenario: Rumor mongering has no scenario “nothing”; it has one-rumour, fan"));
     refused(
         &["check", "lamport-clock", "--witness"],
         "--witness: this algorithm promises nothing eventually, so there is no run to look for",

@@ -285,7 +285,7 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
     refused(&packed("{\"a\":\"chorus\"}"), "algorithm: there is no algorithm “chorus”");
     refused(
         &packed("{\"a\":\"rumor-mongering\",\"s\":[\"gone\",1]}"),
-        "origin: Rumour mongering has no scenario “gone”",
+        "origin: Rumor mongering has no scenario “gone”",
     );
     refused(
         &packed("{\"a\":\"rumor-mongering\",\"n\":4,\"e\":1}"),
@@ -314,7 +314,7 @@ fn every_rule_is_checked_before_anything_runs() {
         |d| d.origin = Some("Not an id".into()),
         "origin: “Not an id” may hold only lower-case letters, digits and hyphens",
     );
-    invalid(|d| d.plan.processes = 1, "plan: processes: Rumour mongering runs with 2 to 1000 processes, not 1");
+    invalid(|d| d.plan.processes = 1, "plan: processes: Rumor mongering runs with 2 to 1000 processes, not 1");
     invalid(
         |d| d.plan.parameters = [("k".to_owned(), 1_000)].into_iter().collect(),
         "plan: parameters: k must be between 1 and 100, not 1000",

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use orrery_core::internal::with_process_names;
 
 use super::rows::Reading;
+use super::table::model::former_role;
 use super::table::samples::Samples;
 use crate::model::{Map, ProcessId, ReplyVerdict, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
@@ -162,7 +163,7 @@ impl Outline {
             self.samples.add(&replayed.after, process, None, &stored);
         }
         if let (Some(before), None) = (&before, &after) {
-            self.samples.add_role("crashed", format!("was {}", before.row.role));
+            self.samples.add_role("crashed", former_role(&before.row.role));
         }
         let columns = self.samples.columns.iter().map(|samples| samples.column);
         for column in columns.filter(|column| !column.counted_kinds.is_empty()) {

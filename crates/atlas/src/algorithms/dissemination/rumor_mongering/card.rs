@@ -5,7 +5,7 @@ use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
     id: "rumor-mongering",
-    name: "Rumour mongering",
+    name: "Rumor mongering",
     purpose: "News spreads to nearly all processes as an epidemic does, without anybody knowing who has heard it.",
     sources: &[
         "Alan Demers et al., “Epidemic Algorithms for Replicated Database Maintenance”, PODC 1987, §1.3–1.4 (rumour \

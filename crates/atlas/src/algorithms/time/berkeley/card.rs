@@ -5,7 +5,7 @@ use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
     id: "berkeley",
-    name: "Berkeley clock synchronisation",
+    name: "Berkeley clock synchronization",
     purpose: "Brings the clocks of a group together on their average, when nobody knows the true time.",
     sources: &[
         "R. Gusella, S. Zatti: The Accuracy of the Clock Synchronization Achieved by TEMPO in Berkeley UNIX 4.3BSD, \

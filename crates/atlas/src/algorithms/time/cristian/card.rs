@@ -5,7 +5,7 @@ use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
     id: "cristian",
-    name: "Cristian clock synchronisation",
+    name: "Cristian clock synchronization",
     purpose: "Reads a time server's clock over a network, with a bound on how wrong the reading can be.",
     sources: &[
         "F. Cristian: Probabilistic Clock Synchronization, Distributed Computing 3, 1989",

@@ -100,7 +100,11 @@ fn holder_symbol(input: &SceneInput<'_>, geometry: &Geometry, marks: &[events::M
         input.recording.world_at(event).role(row.process)
     };
     let now = geometry.lanes.iter().find_map(|(process, _)| input.world.role(*process).filter(is_holder));
-    now.or_else(earlier).map(|role| Symbol::Holder(role.name))
+    let at_start = || {
+        let world = input.recording.world_at(marks.first()?.event.saturating_sub(1));
+        geometry.lanes.iter().find_map(|(process, _)| world.role(*process).filter(is_holder))
+    };
+    now.or_else(earlier).or_else(at_start).map(|role| Symbol::Holder(role.name))
 }
 
 fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {

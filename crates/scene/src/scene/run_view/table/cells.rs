@@ -68,6 +68,7 @@ pub fn cell_picture(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anc
 pub fn was_text(cell: &TableCell) -> Option<String> {
     let was = match cell.was.as_ref()? {
         StateCell::Blank | StateCell::Quorum { .. } => return None,
+        StateCell::Slots(items) if items.iter().any(|item| item.value.is_empty()) => return None,
         StateCell::Value(item) | StateCell::Gauge(item, _) => item.value.clone(),
         other => other.to_string(),
     };

@@ -149,6 +149,11 @@ pub fn table_of(
     table
 }
 
+/// The note on a crashed process's lane. It is empty if the role was one that every process has.
+pub fn former_role(role: &str) -> String {
+    if ["", "process", "node", "member"].contains(&role) { String::new() } else { format!("was {role}") }
+}
+
 fn badge(world: &World, process: ProcessId) -> Option<u32> {
     Some(world.algorithm().badge(&**world.host(process)?.state.as_ref()?)?.number)
 }
@@ -307,6 +312,8 @@ impl TableReader<'_> {
             (true, StateCell::Log { first, entries, .. }) => StateCell::Log { first, entries, committed: 0 },
             (true, cell) => cell,
             (false, _) if last.cell(column) == StateCell::Blank => StateCell::Blank,
+            // A process's ID is part of its configuration.
+            (false, cell) if column.heading == "ID" => cell,
             (false, _) => StateCell::value("lost"),
         };
         let pair = |(name, cell): &(&'static str, StateCell)| {
@@ -317,7 +324,7 @@ impl TableReader<'_> {
         if pairs.is_empty() && !last.row.pairs.is_empty() {
             pairs.push(("", TableCell::new(StateCell::noted("", "down"), None)));
         }
-        let note = if last.row.role.is_empty() { String::new() } else { format!("was {}", last.row.role) };
+        let note = former_role(&last.row.role);
         let cells = self.columns.iter().map(|column| TableCell::new(cell(column), None)).collect();
         TableRow { is_down: true, cells, pairs, ..self.empty_row(process, "crashed", note) }
     }
