@@ -53,6 +53,8 @@ pub struct Shown {
     pub questions: QuestionState,
     pub view: View,
     pub(crate) pins: Pins,
+    /// In a shorter copy, which has no scenario because that would reveal the future, the id of the original's.
+    pub(super) original_scenario: Option<&'static str>,
     pub(super) guide: Guide,
     pub(super) waiting: Waiting,
     pub(super) caches: Caches,
@@ -162,6 +164,7 @@ impl Shown {
             questions: QuestionState::default(),
             view: View::default(),
             pins: Pins::default(),
+            original_scenario: None,
             guide: Guide::Nobody,
             waiting: Waiting::default(),
             caches: Caches::default(),

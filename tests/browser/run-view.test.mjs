@@ -120,7 +120,8 @@ test("the steppers change the parameters that a run is about, and the note follo
 test("the labels of the timeline never overlap, and search finds the legend", async () => {
   const { page, context, faults } = await watch("raft", "figure-8", 20);
   const boxes = await page.locator(".stop-label:visible").evaluateAll((labels) => labels.map((label) => label.getBoundingClientRect().toJSON()));
-  assert.ok(boxes.length >= 4 && boxes.every((box, index) => index === 0 || boxes[index - 1].right < box.left), JSON.stringify(boxes));
+  const isApart = (box, index) => boxes.slice(0, index).every((other) => other.right < box.left || Math.abs(other.top - box.top) >= box.height);
+  assert.ok(boxes.length >= 8 && boxes.every(isApart), JSON.stringify(boxes));
   assert.ok(await page.locator(".here .stop-label").isVisible());
   await press(page, "/");
   await page.keyboard.type("legend");

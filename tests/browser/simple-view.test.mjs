@@ -85,13 +85,13 @@ test("dragging the diagram or the now line, and clicking the timeline, move thro
 });
 
 test("a message that has arrived explains itself, and can still be lost", async () => {
-  const { page, context, faults } = await watch("two-phase-commit", "one-no", 3);
+  const { page, context, faults } = await watch("two-phase-commit", "one-no", 8);
   const { x, y } = await pointAt(page, /^PREPARE from A to B/);
   await page.mouse.move(x, y);
   await painted(page);
   assert.match(await tooltip(page), /^PREPARE from A to B/);
   await page.mouse.click(x, y);
-  assert.equal(await orrery(page, "event"), 3, "looking at a message leaves the run where it is");
+  assert.equal(await orrery(page, "event"), 8, "looking at a message leaves the run where it is");
   await choice(page, "Go back to before it arrived").click();
   await change(page, choice(page, /^Drop/));
   assert.match(await story(page), /PREPARE from A to B is dropped/);
@@ -187,7 +187,7 @@ test("the simple view is saved as it is shown: as a picture, on a transparent ba
   };
   const background = /<rect width="\d+" height="\d+" fill="#\w+"\/>/;
   const filled = await save();
-  assert.match(filled, /B has 3 of 5 votes/);
+  assert.match(filled, /makes B the leader of term 1/);
   assert.match(filled, background);
   await dialog.getByLabel(/^ground/).selectOption({ label: "transparent" });
   assert.doesNotMatch(await save(), background);

@@ -40,13 +40,13 @@ fn a_prediction_is_marked_by_the_run_and_the_outcome_can_be_turned() {
     let told = view(&session);
     assert_eq!((told.phase, told.is_right), (Phase::Told, Some(false)));
     assert!(told.answers[0].chosen && !told.answers[0].happened && told.answers[2].happened);
-    assert_eq!(told.consequence.as_deref(), Some("B must wait: it voted yes and cannot know the decision."));
+    assert!(told.consequence.as_deref().is_some_and(|text| text.starts_with("B is blocked.")), "{told:?}");
     assert!(told.why_not.is_some());
 
     session.update(QuestionMessage::Turn);
     play(&mut session);
     let second = view(&session);
-    assert_eq!((second.phase, second.ask.as_str()), (Phase::Open, "A comes back. What does it decide?"));
+    assert_eq!((second.phase, second.ask.as_str()), (Phase::Open, "What will A decide?"));
     session.update(QuestionMessage::Answer(GivenAnswer::Choice(1)));
     play(&mut session);
     assert_eq!(view(&session).is_right, Some(true));

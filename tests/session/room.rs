@@ -46,7 +46,7 @@ fn a_saved_picture_says_that_a_rule_is_left_out() {
     let mut session = asked();
     session.update(QuestionMessage::Leave);
     let says_so =
-        |session: &Session| texts(&session.calm_figure(&ExportOptions::default())).contains("a rule left out");
+        |session: &Session| texts(&session.calm_figure(&ExportOptions::default())).contains("a rule disabled");
     assert!(!says_so(&session));
     session.update(session.toggle_variant_message(session.run.entry.card.variants[0].id));
     assert!(says_so(&session));
@@ -57,11 +57,11 @@ fn the_calm_view_is_saved_as_shown_and_tells_no_answer_early() {
     let (mut session, figure) = (asked(), ExportOptions::default());
     let open = texts(&session.chosen_figure(&figure));
     assert!(
-        open.contains("What can B do now?") && open.contains("3 Only wait") && !open.contains("must wait"),
+        open.contains("What can B do now?") && open.contains("Wait for the decision") && !open.contains("is blocked"),
         "{open}"
     );
     answer(&mut session, 0);
-    assert!(texts(&session.chosen_figure(&figure)).contains("B must wait"));
+    assert!(texts(&session.chosen_figure(&figure)).contains("B is blocked"));
     session.update(QuestionMessage::Leave);
     assert!(texts(&session.chosen_figure(&figure)).contains(&session.watch_view().expect("watched").sentence));
     for quarter in 0..24 {

@@ -37,6 +37,11 @@ fn opened(algorithm: &str, scenario: &str) -> Session {
     session
 }
 
+/// Whether a sentence has braces around anything but a set of numbers, such as FloodSet's {1, 2}.
+fn has_placeholder(sentence: &str) -> bool {
+    sentence.split('{').skip(1).any(|rest| !rest.starts_with(|first: char| first.is_ascii_digit()))
+}
+
 /// Plays until the run stops by itself. Returns the seconds that it took.
 fn play(session: &mut Session) -> f32 {
     session.update(PlaybackMessage::TogglePlay);
@@ -64,7 +69,7 @@ fn the_first_play_stops_soon_at_a_mark_with_a_reason() {
         let place = format!("{algorithm} {}, event {}", shipped.id, session.playback.event);
         assert!(session.playback.event > 0 && seconds <= PATIENCE, "{place}: {seconds} s");
         assert!(view.milestones.iter().any(|mark| mark.event == session.playback.event), "{place}: no mark");
-        assert!(view.sentence.len() > 8 && !view.sentence.contains(['{', '}']), "{place}: {}", view.sentence);
+        assert!(view.sentence.len() > 8 && !has_placeholder(&view.sentence), "{place}: {}", view.sentence);
     }
 }
 
@@ -76,7 +81,7 @@ fn every_step_has_a_sentence_that_fits() {
             let sentence = narrate(session.recording(), event);
             let place = format!("{algorithm} {}, event {event}: {sentence}", shipped.id);
             assert!(!sentence.is_empty() && sentence.chars().count() <= MAX_SENTENCE_CHARS, "{place}");
-            assert!(sentence.ends_with(['.', '?', '!', '”']) && !sentence.contains(['{', '}']), "{place}");
+            assert!(sentence.ends_with(['.', '?', '!', '”']) && !has_placeholder(&sentence), "{place}");
         }
     }
 }

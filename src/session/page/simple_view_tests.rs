@@ -16,7 +16,7 @@ use crate::session::page::run_picture::run_options;
 use crate::session::page::spoken_state::spoken_state;
 use crate::session::watch::marks::story_milestones;
 use crate::session::{
-    ExerciseView, LensMessage, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session,
+    ExerciseView, LensMessage, LessonMessage, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session,
 };
 use crate::sim::Action;
 
@@ -238,9 +238,9 @@ fn every_parameter_that_an_algorithm_wants_to_show_has_a_stepper() {
 fn the_moves_of_a_lesson_tell_messages_apart_and_are_in_their_popovers() {
     let mut checked = 0;
     for row in simple_view().workspace.learning.lesson_list().into_iter().filter(|row| row.id.contains("paxos")) {
-        for beat in 1..=row.beats {
+        for beat in 0..row.beats as u16 {
             let mut session = simple_view();
-            session.update(RunMessage::Open(format!("#lesson={}/{beat}", row.id)));
+            session.update(LessonMessage::OpenAt(row.id.clone(), beat));
             let Some(ExerciseView::Act { groups, .. }) = session.beat_view().map(|beat| beat.exercise) else {
                 continue;
             };

@@ -109,7 +109,8 @@ fn the_notes_give_the_answer_before_the_audience_sees_it() {
     let mut session = from_step(LectureId::Shipped(9), 1);
     page_down(&mut session);
     let sections = SpeakerNotes::of(&session).sections;
-    assert!(sections.contains(&("Right answer", "Only wait (answer 3)".to_owned())), "{sections:?}");
+    let answer = &session.question_view().expect("it asks").answers[2].text;
+    assert!(sections.contains(&("Right answer", format!("{answer} (answer 3)"))), "{sections:?}");
     assert!(sections.contains(&("Page Down", "Reveals the answer.".to_owned())), "{sections:?}");
     assert_eq!(session.question_view().and_then(|question| question.consequence), None);
 }

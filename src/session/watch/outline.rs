@@ -28,7 +28,7 @@ pub(in crate::session) struct OutlineCache {
 /// The columns of the shown run's scenario, and those that the user has pinned.
 pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
     ColumnChoice {
-        scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id.to_owned()),
+        scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario).map(str::to_owned),
         pinned: shown.pins.columns.clone(),
         ..ColumnChoice::default()
     }

@@ -1,7 +1,7 @@
 //! Fits text into the fixed space around the picture, so that the picture doesn't move from one step to the next.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::{DomRect, Element, HtmlElement};
 
 use super::heading::HEADING_ID;
 use crate::ui::browser::browser;
@@ -47,11 +47,15 @@ fn thin_out_timeline() -> Option<()> {
     let current = labels.iter().position(|(_, label)| is_current(label)).unwrap_or(0);
     labels[..current].reverse();
     labels.rotate_left(current);
-    let mut taken: Vec<(f64, f64)> = Vec::new();
+    let mut taken: Vec<DomRect> = Vec::new();
     for (area, label) in labels {
-        let is_free =
-            taken.iter().all(|(left, right)| area.right() + LABEL_GAP <= *left || right + LABEL_GAP <= area.left());
-        taken.extend(is_free.then(|| (area.left(), area.right())));
+        let is_apart = |other: &DomRect| {
+            area.top() != other.top()
+                || area.right() + LABEL_GAP <= other.left()
+                || other.right() + LABEL_GAP <= area.left()
+        };
+        let is_free = taken.iter().all(is_apart);
+        taken.extend(is_free.then_some(area));
         label.style().set_property("visibility", if is_free { "" } else { "hidden" }).ok()?;
     }
     Some(())

@@ -140,7 +140,8 @@ impl App {
         let mark = self.mark_at(event);
         let link_hit = || self.calm_picture.borrow().as_ref().and_then(|picture| picture.link_at(x, y));
         let hit = mark.as_ref().map(|(id, _)| *id);
-        let hit = hit.filter(|id| !id.is_ground()).or_else(link_hit).or(hit);
+        // The lanes and the rows of the table reach up to the now line, so they give way to a link there.
+        let hit = hit.filter(|id| !id.is_ground() && !matches!(id, HitTarget::Cell(..))).or_else(link_hit).or(hit);
         let message = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
         let message = message.or_else(|| self.move_cut_message(x, y));
         let opens_popover = matches!(hit, Some(HitTarget::Message(_)));

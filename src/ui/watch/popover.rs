@@ -7,7 +7,6 @@ use super::on_choose;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::page::popover::{self, Entry, Section};
 use crate::session::{Input, MenuChoice, PinMessage, RequestValue, SelectionMessage, Session, SessionMessage};
-use crate::sim::{CellItem, StateCell};
 use crate::ui::calm::{POPOVER_ID, with_names};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
@@ -52,9 +51,9 @@ fn section(section: &Section, dispatch: &Callback<Input>) -> Html {
                 <th scope="row">{ entry.name }</th>
                 <td class="entry-value">
                     if let Some(was) = &entry.was {
-                        <mark>{ value(&entry.value) }<small>{ format!(" was {was}") }</small></mark>
+                        <mark>{ value(entry) }<small>{ format!(" was {was}") }</small></mark>
                     } else {
-                        { value(&entry.value) }
+                        { value(entry) }
                     }
                 </td>
                 <td class="entry-meaning">{ entry.meaning }</td>
@@ -77,19 +76,18 @@ fn section(section: &Section, dispatch: &Callback<Input>) -> Html {
 }
 
 /// A value as text, or a list as one box for each item.
-fn value(cell: &StateCell) -> Html {
-    let item = |item: &CellItem| {
-        html! {
-            <span class={classes!("entry-item", item.is_struck.then_some("is-struck"))}>
-                if !item.note.is_empty() { <small>{ format!("{} ", item.note) }</small> }
-                { item.value.clone() }
-            </span>
-        }
-    };
-    if cell.items().is_empty() {
-        html! { { cell.to_string() } }
-    } else {
-        cell.items().iter().map(item).collect()
+fn value(entry: &Entry) -> Html {
+    let items = entry.value.items();
+    html! {
+        <>
+            if items.is_empty() { { entry.value.to_string() } }
+            for item in items.iter() {
+                <span class={classes!("entry-item", item.is_struck.then_some("is-struck"))}>
+                    if !item.note.is_empty() { <small>{ format!("{} ", item.note) }</small> }
+                    { item.value.clone() }
+                </span>
+            }
+        </>
     }
 }
 
