@@ -62,15 +62,22 @@ impl Finder {
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = &self.0;
         let query_words = search_words(&query.chars().take(MAX_QUERY_CHARS).collect::<String>());
-        let scores = |word: &String| {
-            let exact = index.word_scores(word, false);
-            if exact.iter().any(|score| *score > 0) { exact } else { index.word_scores(word, true) }
-        };
-        let scores: Vec<Vec<u32>> = query_words.iter().map(scores).collect();
+        let is_known = |word: &String| index.word_scores(word, false).iter().any(|score| *score > 0);
+        let scores: Vec<Vec<u32>> = query_words.iter().map(|word| index.word_scores(word, !is_known(word))).collect();
+        let hits = self.best_hits(&scores);
+        if !hits.is_empty() || query_words.iter().all(is_known) {
+            return hits;
+        }
+        // Beside one typo there may be another that happens to begin a word, as “tow” begins “toward”.
+        self.best_hits(&query_words.iter().map(|word| index.word_scores(word, true)).collect::<Vec<_>>())
+    }
+
+    fn best_hits(&self, scores: &[Vec<u32>]) -> Vec<SearchHit> {
+        let index = &self.0;
         let known_word_count = scores.iter().filter(|scores| scores.iter().any(|score| *score > 0)).count();
-        let ranked = index.entries.iter().map(|entry| (entry, entry.rank(&scores)));
+        let ranked = index.entries.iter().map(|entry| (entry, entry.rank(scores)));
         let candidates = ranked.filter(|(entry, (matched_count, ..))| {
-            4 * (known_word_count - matched_count) <= known_word_count || entry.is_named_in_full(&scores)
+            4 * (known_word_count - matched_count) <= known_word_count || entry.is_named_in_full(scores)
         });
         let mut found: Vec<(usize, u32, SearchHit)> = candidates.map(|(_, rank)| rank).collect();
         let max_matched = found.iter().map(|(matched_count, ..)| *matched_count).max().unwrap_or(0);

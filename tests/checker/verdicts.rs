@@ -23,7 +23,11 @@ fn a_search_finds_a_shortest_way_and_saves_it_as_a_run() {
         said.contains("violated in 6 steps without faults, in any order (no shorter way with at most timers="),
         "{said}"
     );
-    assert!(said.contains("6   C receives RequestVoteResponse: yes from D and sends AppendEntries (heartbeat) to A, B, D; “election safety” is violated."), "{said}");
+    assert!(
+        said.contains("6   C receives RequestVoteResponse(term=1, voteGranted=yes) from D and sends AppendEntries"),
+        "{said}"
+    );
+    assert!(said.contains("leaderCommit=0) to A, B, D; “election safety” is violated."), "{said}");
 }
 
 #[test]
@@ -146,9 +150,9 @@ fn who_may_wait_for_ever_is_told_where_nothing_is_violated() {
     let words = ["check", "two-phase-commit", "--scenario", "commit-then-abort", "--property", "everyone decides"];
     let words = [&words[..], &["--budget", "crashes=1,requests=1", "--max-depth", "60"]].concat();
     let said = answer(&words);
-    assert!(said.contains("never come about all the same, as the assumptions allow: A is crashed"), "{said}");
+    assert!(said.contains("never come about all the same, as the assumptions allow: A is down"), "{said}");
     let record = json(&[&words[..], &["--json"]].concat(), 0).pop().expect("a verdict");
-    assert!(record["properties"][0]["waits"].as_str().is_some_and(|why| why.starts_with("A is crashed")), "{record}");
+    assert!(record["properties"][0]["waits"].as_str().is_some_and(|why| why.starts_with("A is down")), "{record}");
     let said = answer(&["check", "two-phase-commit", "--budget", "requests=1"]);
     assert!(!said.contains("as the assumptions allow"), "{said}");
 }

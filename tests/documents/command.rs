@@ -85,6 +85,8 @@ fn a_run_is_one_object_an_event_and_a_summary() {
             "detail",
             "hybrid",
             "physical_us",
+            "fields",
+            "sent",
         ];
         assert!(keys(event).iter().all(|key| known.contains(key)), "{event}");
         for always in ["at_us", "process", "kind", "lamport"] {

@@ -224,7 +224,7 @@ fn a_link_says_when_its_scenario_has_changed() {
     let forged = packed(&body(&link).replace(&print.expect("a fingerprint"), "12345"));
     let opened = open(&forged).expect("it opens all the same");
     assert_eq!(opened.document, document);
-    let sentence = "the scenario “When gossip stops” has changed since this link was made, so the run may differ \
+    let sentence = "the scenario “Residue: gossip dies out” has changed since this link was made, so the run may differ \
                     from the one shared";
     assert_eq!(opened.warnings.iter().map(Warning::to_string).collect::<Vec<_>>(), [sentence]);
 }

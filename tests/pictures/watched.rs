@@ -155,6 +155,7 @@ fn the_diagram_scrolls_and_the_processes_stay() {
     };
     for event in 2..17 {
         let Some(process) = run.recording.row(event).and_then(|row| row.at_process()) else { continue };
+        let whole_way = now - place(&drawn(event as f32, 0.0), HitTarget::Event(event)).x;
         let mut before = None;
         for part in 0..=10u8 {
             let list = drawn(event as f32, 1.0 - f32::from(part) / 10.0);
@@ -162,7 +163,7 @@ fn the_diagram_scrolls_and_the_processes_stay() {
             let distance = now - place(&list, HitTarget::Event(event)).x;
             assert!(part > 0 || distance < 34.0, "event {event} appears {distance} px from now");
             let leap = before.map_or(0.0, |before: f32| distance - before);
-            assert!((0.0..24.0).contains(&leap), "event {event}: {leap} px");
+            assert!((0.0..=whole_way / 10.0).contains(&leap), "event {event}: {leap} of {whole_way} px");
             before = Some(distance);
         }
         let while_traveling = drawn(event as f32 + 0.5, 0.0);

@@ -58,7 +58,9 @@ fn a_step_names_its_lines_and_what_they_left() {
         Recording::new(orrery::program_run::algorithm(&loaded.0, &loaded.1), loaded.1.clone().into(), Vec::new());
     recording.record_to(12);
     assert_eq!(sentence::event(&recording, 8), "A receives REPLY from C.");
-    assert_eq!(telling::narrate(&recording, 8), "A gets REPLY from C, is now held, and adds C to “granted”.");
+    assert_eq!(telling::narrate(&recording, 8), "A receives REPLY from C.");
+    let reason = orrery_scene::internal::narration(&recording, 8).reason;
+    assert!(reason.contains("held") && reason.contains("granted"), "{reason}");
     let replayed = recording.replayed(8);
     let lines: Vec<&str> = replayed.step.effects.steps.iter().map(|step| step.label).collect();
     assert_eq!(lines, ["33", "34", "36", "37", "38", "39"]);

@@ -47,7 +47,13 @@ fn ranges_for_constants(code: &str) -> Vec<Range<usize>> {
     let calls = CALLS.iter().flat_map(|call| code.match_indices(call)).map(|(at, call)| at + call.len() - 1);
     let functions = code.match_indices("fn ").filter_map(|(at, _)| {
         let name = code[at..].split(['(', '<']).next()?;
-        let gives_reason = name.starts_with("fn refus") || name.contains("reason");
+        // The narration also has reasons and refusals, but those are sentences, which are returned as owned text.
+        let signature = code[at..].split('{').next()?;
+        let is_narration = signature
+            .rsplit("->")
+            .next()
+            .is_some_and(|result| result.contains("String") || result.contains("Narration"));
+        let gives_reason = (name.starts_with("fn refus") || name.contains("reason")) && !is_narration;
         Some(at + code[at..].find('{')?).filter(|_| gives_reason)
     });
     calls.chain(functions).map(|open| bracketed(code, open)).collect()

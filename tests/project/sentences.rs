@@ -180,8 +180,9 @@ impl Reader<'_> {
         for (at, pair) in words.windows(2).enumerate() {
             let (before, after) = (pair[0], bare(pair[1]));
             let in_sentence = before.ends_with(|letter: char| letter.is_lowercase() || letter.is_numeric());
-            let is_verb =
-                after.ends_with('s') && !["its", "this", "as", "always", "less", "processes"].contains(&after);
+            let is_verb = after.ends_with('s')
+                && !after.ends_with("’s")
+                && !["its", "this", "as", "always", "less", "processes"].contains(&after);
             if ["is", "are"].contains(&before) && is_verb {
                 return say("two verbs", at + 1);
             }
@@ -209,7 +210,7 @@ impl Reader<'_> {
         let mut verb = false;
         for (at, word) in words.iter().enumerate() {
             // “nobody who is up has it”.
-            let inner = at > 0 && ["who", "which", "that"].contains(&words[at - 1]);
+            let inner = at > 0 && ["who", "which", "that", "to"].contains(&words[at - 1]);
             let is_verb = ["is", "are", "was", "were", "has", "have"].contains(word) && !inner;
             if is_verb && std::mem::replace(&mut verb, true) {
                 return say("two verbs", at);

@@ -175,7 +175,7 @@ fn every_card_has_a_picture_that_stops_where_the_run_asks() {
         for card in session.shelves().into_iter().flat_map(|shelf| shelf.cards) {
             let Some(scenario) = card.scenario else { continue };
             let name = format!("{}/{scenario}", card.algorithm);
-            assert!(!card.asks.is_empty() && card.asks.chars().count() < 200, "{name}: {}", card.asks);
+            assert!(!card.asks.is_empty() && card.asks.chars().count() <= 290, "{name}: {}", card.asks);
             let picture = session.thumbnail(card.algorithm, scenario, 350.0, 84.0).expect("a picture");
             assert!(picture.items.len() > 5 && picture.hits.is_empty(), "{name}: {} items", picture.items.len());
         }

@@ -400,7 +400,7 @@ fn a_class_is_marked_at_once_and_a_lesson_ends_with_what_was_learnt() {
     let view = session.class_view().expect("marked");
     assert_eq!((view.reports.len(), view.pending_count), (3, 0));
     assert_eq!((view.reports[2].name.as_str(), view.reports[2].right), ("Berta Meier", right));
-    assert_eq!(view.reports[0].beats[0].answer, "The first commit of a participant");
+    assert_eq!(view.reports[0].beats[0].answer, "The first participant’s commit");
     assert_eq!(view.csv.lines().count(), 4);
 }
 

@@ -17,9 +17,9 @@ use orrery::trace::Recording;
 const SAME_ANSWER: &[(&str, &str)] = &[
     ("raft", "Crash A"),
     ("two-phase-commit", "Crash A too"),
-    ("two-generals", "Heal the link earlier"),
+    ("two-generals", "Repair the link earlier"),
     ("heartbeat-fd", "Crash B instead"),
-    ("heartbeat-fd", "Heal the links"),
+    ("heartbeat-fd", "Heal the partition"),
     ("uniform-reliable-broadcast", "Cut off A and B"),
 ];
 

@@ -39,7 +39,8 @@ fn opened(algorithm: &str, scenario: &str) -> Session {
 
 /// Whether a sentence has braces around anything but a set of numbers, such as FloodSet's {1, 2}.
 fn has_placeholder(sentence: &str) -> bool {
-    sentence.split('{').skip(1).any(|rest| !rest.starts_with(|first: char| first.is_ascii_digit()))
+    // A set such as {B, C}, {1}, or {x} is not a placeholder.
+    sentence.split('{').skip(1).any(|rest| rest.chars().take_while(char::is_ascii_lowercase).count() > 1)
 }
 
 /// Plays until the run stops by itself. Returns the seconds that it took.

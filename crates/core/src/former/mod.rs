@@ -15,7 +15,6 @@ pub mod contract;
 pub mod density;
 pub mod faults;
 pub mod history;
-pub mod holdings;
 pub mod items;
 pub mod links;
 pub mod model;

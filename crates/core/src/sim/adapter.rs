@@ -25,9 +25,9 @@ use super::telling::{ProcessStep, StepView};
 use super::variables::{Options, Variables as _};
 use super::view_spec::ViewSpec;
 use crate::clocks::Timestamp;
-use crate::former::holdings::holdings_from_row;
 use crate::history::{Datum, OperationKind};
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Value, Variable};
+use crate::sim::row_holdings::holdings_from_row;
 
 /// Implementation of [`DynAlgorithm`] for any algorithm. Each method only casts to the types of the algorithm and calls
 /// it.

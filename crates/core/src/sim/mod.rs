@@ -43,6 +43,7 @@ mod running;
 mod stack;
 mod stack_cards;
 mod state_row;
+mod row_holdings;
 mod step;
 pub(crate) mod stored;
 mod telling;

@@ -7,7 +7,7 @@ pub fn all() -> &'static [Property<Bracha>] {
     const {
         &[
             Property::always("agreement", "No two correct processes deliver different messages.", agreement)
-                .with_label("agreement")
+                .with_label("correct processes deliver the same message")
                 .with_evidence(|view| {
                     Evidence::find_conflict(view, |a, b| b.delivered.is_some_and(|m| a.delivered != Some(m)))
                 }),
@@ -16,19 +16,19 @@ pub fn all() -> &'static [Property<Bracha>] {
                 "If the sender is correct, no correct process delivers anything other than its message.",
                 integrity,
             )
-            .with_label("integrity"),
+            .with_label("only the sender’s message is delivered"),
             Property::eventually(
                 "validity",
                 "If the sender is correct, all correct processes deliver its message.",
                 validity,
             )
-            .with_label("validity"),
+            .with_label("a correct sender’s message is delivered"),
             Property::eventually(
                 "totality",
                 "If one correct process delivers a message, all of them do, even if the sender lies.",
                 totality,
             )
-            .with_label("totality"),
+            .with_label("all correct processes deliver, or none does"),
         ]
     }
 }

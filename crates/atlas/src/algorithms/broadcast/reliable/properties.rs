@@ -69,7 +69,7 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
                 "If a correct process broadcasts a message, every correct process delivers it.",
                 |view| delivery_progress(view, |correct, key, _| correct.contains(&key.0)),
             )
-            .with_label("validity")
+            .with_label("a correct sender’s message is delivered")
             .within(|_, delay| delay),
             Property::eventually(
                 "agreement",
@@ -80,7 +80,7 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
                     })
                 },
             )
-            .with_label("agreement")
+            .with_label("all correct processes deliver, or none does")
             .under(Synchrony::Asynchronous, crate::model::FailureModel::CrashStop)
             .within(agreement_bound),
         ]

@@ -26,7 +26,7 @@ pub fn all() -> &'static [Property<Uniform>] {
             Property::eventually("validity", "Every correct process delivers its own broadcasts.", |view| {
                 delivery_progress(view, |key, _, process| key.0 == process)
             })
-            .with_label("validity")
+            .with_label("a correct sender delivers its own message")
             .within(|view, delay| view.options().detector.detection_bound(delay) + 2 * delay),
             Property::eventually(
                 "uniform agreement",

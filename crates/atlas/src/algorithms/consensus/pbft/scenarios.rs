@@ -40,7 +40,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "primary-crashes",
-            title: "View change after a crash",
+            title: "The primary crashes",
             headline: "The primary crashes after sending PRE-PREPARE only to B. How does the request get executed?",
             look: "The client times out and broadcasts its request. When the backups’ timers expire, they start a view \
                    change, and the new primary, B, assigns the request a sequence number.",

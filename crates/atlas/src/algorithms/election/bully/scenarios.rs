@@ -20,7 +20,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "leader-crashes",
-            title: "The coordinator crashes",
+            title: "The leader crashes",
             headline: "D, the coordinator of four processes, crashes. B is the first to notice. Who will be the new \
                        coordinator?",
             look: "C replies to B’s ELECTION and takes over. It sends its own ELECTION to D, times out, and announces \

@@ -4,6 +4,9 @@ use super::versions::{TOMBSTONE, clock_value};
 use super::*;
 use crate::algorithms::words::{join_with_and, names};
 
+/// How a sentence names an empty list of versions.
+const NOTHING: &str = "nothing";
+
 pub const READING: &str = "Ask the replicas";
 pub const AWAITING_REPLIES: &str = "Wait for R replies";
 pub const REPAIRING: &str = "Read repair";
@@ -53,7 +56,7 @@ pub(super) fn value_text(value: u32) -> String {
 fn values_text<'a>(versions: impl IntoIterator<Item = &'a Version>) -> String {
     let values: Vec<String> = versions.into_iter().map(|version| value_text(version.value)).collect();
     match values.len() {
-        0 => "nothing".to_owned(),
+        0 => NOTHING.to_owned(),
         count @ 4.. => format!("{count} versions"),
         _ => join_with_and(&values),
     }
@@ -194,7 +197,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
     Some(match message {
         Message::Read { .. } => Narration::new(
             match values_text(step.after.stable.versions()) {
-                held if held == "nothing" => format!("{me} has nothing stored, so it replies with an empty VERSIONS."),
+                held if held == NOTHING => format!("{me} has nothing stored, so it replies with an empty VERSIONS."),
                 held => format!("{me} replies to {from}’s READ with VERSIONS containing {held}."),
             },
             "Each node returns the versions it has, with their vector clocks. It can’t tell whether they are the latest.",

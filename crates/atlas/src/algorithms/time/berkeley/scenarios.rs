@@ -62,7 +62,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "master-crash",
-            title: "The coordinator crashes",
+            title: "The master crashes",
             headline: "The coordinator A polls B and C, but crashes while their replies are in flight. Who \
                        synchronizes the clocks now?",
             look: "The replies are lost, and the clocks stay apart. The original system elects a new coordinator, but \

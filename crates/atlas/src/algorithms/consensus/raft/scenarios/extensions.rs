@@ -45,7 +45,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         },
         BuiltinScenario {
             id: "snapshot",
-            title: "Installing a snapshot",
+            title: "Catching up after log compaction",
             headline: "C is missing three entries that A has compacted into a snapshot. What does A send?",
             look: "A sends InstallSnapshot, which holds the value of x and the index and term of the last entry it \
                    covers. C continues from there as if it had applied all three entries.",

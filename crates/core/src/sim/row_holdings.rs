@@ -1,4 +1,4 @@
-//! Makes the released [`Holdings`] from an algorithm's row in the state table.
+//! Makes the short summary of a process, its [`Holdings`], from an algorithm's row in the state table.
 
 use crate::sim::{DynAlgorithm, DynValue, HeldCell, Holdings, LocalEnv, StateCell};
 
