@@ -60,7 +60,7 @@ impl Screen {
     }
 
     /// What Page Down does in a presentation. At a question it reveals the answer, because a remote has no digits.
-    #[cfg_attr(not(any(test, target_arch = "wasm32")), allow(dead_code))]
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn remote_action(&self) -> Option<ButtonAction> {
         let mut actions = ["Enter", "PageDown", "ArrowRight"].into_iter().filter_map(|key| self.action_for_key(key));
         actions.find(|action| *action != ButtonAction::Disabled)

@@ -148,6 +148,8 @@ impl CanvasPainter {
         context.set_global_alpha(1.0);
         // The layout measured without kerning (this property has no binding of its own).
         js_sys::Reflect::set(context, &"fontKerning".into(), &"none".into())?;
+        // Otherwise some systems round the width of each letter, and a word runs into the one that is drawn after it.
+        js_sys::Reflect::set(context, &"textRendering".into(), &"geometricPrecision".into())?;
         let (w, h) = (f64::from(self.canvas.width()), f64::from(self.canvas.height()));
         match background.or(self.is_opaque.then_some(Tone::Canvas)) {
             Some(tone) => {

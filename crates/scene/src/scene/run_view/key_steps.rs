@@ -55,7 +55,12 @@ pub fn key_steps(recording: &Recording, outline: &Outline, (start, end): (u32, u
             let phase = is_new_phase.then(|| (Importance::NewPhase, phase_label(step)));
             let news =
                 if step.key.is_empty() && !is_narrated { unnarrated_news(row, step) } else { declared_news(row, step) };
-            let news = news.filter(|(_, label)| told.insert(label.clone()));
+            let repeats_phase = |label: &String| {
+                found
+                    .last()
+                    .is_some_and(|(importance, step)| *importance == Importance::NewPhase && step.label == *label)
+            };
+            let news = news.filter(|(_, label)| told.insert(label.clone()) && !repeats_phase(label));
             let best = [phase, disturbance, news].into_iter().flatten().max_by_key(|(importance, _)| *importance);
             let Some((mut importance, mut label)) = best else { continue };
             // Several faults or requests at one instant are a single piece of news.

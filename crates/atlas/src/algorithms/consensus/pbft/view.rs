@@ -82,7 +82,7 @@ fn replica_row(replica: &Replica, me: ProcessId, options: &Options) -> StateRow 
     };
     let last = replica.slots.keys().next_back().copied().unwrap_or(0).max(executed);
     let in_view = || replica.slots.iter().filter(|(_, slot)| slot.view == view);
-    let current = in_view().find(|(_, slot)| !slot.is_committed).or_else(|| in_view().last());
+    let current = in_view().find(|(_, slot)| !slot.is_committed).or_else(|| in_view().next_back());
     let quorum = |votes: &Votes, sizes: (u16, u16)| {
         let (number, slot) = current?;
         Some(StateCell::quorum(matching(votes, (view, *number), slot.request), sizes, format!("seq {number}")))

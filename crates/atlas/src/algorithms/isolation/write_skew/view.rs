@@ -46,7 +46,7 @@ pub fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
 pub fn state_row(state: &WriteSkew) -> StateRow {
     match state {
         WriteSkew::Database(database) => StateRow::new("database")
-            .pair("on call", StateCell::list(&database.doctors_on_call()))
+            .pair("on call", StateCell::list(database.doctors_on_call()))
             .pair("version", StateCell::value(database.commits)),
         WriteSkew::Doctor(doctor) => {
             let goal = if doctor.on_call { "sign off" } else { "sign on" };

@@ -2,6 +2,7 @@
 
 use super::{LamportMutex, State};
 use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
+use crate::algorithms::words::names;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<LamportMutex>] {
@@ -54,6 +55,6 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     }
     LivenessProgress::NotYet(match process.awaiting.is_empty() {
         true => format!("{id} isn’t first in its queue yet"),
-        false => format!("{id} is still waiting for a later message from {}", process.awaiting.to_value()),
+        false => format!("{id} is still waiting for a later message from {}", names(process.awaiting.iter())),
     })
 }
