@@ -16,7 +16,7 @@ use crate::scene::words::sentence;
 use crate::session::page::calm_export::screen_for;
 use crate::session::view::export::{figure_frame_height, figure_with};
 use crate::session::watch::outline::column_choice;
-use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, outside};
+use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, Zoom, outside};
 
 use super::arguments::{RenderArguments, TimeDirection};
 use super::draw::text_form_of_path;
@@ -30,6 +30,8 @@ use super::values::PictureView;
 const DIAGRAM_HEIGHT_SHARE: f32 = 0.63;
 /// Length of a step along time with `--from`, unless a size is given, px.
 const PX_PER_STEP: f32 = 26.0;
+/// The length of a step in a counterexample, which leaves room for the names of its messages, px.
+const PX_PER_LABELED_STEP: f32 = 48.0;
 /// The greatest number of moments in one picture.
 const MAX_MOMENTS: usize = 12;
 
@@ -38,14 +40,14 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     if let Some(path) = options.out.as_deref().filter(|path| text_form_of_path(path).is_some()) {
         print_stderr(&format!("orrery: {path} will hold SVG; “orrery draw” writes the format that its name suggests"));
     }
-    let (session, title) = open_session(options)?;
+    let (session, title, is_counterexample) = open_session(options)?;
     let (name, event) = (session.card().name.to_owned(), session.playback.event);
     let description = sentence::event(session.recording(), event);
     let (list, export_options) = match options.view {
         _ if !options.moments.is_empty() => moments_picture(&session, options)?,
         PictureView::Watch => calm_picture(session, options)?,
         PictureView::Tools(views) => {
-            let (session, export_options) = lay_out_views(session, views, options)?;
+            let (session, export_options) = lay_out_views(session, views, options, is_counterexample)?;
             let upwards = options.time == TimeDirection::Up;
             let orient = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
             (figure_with(&session, &export_options, event as f32, orient), export_options)
@@ -66,8 +68,8 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     picture.write(options.out.as_deref(), out)
 }
 
-/// The run at the event that is shown, and its title.
-fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandError> {
+/// The run at the event that is shown, its title, and whether it is a counterexample.
+fn open_session(options: &RenderArguments) -> Result<(Session, String, bool), CommandError> {
     let run = &options.run;
     let subject = &run.plan.subject;
     let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
@@ -109,7 +111,7 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandE
         let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         session.run.shipped = shipped.filter(|shipped| shipped.plan == document.plan);
     }
-    Ok((session, document.title))
+    Ok((session, document.title, is_counterexample))
 }
 
 /// Options that all views share.
@@ -159,6 +161,7 @@ fn lay_out_views(
     mut session: Session,
     views: ExportViews,
     options: &RenderArguments,
+    is_counterexample: bool,
 ) -> Result<(Session, ExportOptions), CommandError> {
     let is_vertical = options.time != TimeDirection::Right;
     let mut export_options = ExportOptions { views, ..common_options(options) };
@@ -178,6 +181,14 @@ fn lay_out_views(
             * scale;
         let axis_length = if is_vertical { &mut height } else { &mut width };
         *axis_length = axis_length.max(needed_length);
+    } else if is_counterexample && views != ExportViews::Arena {
+        let (axis_length, given) =
+            if is_vertical { (&mut height, options.height) } else { (&mut width, options.width) };
+        if given.is_none() {
+            // A run that is too long even for the largest picture shows its last steps.
+            session.diagram.zoom = Zoom::At(PX_PER_LABELED_STEP * scale);
+            *axis_length = axis_length.max((session.time_scale().end() + 5.0) * PX_PER_LABELED_STEP * scale);
+        }
     }
     if views == ExportViews::Both {
         height /= DIAGRAM_HEIGHT_SHARE;

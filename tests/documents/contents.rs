@@ -52,6 +52,43 @@ fn a_counterexample_shows_its_messages_and_can_be_drawn() {
     assert!(text_of_picture(&picture).matches("leader").count() >= 2, "{}", text_of_picture(&picture));
 }
 
+/// A program whose property is violated after 30 messages.
+const RELAY: &str = r#"algorithm "Relay": "Two processes pass a counter back and forth."
+run 2 processes
+
+state:
+    count = 0
+
+on start:
+    if me == A:
+        send HANDOVER(1) to B
+
+on HANDOVER(n) from q:
+    count = n
+    if n < 30:
+        send HANDOVER(n + 1) to q
+
+always "the count is small": all(p.count < 30 for p in processes)
+"#;
+
+#[test]
+fn every_arrow_of_a_long_counterexample_has_its_full_name() {
+    let (program, saved, picture) = (file("relay.orr", RELAY), file("relay.orrery.json", ""), file("relay.svg", ""));
+    assert_eq!(orrery(&["check", &program, "--save", &saved]).status.code(), Some(1));
+    answer(&["render", &saved, "--bare", "-o", &picture]);
+    // Each label is in the file twice, as its halo and as its letters.
+    assert_eq!(text_of_picture(&picture).matches("HANDOVER").count(), 2 * 30, "{}", text_of_picture(&picture));
+}
+
+#[test]
+fn a_long_process_name_is_drawn_in_full() {
+    let log = r#"{"process":"order-service-primary","event":"asks","sends":"m1"}
+{"process":"inventory","event":"answers","receives":"m1"}"#;
+    let picture = file("long-names.svg", "");
+    answer(&["render", &file("long-names.jsonl", log), "--bare", "-o", &picture]);
+    assert!(text_of_picture(&picture).contains("order-service-primary"), "{}", text_of_picture(&picture));
+}
+
 #[test]
 fn moments_are_drawn_side_by_side_with_their_logs() {
     let path = file("moments.svg", "");

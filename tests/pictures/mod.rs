@@ -17,6 +17,7 @@ mod pictures;
 mod positions;
 mod presented_forks;
 mod readable;
+mod same_names;
 mod simple;
 mod watched;
 mod watched_beyond;

@@ -1,5 +1,7 @@
 //! Items that Orrery's other crates need, but that are not part of the public API.
 
+pub use crate::scene::input::palette::Palette;
+pub use crate::scene::overview::legend_item::{LegendItem, legend_rows};
 pub use crate::scene::run_view::diagram::message_text::{message_fields, message_summary};
 pub use crate::scene::run_view::geometry::Geometry;
 pub use crate::scene::run_view::heading::{heading, split_names};

@@ -1,5 +1,7 @@
 //! A cut of the run: where it passes each process, and how it is judged.
 
+use orrery_scene::internal::message_name;
+
 use crate::causality::{Frontier, ProcessEvent};
 use crate::history::counted;
 use crate::model::ProcessId;
@@ -81,8 +83,7 @@ impl Shown {
     fn message_name(&self, serial: u32) -> String {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return String::new() };
-        let kind = recording.algorithm().kinds().get(usize::from(row.kind)).map_or("", |kind| kind.name);
-        format!("{} {kind}", row.id)
+        format!("{} {}", row.id, message_name(&**recording.algorithm(), row.kind))
     }
 
     /// The cut in words.

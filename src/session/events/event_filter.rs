@@ -105,7 +105,7 @@ impl EventFilter {
             row.at_process().is_none_or(matches_process)
                 && self.kind.includes(row)
                 && (wanted.is_empty() || {
-                    let sentence = sentence::event(recording, event).to_lowercase();
+                    let sentence = searched_text(recording, event, row);
                     wanted.iter().all(|wanted| {
                         sentence.contains(&wanted.lowercase) || run.is_some_and(|run| wanted.is_logged(run, row))
                     })
@@ -232,4 +232,11 @@ impl EventFilter {
             None => Response::notify(format!("There is none {} this one.", if forward { "after" } else { "before" })),
         }
     }
+}
+
+/// The text in which words are looked up, in lower case. A message is also found by the name that it has in the code.
+fn searched_text(recording: &Recording, event: u32, row: &EventRow) -> String {
+    let kind =
+        recording.message(row.message).and_then(|message| recording.algorithm().kinds().get(usize::from(message.kind)));
+    format!("{} {}", sentence::event(recording, event), kind.map_or("", |kind| kind.name)).to_lowercase()
 }

@@ -1,5 +1,7 @@
 //! The next-up list as rows: what could happen now, and why some of it cannot.
 
+use orrery_scene::internal::message_name;
+
 use crate::model::{MessageFamily, ProcessId, ReplyVerdict};
 use crate::scene::words::{recorded, sentence};
 use crate::session::shown::Shown;
@@ -70,7 +72,8 @@ impl Shown {
                 let serial = in_flight.map(|in_flight| in_flight.serial);
                 let sign = in_flight.and_then(|in_flight| in_flight.sign);
                 let kind = in_flight.and_then(|in_flight| algorithm.kinds().get(usize::from(in_flight.kind)));
-                let (name, family) = kind.map_or(("message", MessageFamily::Control), |kind| (kind.name, kind.family));
+                let family = kind.map_or(MessageFamily::Control, |kind| kind.family);
+                let name = in_flight.map_or("message", |in_flight| message_name(&*algorithm, in_flight.kind));
                 let text = format!("{name} {}→{}", message.from, message.to);
                 (NextUpKind::Message(family, sign), text, serial)
             }

@@ -1,5 +1,7 @@
 //! Pictures of a moment, the same for the screen, for a file and for paper.
 
+use orrery_scene::internal::legend_rows;
+
 use crate::document::full_title;
 use crate::scene::arena::arena;
 use crate::scene::draw::display_list::{DisplayList, Stroke};
@@ -13,7 +15,7 @@ use crate::session::field::{FieldView, TWO_DECIMALS, choice_field, number_field,
 use crate::session::message::{ExportField, FieldId};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::view::legend::legend;
+use crate::session::view::legend::colored_legend;
 
 /// Options of an exported picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -155,10 +157,10 @@ fn header_and_footer(shown: &Shown, options: &ExportOptions, event: u32) -> [Dis
     } else {
         page_frame::head("", "", width, scale)
     };
-    let mut marks = if options.legend { legend(shown) } else { Vec::new() };
+    let mut marks = if options.legend { colored_legend(shown) } else { Vec::new() };
     // An exported picture does not show the status of properties.
     marks.retain(|entry| entry.mark < LegendMark::Holds);
-    [header, page_frame::foot(&marks, width, scale)]
+    [header, legend_rows(&marks, width, scale)]
 }
 
 /// Height of the title, the sentence and the legend of a picture, px.

@@ -1,5 +1,7 @@
 //! Legend of the visible marks, in the words of this algorithm. Marks that cannot be seen are left out.
 
+use orrery_scene::internal::{LegendItem, Palette, message_name};
+
 use crate::model::{IndicationKind, LogCell, MessageFamily, ProcessId, ReplyVerdict, RoleStyle, Set};
 use crate::scene::arena::{MAX_DETAILED_PROCESSES, erased};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
@@ -60,6 +62,43 @@ pub(crate) fn legend(shown: &Shown) -> Vec<LegendEntry> {
         .collect()
 }
 
+/// Like [`legend`], with one entry for each shape and color that the visible messages have.
+pub(crate) fn colored_legend(shown: &Shown) -> Vec<LegendItem> {
+    let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
+    let (from, to, level) = visible_range_and_level(shown, &input);
+    let (recording, algorithm) = (shown.recording(), &**shown.recording().algorithm());
+    let in_flight = messages_in_flight(&input.world).map(|message| message.serial);
+    let drawn = (level >= DetailLevel::Marks).then(|| recording.sent_between(from, to)).into_iter().flatten();
+    let palette = Palette::of_run(recording);
+    let rows = in_flight.chain(drawn).filter_map(|serial| recording.message(serial));
+    let looks: Set<_> = rows.map(|row| ((family_of(algorithm.kinds(), row), palette.hue(row)), row.kind)).collect();
+    let looks: Vec<_> = looks.into_iter().collect();
+    let messages = looks.chunk_by(|a, b| a.0 == b.0).filter_map(|same| {
+        let words = join_names(same.iter().map(|(_, kind)| message_name(algorithm, *kind)))?;
+        Some(LegendItem { mark: family_mark(same[0].0.0)?, arrow: Some(same[0].0), words })
+    });
+    let is_message = |mark| ArrowFamily::ALL.into_iter().any(|family| family_mark(family) == Some(mark));
+    let others = legend(shown).into_iter().filter(|entry| !is_message(entry.mark)).map(LegendItem::from);
+    let mut items: Vec<LegendItem> = others.chain(messages).collect();
+    items.sort_by_key(|item| item.mark);
+    items
+}
+
+/// The names of messages as a list without repetitions, or `None` if there are none.
+fn join_names<'a>(all: impl Iterator<Item = &'a str>) -> Option<String> {
+    let mut names: Vec<&str> = Vec::new();
+    for name in all {
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    match names.len() {
+        0 => None,
+        1..=MAX_KIND_NAMES => Some(names.join(", ")),
+        count => Some(format!("{} and {} more", names[..MAX_KIND_NAMES - 1].join(", "), count + 1 - MAX_KIND_NAMES)),
+    }
+}
+
 /// The first and the last event that the diagram shows, and its level of detail.
 fn visible_range_and_level(shown: &Shown, input: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
     let Some(extent) = shown.last_extent() else {
@@ -113,13 +152,9 @@ fn mark_name(shown: &Shown, mark: LegendMark, world: &World, (from, to): (u32, u
         _ => None,
     };
     if let Some(family) = family {
-        let kinds = world.algorithm().kinds().iter().filter(|kind| kind.family == family);
-        let names: Vec<&str> = kinds.map(|kind| kind.name).collect();
-        return match names.len() {
-            0 => mark.words().to_owned(),
-            1..=MAX_KIND_NAMES => names.join(", "),
-            count => format!("{} and {} more", names[..MAX_KIND_NAMES - 1].join(", "), count + 1 - MAX_KIND_NAMES),
-        };
+        let kinds = (0..).zip(world.algorithm().kinds()).filter(|(_, kind)| kind.family == family);
+        let names = kinds.map(|(kind, _)| message_name(&**world.algorithm(), kind));
+        return join_names(names).unwrap_or_else(|| mark.words().to_owned());
     }
     let role_name = |host: &Host, style| {
         let role = world.algorithm().role(&**host.state.as_ref()?);

@@ -49,13 +49,13 @@ impl Shown {
 
     /// Visible part and zoom of a diagram of this size and orientation.
     pub fn oriented_extent(&self, is_vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
-        let axis_px = ((if is_vertical { height } else { width }) - 100.0 * input.scale).max(1.0);
+        let geometry =
+            DiagramGeometry::of(input, Viewport { first: 0.0, per_step: 1.0, vertical: is_vertical }, width, height);
+        let axis_px = axis_length(&geometry);
         let end = input.time_scale().end();
         let fit_step_px = (axis_px / (end + 2.0)).clamp(f32::MIN_POSITIVE, MAX_STEP_PX);
         let min_step_px = self.min_step_px() * input.scale;
         let mut per_step = self.zoomed_step_px(fit_step_px, min_step_px);
-        let geometry =
-            DiagramGeometry::of(input, Viewport { first: 0.0, per_step: 1.0, vertical: is_vertical }, width, height);
         let (margin_px, length) = geometry.plot_inset_and_length();
         if self.diagram.zoom == Zoom::Usual && per_step == min_step_px {
             // Fit a whole number of steps, so that no mark is clipped at either edge.
@@ -105,7 +105,7 @@ impl Shown {
         if let Some((from, to)) = event_range {
             let (from, to) =
                 (input.time_scale().position_of_event(from as f32), input.time_scale().position_of_event(to as f32));
-            let axis_px = ((if extent.view.vertical { height } else { width }) - 100.0 * scale).max(1.0);
+            let axis_px = axis_length(&DiagramGeometry::of(&input, extent.view, width, height));
             let per_step = (axis_px / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, MAX_STEP_PX);
             drop(input);
             (self.diagram.zoom, self.diagram.scroll) = (Zoom::At(per_step), Some(from));
@@ -232,6 +232,15 @@ impl Shown {
         let is_fitted = self.diagram.zoom == Zoom::Whole;
         (self.diagram.zoom, self.diagram.scroll) = (if is_fitted { Zoom::Usual } else { Zoom::Whole }, None);
     }
+}
+
+/// The length of the time axis over which a run is spread to fit, px.
+fn axis_length(geometry: &DiagramGeometry) -> f32 {
+    let length = match geometry.view.vertical {
+        true => geometry.height - 100.0 * geometry.scale,
+        false => geometry.width - geometry.near_edge() - 36.0 * geometry.scale,
+    };
+    length.max(1.0)
 }
 
 /// The next larger or smaller zoom level, in pixels a step.

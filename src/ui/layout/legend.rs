@@ -2,12 +2,15 @@
 
 use std::cell::RefCell;
 
+use orrery_scene::internal::LegendItem;
 use yew::prelude::*;
 
 use super::header::button;
 use crate::model::Map;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::theme::Hue;
 use crate::scene::overview::legend::LegendMark;
+use crate::session::view::legend::colored_legend;
 use crate::session::{Input, Panel, PanelMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::{icon, inline_svg};
 
@@ -15,13 +18,14 @@ use crate::ui::widgets::icon::{icon, inline_svg};
 const MAX_MARKS: usize = 9;
 
 thread_local! {
-    static SAMPLE_CACHE: RefCell<Map<LegendMark, Html>> = RefCell::default();
+    static SAMPLE_CACHE: RefCell<Map<(LegendMark, Option<Hue>), Html>> = RefCell::default();
 }
 
-fn entry(mark: LegendMark, label: String) -> Html {
+fn entry(item: &LegendItem) -> Html {
+    let key = (item.mark, item.arrow.map(|(_, hue)| hue));
     let sample =
-        SAMPLE_CACHE.with_borrow_mut(|cache| cache.get_or_insert_with(mark, || inline_svg(&mark.sample())).clone());
-    html! { <li>{ sample }{ label }</li> }
+        SAMPLE_CACHE.with_borrow_mut(|cache| cache.get_or_insert_with(key, || inline_svg(&item.sample())).clone());
+    html! { <li key={format!("{key:?}")}>{ sample }{ item.words.clone() }</li> }
 }
 
 /// Legend of the marks on this screen.
@@ -32,21 +36,21 @@ pub fn legend(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 <span class="label">{ "On this screen" }</span>
                 { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Legend)), "", "What every mark means", icon(GlyphKind::IconList)) }
             </div>
-            <ul class="key">for on_screen in crate::session::view::legend::legend(shown).into_iter().take(MAX_MARKS) { { entry(on_screen.mark, on_screen.words) } }</ul>
+            <ul class="key">{ for colored_legend(shown).iter().take(MAX_MARKS).map(entry) }</ul>
         </section>
     }
 }
 
 /// All marks, those on the screen first.
 pub fn panel(shown: &Shown) -> Html {
-    let on_screen = crate::session::view::legend::legend(shown);
+    let on_screen = colored_legend(shown);
     let rest = LegendMark::ALL.into_iter().filter(|mark| on_screen.iter().all(|entry| entry.mark != *mark));
     html! {
         <div class="marks">
             <h3>{ "Here and now" }</h3>
-            <ul class="key">for on_screen in on_screen.iter() { { entry(on_screen.mark, on_screen.words.clone()) } }</ul>
+            <ul class="key">{ for on_screen.iter().map(entry) }</ul>
             <h3>{ "Elsewhere" }</h3>
-            <ul class="key">for mark in rest { { entry(mark, mark.words().to_owned()) } }</ul>
+            <ul class="key">for mark in rest { { entry(&LegendItem { mark, arrow: None, words: mark.words().to_owned() }) } }</ul>
         </div>
     }
 }

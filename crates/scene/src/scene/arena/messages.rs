@@ -10,10 +10,12 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, LabelPlacer};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::delivery;
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::{SceneInput, Selection, family_of, verdict_of};
 use crate::scene::symbols::batch::MarkBatch;
-use crate::scene::symbols::token::{ArrowFamily, token};
+use crate::scene::symbols::token::{ArrowFamily, colored_token};
 use crate::scene::words::forged;
+use crate::scene::words::generic::message_name;
 use crate::scene::words::sentence;
 use crate::sim::{DeliveryStatus, InFlight};
 use crate::trace::MessageRow;
@@ -58,6 +60,7 @@ pub(super) struct Traffic<'a> {
     pub geometry: &'a ArenaGeometry,
     flying: Vec<FlyingMessage<'a>>,
     stacks: Map<(ProcessId, ProcessId), Stack>,
+    palette: Palette<'a>,
 }
 
 impl<'a> Traffic<'a> {
@@ -109,7 +112,7 @@ impl<'a> Traffic<'a> {
                 );
             }
         }
-        Traffic { input, geometry, flying, stacks }
+        Traffic { input, geometry, flying, stacks, palette: Palette::of_run(input.recording) }
     }
 
     /// Messages that are not part of a stack.
@@ -118,8 +121,9 @@ impl<'a> Traffic<'a> {
         self.flying.iter().filter(move |flying| flying.is_lost || !is_stacked(flying.row))
     }
 
-    fn family(&self, row: &MessageRow) -> ArrowFamily {
-        family_of(self.input.recording.algorithm().kinds(), row)
+    /// The shape and the color of a message.
+    fn look(&self, row: &MessageRow) -> (ArrowFamily, Tone) {
+        (family_of(self.input.recording.algorithm().kinds(), row), self.palette.tone(row))
     }
 
     /// Draws the trails of the messages in flight.
@@ -127,7 +131,7 @@ impl<'a> Traffic<'a> {
         let (input, geometry) = (self.input, self.geometry);
         for FlyingMessage { row, progress, is_lost, .. } in self.unstacked() {
             let flight_path = flight_path(geometry, row.id.from, row.id.to);
-            draw_trail(list, input, geometry, &flight_path, (*progress, self.family(row), *is_lost));
+            draw_trail(list, input, geometry, &flight_path, (*progress, self.look(row), *is_lost));
         }
         for (&(from, to), stack) in self.stacks.iter() {
             let Some(row) = input.recording.message(stack.foremost.1) else { continue };
@@ -136,7 +140,7 @@ impl<'a> Traffic<'a> {
                 input,
                 geometry,
                 &flight_path(geometry, from, to),
-                (stack.progress, self.family(row), false),
+                (stack.progress, self.look(row), false),
             );
         }
     }
@@ -146,10 +150,12 @@ impl<'a> Traffic<'a> {
         let (input, geometry) = (self.input, self.geometry);
         let mut batch = MarkBatch::default();
         let mut labels = MessageLabels::new(input, geometry, taken, pt(list.width, list.height));
-        self.unstacked().for_each(|flying| draw_message(list, input, geometry, flying, &mut batch, &mut labels));
+        for flying in self.unstacked() {
+            draw_message(list, input, geometry, flying, self.look(flying.row), &mut batch, &mut labels);
+        }
         batch.draw(list);
         for (&(from, to), stack) in self.stacks.iter() {
-            draw_stack(list, input, geometry, (from, to), stack, &mut labels);
+            draw_stack(list, input, geometry, (from, to), stack, &self.palette, &mut labels);
         }
         labels.draw(list);
     }
@@ -248,21 +254,20 @@ fn draw_message(
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
     flying: &FlyingMessage<'_>,
+    (family, color): (ArrowFamily, Tone),
     batch: &mut MarkBatch,
     labels: &mut MessageLabels<'_>,
 ) {
     let &FlyingMessage { serial, row, progress, is_lost } = flying;
-    let kinds = input.recording.algorithm().kinds();
     let s = geometry.scale;
     let flight_path = flight_path(geometry, row.id.from, row.id.to);
     let at = flight_path.at(progress);
-    let family = family_of(kinds, row);
     let selected = input.selection == Selection::Message(serial);
     let hovered = input.hover == Some(HitTarget::Message(serial)) || input.is_copy_of_selected(serial, row);
     if flying.is_stopped_by_cut() {
         // As in the diagram, a bar across its path.
         let half_bar = flight_path.direction(progress).unit().perp() * (6.0 * s);
-        list.line(at - half_bar, at + half_bar, Stroke::new(family.tone(), 2.5 * s));
+        list.line(at - half_bar, at + half_bar, Stroke::new(color, 2.5 * s));
         labels.reserve_square(at, 12.0 * s);
         return;
     }
@@ -276,8 +281,15 @@ fn draw_message(
         draw_halo(list, at, radius + 5.0 * s, selected);
     }
     match input.process_count() > MAX_PROCESSES_FOR_TRAILS {
-        true => batch.token(1.0, at, 0.8 * radius, family, family.tone()),
-        false => token(list, at, flight_path.direction(progress), family, verdict_of(row.sign), radius / 6.0),
+        true => batch.token(1.0, at, 0.8 * radius, family, color),
+        false => colored_token(
+            list,
+            at,
+            flight_path.direction(progress),
+            (family, color),
+            verdict_of(row.sign),
+            radius / 6.0,
+        ),
     }
     let may_be_marked = input.viewpoint().is_none() && (row.forged || input.world.has_obstacles());
     let delay_icon = || delivery::delayed(input, serial, row).map(|_| (GlyphKind::IconDelay, Hue::Amber));
@@ -293,10 +305,10 @@ fn draw_message(
         labels.reserve_square(above, 10.0 * s);
     }
     if geometry.detailed {
-        let short_name = kinds.get(usize::from(row.kind)).map_or("", |kind| kind.short);
+        let name = message_name(&**input.recording.algorithm(), row.kind);
         match forged::is_shown(input, serial, row).then(|| forged::lie(input, serial)).flatten() {
             Some(lie) => labels.add_label((lie.was, lie.is), at, radius, 0),
-            None => labels.add_label((String::new(), short_name.to_owned()), at, radius, if selected { 1 } else { 2 }),
+            None => labels.add_label((String::new(), name.to_owned()), at, radius, if selected { 1 } else { 2 }),
         }
     }
     let sentence = if geometry.detailed { sentence::message(input, serial) } else { String::new() };
@@ -316,13 +328,13 @@ fn draw_trail(
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
     flight_path: &FlightPath,
-    (progress, family, is_lost): (f32, ArrowFamily, bool),
+    (progress, (family, color), is_lost): (f32, (ArrowFamily, Tone), bool),
 ) {
     if input.process_count() > MAX_PROCESSES_FOR_TRAILS {
         return;
     }
     let width = if family == ArrowFamily::Control { 1.25 } else { 2.0 };
-    let stroke = Stroke::new(family.tone(), if geometry.detailed { width } else { 1.0 });
+    let stroke = Stroke::new(color, if geometry.detailed { width } else { 1.0 });
     list.polyline(flight_path.line(0.0, progress), stroke);
     if !is_lost {
         list.polyline(flight_path.line(progress, 1.0), stroke.dash(Dash::Flight));
@@ -336,6 +348,7 @@ fn draw_stack(
     geometry: &ArenaGeometry,
     (from, to): (ProcessId, ProcessId),
     stack: &Stack,
+    palette: &Palette<'_>,
     labels: &mut MessageLabels<'_>,
 ) {
     let Some(row) = input.recording.message(stack.foremost.1) else { return };
@@ -353,7 +366,7 @@ fn draw_stack(
         // The front one last, over those behind it.
         let at = at + along * (offset * 0.62 * size);
         list.circle(at, size * 1.12, Some(Fill::Solid(Tone::Canvas)), None);
-        token(list, at, along, family, verdict_of(row.sign), size / 6.0);
+        colored_token(list, at, along, (family, palette.tone(row)), verdict_of(row.sign), size / 6.0);
     }
     labels.add_label((String::new(), format!("×{}", stack.count)), at, size * 1.7, 0);
     let sentence = if geometry.detailed { sentence::stack(input, from, to) } else { String::new() };

@@ -5,7 +5,8 @@ use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTar
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
-use crate::scene::input::scene_input::{SceneInput, family_of};
+use crate::scene::input::palette::Palette;
+use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::knowledge::{HEARSAY_OPACITY, age};
 use crate::scene::words::sentence;
 use crate::trace::MessageRow;
@@ -67,7 +68,7 @@ pub fn draw_departure(
     (from, to): (Point, Point),
     scale: f32,
 ) {
-    let tone = family_of(input.recording.algorithm().kinds(), row).tone();
+    let tone = Palette::of_run(input.recording).tone(row);
     let path = to - from;
     let length = from.distance(to).max(1.0);
     let (start, end) =

@@ -99,6 +99,16 @@ impl<'a> LabelLayout<'a> {
         self.add_label(kind, (String::new(), text), at, 10.0, &y_offsets, false);
     }
 
+    /// Adds the name of a message beside its arrow: at `best` if there is room, and otherwise nearer to one end.
+    pub(super) fn add_along(&mut self, name: &str, best: Point, (from, to): (Point, Point)) {
+        let first = self.pending.len();
+        for at in [best, best.lerp(from, 0.4), best.lerp(to, 0.4), best.lerp(from, 0.7), best.lerp(to, 0.7)] {
+            self.add_label(LabelKind::Message, (String::new(), name.to_owned()), at, 8.0, &[0.0], false);
+        }
+        let others: Vec<Rect> = self.pending.drain(first + 1..).flat_map(|label| label.candidates).collect();
+        self.pending[first].candidates.extend(others);
+    }
+
     /// Writes beside a point a text that was replaced, struck through, and the text in its place.
     pub fn add_replacement(&mut self, old_text: String, new_text: String, at: Point) {
         let y_offsets = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);

@@ -1,14 +1,15 @@
-//! Names before the lanes, with the errors of their clocks and their groups in a partition.
+//! Names before the lanes, with their roles, the errors of their clocks, and their groups in a partition.
 
 use crate::model::{MILLISECOND, ProcessId};
 use crate::scene::draw::display_list::{DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Rect, pt};
-use crate::scene::draw::text::{Font, fit_name};
+use crate::scene::draw::text::{Font, fit_name, wrap};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::groups::groups;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::short::short_duration;
+use crate::sim::LocalEnv;
 
 /// Draws the names of the lanes and their groups in a partition, and adds the lanes' hit areas.
 pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
@@ -16,7 +17,8 @@ pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sc
     let space = if geometry.view.vertical { input.measure.width(&last_name, Font::MARK) + 5.0 } else { 14.0 };
     let name_stride = (space * geometry.scale / geometry.pitch).ceil().max(1.0) as u16;
     let lanes = input.lanes();
-    draw_group_brackets(list, geometry, input, &lanes);
+    let has_brackets = draw_group_brackets(list, geometry, input, &lanes);
+    let names_end = geometry.near_edge() - 2.0 * geometry.scale;
     for (index, &process) in lanes.iter().enumerate() {
         let across = geometry.across(process.0);
         let thickness = geometry.pitch.clamp(2.0, 40.0 * geometry.scale);
@@ -40,11 +42,13 @@ pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sc
         let crashed = input.world.host(process).is_some_and(|host| host.state.is_none());
         let tone = if crashed { Tone::Ink2 } else { Tone::Ink0 };
         let name_text = process.to_string();
-        let space = if geometry.view.vertical { geometry.pitch - 4.0 } else { 58.0 * geometry.scale };
+        let space = if geometry.view.vertical { geometry.pitch - 4.0 } else { names_end - 4.0 * geometry.scale };
         let (font, name_text) = fit_name(input.measure, &name_text, font, space);
         // A long name ends before its lane begins.
         let end = middle.x + input.measure.width(&name_text, font) / 2.0;
-        let overhang = if geometry.view.vertical { 0.0 } else { (end - 62.0 * geometry.scale).max(0.0) };
+        let overhang = if geometry.view.vertical { 0.0 } else { (end - names_end).max(0.0) };
+        let start = middle.x - overhang - input.measure.width(&name_text, font) / 2.0;
+        let overhang = if geometry.view.vertical { 0.0 } else { overhang - (3.0 * geometry.scale - start).max(0.0) };
         let at = middle + pt(-overhang, font.baseline_offset());
         list.text(Text::new(name_text, at, font, tone).middle());
         list.hit(HitShape::Rect(name_area), HitTarget::Process(process.0), format!("process {process}"));
@@ -52,7 +56,41 @@ pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Sc
             let (font, middle) = (skew_font(geometry), badge.centre());
             list.rect(badge, 3.0 * geometry.scale, Some(Fill::Solid(Tone::Raised)), None);
             list.text(Text::new(text, middle + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
+        } else if !geometry.view.vertical {
+            let room = (if has_brackets { 12.0 } else { 2.0 } * geometry.scale, names_end + geometry.scale);
+            draw_role(list, geometry, input, process, room);
         }
+    }
+}
+
+/// Writes the role of a process under its name, between `left` and `right`, if all of it fits there.
+fn draw_role(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    process: ProcessId,
+    (left, right): (f32, f32),
+) {
+    let (font, s) = (Font::new(10.0).scaled(geometry.scale), geometry.scale);
+    let line_height = 1.1 * font.size;
+    let max_lines = (((geometry.pitch - 20.0 * s) / line_height) as usize).min(2);
+    let is_unknown = input.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process));
+    let Some(host) = input.world.host(process).filter(|_| max_lines > 0 && !is_unknown) else { return };
+    let env =
+        LocalEnv { me: process, process_count: input.process_count(), clock: host.clock(input.world.true_time()) };
+    let role = match &host.state {
+        Some(state) => input.world.algorithm().state_row(&**state, &env).role,
+        None => "crashed".to_owned(),
+    };
+    let lines = wrap(input.measure, &role, font, right - left);
+    let width = lines.iter().map(|line| input.measure.width(line, font)).fold(0.0, f32::max);
+    if lines.len() > max_lines || width > right - left {
+        return;
+    }
+    let x = (40.0 * s).min(right - width / 2.0).max(left + width / 2.0);
+    for (line, index) in lines.into_iter().zip(0u8..) {
+        let y = geometry.across(process.0) + 10.0 * s + (f32::from(index) + 0.5) * line_height;
+        list.text(Text::new(line, pt(x, y + font.baseline_offset()), font, Tone::Ink1).middle());
     }
 }
 
@@ -77,16 +115,16 @@ pub fn skew(geometry: &DiagramGeometry, input: &SceneInput<'_>, process: Process
     Some((text, Rect::centred(middle, width, 13.0 * s)))
 }
 
-/// A bracket beside neighbouring lanes of one group while links are cut, and its letter.
+/// A bracket beside neighbouring lanes of one group while links are cut, and its letter. Returns whether there are any.
 fn draw_group_brackets(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     lanes: &[ProcessId],
-) {
+) -> bool {
     let groups = groups(input);
     if groups.is_empty() || geometry.is_crowded() || input.viewpoint().is_some() {
-        return;
+        return false;
     }
     let s = geometry.scale;
     let letter = |process: &ProcessId| groups.get(process.index()).copied().unwrap_or("");
@@ -105,7 +143,7 @@ fn draw_group_brackets(
             );
             continue;
         }
-        let (x, overhang, gap) = (18.0 * s, (16.0 * s).min(geometry.pitch * 0.4), 9.0 * s);
+        let (x, overhang, gap) = (6.0 * s, (16.0 * s).min(geometry.pitch * 0.4), 9.0 * s);
         let stroke = Stroke::new(Tone::Ink2, 1.0);
         let (top, bottom) = (start - overhang, end + overhang);
         let hooks = [(top, middle - gap), (bottom, middle + gap)];
@@ -114,4 +152,5 @@ fn draw_group_brackets(
         }
         list.text(Text::new(letter(first), pt(x, middle + font.baseline_offset()), font, Tone::Ink1).middle());
     }
+    true
 }

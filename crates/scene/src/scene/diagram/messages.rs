@@ -9,9 +9,10 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
 use crate::scene::input::scene_input::{SceneInput, Selection, family_of, verdict_of};
-use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowPresence, ArrowSpec, ArrowState, arrow};
+use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowPresence, ArrowSpec, ArrowState, colored_arrow};
 use crate::scene::symbols::batch::MarkBatch;
 use crate::scene::symbols::mark::{CONCURRENT_OPACITY, reach};
+use crate::scene::words::generic::message_name;
 use crate::scene::words::{forged, sentence};
 use crate::sim::DeliveryStatus;
 use crate::trace::{MessageRow, NEVER};
@@ -24,8 +25,8 @@ pub(super) fn draw(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
-    serial: u32,
-    row: &MessageRow,
+    (serial, row): (u32, &MessageRow),
+    color: Tone,
     (overtakers, level): (&[(u32, Point)], DetailLevel),
     (labels, batch): (&mut LabelLayout<'_>, &mut MarkBatch),
 ) {
@@ -64,7 +65,7 @@ pub(super) fn draw(
     let duplicate_offset = (to - from).unit().perp() * (5.0 * glyph_scale * f32::from(row.id.copy));
     let from = from + duplicate_offset;
     if geometry.is_crowded() || level < DetailLevel::Marks {
-        return draw_thin_message(list, geometry, input, (serial, row), (from, to), progress, batch);
+        return draw_thin_message(list, geometry, input, (serial, row), (from, to), (progress, color), batch);
     }
     let emphasis = input.message_emphasis(row);
     let presence = match emphasis {
@@ -93,10 +94,12 @@ pub(super) fn draw(
         let tone = if selected { Tone::Selection } else { Tone::Raised };
         list.line(from, drawn_end(&spec, ended), Stroke::new(tone, width * glyph_scale).round());
     }
-    arrow(list, &spec);
+    colored_arrow(list, &spec, color);
     labels.avoid(from, if ended { spec.end() } else { to });
     if sent <= moment {
-        add_labels(geometry, input, (serial, row), &spec, selected || hovered || level == DetailLevel::Words, labels);
+        let is_current = row.sent == input.event || row.ended == input.event;
+        let shows_name = selected || hovered || is_current || level == DetailLevel::Words;
+        add_labels(geometry, input, (serial, row), &spec, shows_name, labels);
     }
     let visible_end = match arrow_state {
         ArrowState::Cut { .. } | ArrowState::Lost => spec.end(),
@@ -139,7 +142,7 @@ fn add_labels(
             ArrowState::Cut { .. } => from.lerp(spec.end(), 0.5),
             _ => from.lerp(to, if lost { PROGRESS_AT_LOSS } else { 0.5 }),
         };
-        let short_name = input.recording.algorithm().kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
+        let name = message_name(&**input.recording.algorithm(), row.kind);
         let loss_text = match row.fate {
             DeliveryStatus::Corrupted => "damaged",
             DeliveryStatus::Omitted => "omitted",
@@ -150,10 +153,10 @@ fn add_labels(
             Some(lie) => labels.add_replacement(lie.was, lie.is, at),
             None if lost => labels.add_beside(
                 labels::LabelKind::Loss,
-                format!("{short_name} {loss_text}"),
+                format!("{name} {loss_text}"),
                 if is_lost_on_arrival { to } else { at },
             ),
-            None => labels.add_beside(labels::LabelKind::Message, short_name.to_owned(), at),
+            None => labels.add_along(name, at, (from, to)),
         }
     }
 }
@@ -176,7 +179,7 @@ fn draw_thin_message(
     input: &SceneInput<'_>,
     (serial, row): (u32, &MessageRow),
     (from, to): (Point, Point),
-    progress: f32,
+    (progress, color): (f32, Tone),
     batch: &mut MarkBatch,
 ) {
     let kinds = input.recording.algorithm().kinds();
@@ -196,9 +199,9 @@ fn draw_thin_message(
     };
     let causal_emphasis = input.message_emphasis(row);
     let (opacity, tone) = match causal_emphasis {
-        None => (opacity * CONCURRENT_OPACITY, family.tone()),
+        None => (opacity * CONCURRENT_OPACITY, color),
         Some(ArrowEmphasis::Offending) => (1.0, Tone::Hue(Hue::Red)),
-        Some(emphasis) => (opacity, emphasis.tone().unwrap_or(family.tone())),
+        Some(emphasis) => (opacity, emphasis.tone().unwrap_or(color)),
     };
     let tab_offset = geometry.time_direction() * TAB_LENGTH;
     let draw_token = |batch: &mut MarkBatch, radius: f32| match causal_emphasis {

@@ -19,7 +19,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry, Viewport};
-use crate::scene::input::scene_input::{SceneInput, family_of};
+use crate::scene::input::palette::Palette;
+use crate::scene::input::scene_input::SceneInput;
 use crate::scene::symbols::batch::MarkBatch;
 use crate::scene::symbols::mark::{CONCURRENT_OPACITY, FUTURE_OPACITY, MarkState, draw_future_mark, fault_icon, mark};
 use crate::scene::words::{recorded, sentence};
@@ -108,11 +109,12 @@ fn draw_marks(
     labels: &mut LabelLayout<'_>,
 ) {
     let mut batch = MarkBatch::default();
-    let serials = input.messages_between(from, to);
+    let (serials, palette) = (input.messages_between(from, to), Palette::of_run(input.recording));
     let overtakers = arrow_states::overtakers(geometry, input, &serials);
     for serial in serials {
         if let Some(row) = input.recording.message(serial) {
-            messages::draw(list, geometry, input, serial, row, (&overtakers, level), (labels, &mut batch));
+            let color = palette.tone(row);
+            messages::draw(list, geometry, input, (serial, row), color, (&overtakers, level), (labels, &mut batch));
         }
     }
     batch.draw(list);
@@ -120,7 +122,7 @@ fn draw_marks(
     let mut batch = MarkBatch::default();
     let is_folded = |event| input.time_scale().folds.as_ref().is_some_and(|folds| folds.is_folded(event));
     for (event, row) in input.recording.rows(from, to).filter(|(event, row)| input.shows(row) && !is_folded(*event)) {
-        draw_event(list, geometry, input, event, row, level, (labels, &mut batch));
+        draw_event(list, geometry, input, (event, row), &palette, level, (labels, &mut batch));
     }
     batch.draw(list);
 }
@@ -133,18 +135,19 @@ fn draw_selection(
     labels: &mut LabelLayout<'_>,
 ) {
     let mut batch = MarkBatch::default();
-    let ids = [input.hover, input.selection.hit()];
+    let (ids, palette) = ([input.hover, input.selection.hit()], Palette::of_run(input.recording));
     for id in ids.into_iter().flatten() {
         match id {
             HitTarget::Message(serial) => {
                 if let Some(row) = input.recording.message(serial) {
-                    messages::draw(list, geometry, input, serial, row, (&[], DetailLevel::Ticks), (labels, &mut batch));
+                    let (color, level) = (palette.tone(row), DetailLevel::Ticks);
+                    messages::draw(list, geometry, input, (serial, row), color, (&[], level), (labels, &mut batch));
                 }
             }
             HitTarget::Event(event) => {
                 let row = input.recording.row(event).filter(|_| event != input.event || input.hover == Some(id));
                 if let Some(row) = row {
-                    draw_event(list, geometry, input, event, row, DetailLevel::Ticks, (labels, &mut batch));
+                    draw_event(list, geometry, input, (event, row), &palette, DetailLevel::Ticks, (labels, &mut batch));
                 }
             }
             _ => {}
@@ -156,16 +159,17 @@ fn draw_selection(
 /// Area in which labels may be placed.
 fn label_bounds(geometry: &DiagramGeometry) -> Rect {
     let plot = geometry.plot();
-    let axis_width = if geometry.view.vertical { 44.0 * geometry.scale } else { 0.0 };
-    Rect { x: plot.x + axis_width, w: plot.w - axis_width, ..plot }
+    // Labels keep off the time axis of a vertical diagram, and off the roles of a horizontal one.
+    let inset = if geometry.view.vertical { 44.0 * geometry.scale } else { geometry.near_edge() - plot.x };
+    Rect { x: plot.x + inset, w: plot.w - inset, ..plot }
 }
 
 fn draw_event(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
-    event: u32,
-    row: &EventRow,
+    (event, row): (u32, &EventRow),
+    palette: &Palette<'_>,
     level: DetailLevel,
     (labels, batch): (&mut LabelLayout<'_>, &mut MarkBatch),
 ) {
@@ -186,9 +190,8 @@ fn draw_event(
         return draw_link_fault(list, geometry, input, event, row, labels);
     }
     let at = geometry.point(position, process.0);
-    let kinds = input.recording.algorithm().kinds();
     let sent = (row.message != NO_MESSAGE).then(|| input.recording.message(row.message)).flatten();
-    let tone = sent.map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
+    let tone = sent.map_or(Tone::Hue(Hue::Slate), |message| palette.tone(message));
     let glyph = glyph_of(row, at, tone);
     let state = mark_state(input, event);
     if geometry.is_crowded() {

@@ -38,6 +38,9 @@ const MAX_DRAWN_EVENTS: u32 = 2_500;
 /// Space above and below the lanes of a horizontal diagram that has no time axis, px.
 const MARGIN_WITHOUT_AXIS: f32 = 21.0;
 
+/// The usual room for the name of a lane in a horizontal diagram, px.
+const NAME_WIDTH: f32 = 58.0;
+
 /// The geometry of one diagram.
 #[derive(Clone, Debug)]
 pub struct DiagramGeometry {
@@ -98,6 +101,12 @@ impl DiagramGeometry {
         let gaps = f32::from(self.lane_count.max(2) - 1);
         let pitch = ((self.height - 2.0 * MARGIN_WITHOUT_AXIS * self.scale) / gaps).clamp(0.05, 60.0 * self.scale);
         DiagramGeometry { pitch, first_lane_px: (self.height - pitch * gaps) / 2.0, has_axis: false, ..self }
+    }
+
+    /// Makes room for a name of this width before the lanes of a horizontal diagram, up to a fifth of the picture.
+    pub(super) fn with_name_width(self, name_width: f32) -> DiagramGeometry {
+        let extra = (name_width - NAME_WIDTH * self.scale).min(self.width / 5.0).max(0.0);
+        DiagramGeometry { origin: self.origin + extra.ceil(), ..self }
     }
 
     pub(in crate::scene) fn has_axis(&self) -> bool {

@@ -11,3 +11,4 @@ pub mod arrangement;
 pub mod groups;
 pub mod scene_input;
 pub mod delivery;
+pub(crate) mod palette;

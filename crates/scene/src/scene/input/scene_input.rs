@@ -298,7 +298,13 @@ impl<'a> SceneInput<'a> {
 impl DiagramGeometry {
     /// The geometry of the diagram of this input.
     pub fn of(input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DiagramGeometry {
-        DiagramGeometry::with_lanes(view, (width, height), &input.order, input.process_count(), input.scale)
+        let geometry =
+            DiagramGeometry::with_lanes(view, (width, height), &input.order, input.process_count(), input.scale);
+        if view.vertical {
+            return geometry;
+        }
+        let (names, font) = (input.recording.plan().process_names(), Font::LANE.scaled(input.scale));
+        geometry.with_name_width(names.iter().map(|name| input.measure.width(name, font)).fold(0.0, f32::max))
     }
 }
 

@@ -95,7 +95,7 @@ legend! {
     Delayed, "delayed", delayed_message();
     Doubled, "duplicated", message_in_state(ArrowState::Duplicated { second: RIGHT, count: 2 }, 1.0);
     Yes, "answer: yes", glyph(GlyphKind::Plus, Tone::Hue(Hue::Blue));
-    No, "answer: no", glyph(GlyphKind::Minus, Tone::Hue(Hue::Blue));
+    No, "answer: no", glyph(GlyphKind::Minus, Tone::Hue(Hue::Magenta));
     Timer, "timer fires", glyph(GlyphKind::TimerFires, Tone::Hue(Hue::Slate));
     Ignored, "ignored", glyph(GlyphKind::Ignored, Tone::Hue(Hue::Slate));
     Delivered, "delivered", glyph(GlyphKind::Deliver, Tone::Hue(Hue::Slate));
@@ -161,7 +161,7 @@ fn log_entry(list: &mut DisplayList, progress: EntryProgress) {
     draw_cell_frame(list, Rect::new(8.0, 4.0, 20.0, 7.0), progress, 1, 0.9);
 }
 
-fn arrow_spec(family: ArrowFamily) -> ArrowSpec<'static> {
+pub(super) fn arrow_spec(family: ArrowFamily) -> ArrowSpec<'static> {
     ArrowSpec { from_reach: 0.0, to_reach: 0.0, ..ArrowSpec::new(LEFT, RIGHT, family) }
 }
 

@@ -3,5 +3,6 @@
 pub mod minimap;
 pub mod scrubber;
 pub mod legend;
+pub(crate) mod legend_item;
 pub mod all_marks;
 pub mod page_frame;

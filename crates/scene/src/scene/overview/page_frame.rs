@@ -1,13 +1,14 @@
 //! Frame of an exported picture: title, sentence, answers and legend.
 
-use super::legend::{LegendEntry, SAMPLE_SIZE};
+use super::legend::LegendEntry;
+use super::legend_item::{LegendItem, legend_rows};
 use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
-use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure, wrap};
+use crate::scene::draw::text::{Font, FontTable, FontWeight, wrap};
 use crate::scene::draw::theme::Tone;
 
-const MARGIN: f32 = 14.0;
+pub(super) const MARGIN: f32 = 14.0;
 /// Margin of the calm view, at which the names of its lanes stand too.
 const CALM_MARGIN: f32 = 24.0;
 
@@ -32,24 +33,7 @@ pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList 
 
 /// The legend under the pictures, in as many rows as it needs.
 pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
-    let mut list = DisplayList::new(width, 0.0);
-    let (margin, font) = (MARGIN * scale, Font::SECONDARY.scaled(scale));
-    let (mut x, mut y) = (margin, 0.0);
-    let row_height = 20.0 * scale;
-    for LegendEntry { mark, words } in entries {
-        let entry_width = SAMPLE_SIZE.0 + 6.0 * scale + FontTable.width(words, font);
-        if x > margin && x + entry_width > width - margin {
-            (x, y) = (margin, y + row_height);
-        }
-        list.place(mark.sample(), pt(x, y + (row_height - SAMPLE_SIZE.1) / 2.0));
-        let at = pt(x + SAMPLE_SIZE.0 + 6.0 * scale, y + row_height / 2.0 + font.baseline_offset());
-        list.text(Text::new(words.clone(), at, font, Tone::Ink0));
-        x += entry_width + 18.0 * scale;
-    }
-    if !entries.is_empty() {
-        list.height = y + row_height + margin * 0.6;
-    }
-    list
+    legend_rows(&entries.iter().cloned().map(LegendItem::from).collect::<Vec<_>>(), width, scale)
 }
 
 /// A small line of this size in pixels, and a large sentence under it, as the calm view has them.
@@ -122,6 +106,7 @@ pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayL
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scene::draw::text::TextMeasure;
     use crate::scene::overview::legend::LegendMark;
 
     #[test]

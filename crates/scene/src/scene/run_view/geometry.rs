@@ -1,6 +1,5 @@
 //! Divides the picture into its parts, and places the lanes and the now line.
 
-use super::diagram::palette::Palette;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::rich_text::{Span, TextBlock, text_width};
@@ -13,6 +12,7 @@ use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::StateCell;
 

@@ -3,12 +3,12 @@
 //! Distances follow causality and not the clock: a message needs room for its label, and events at the same instant
 //! share a column. Recent messages get more room than older ones. Positions depend only on the past.
 
-use super::diagram::palette::Palette;
 use super::options::RunOptions;
 use super::outline::Outline;
 use super::sizes::Sizes;
 use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::HitTarget;
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{DeliveryStatus, EventKind, EventRow};
 use crate::trace::{MessageRow, Recording};

@@ -1,10 +1,12 @@
-//! Message arrows: the kind of message gives hue, tail and head, and the delivery gives the line.
+//! Message arrows: the family of a message gives the tail and the head, and the delivery gives the line.
 //!
 //! The families must be distinguishable without colour in every state. So a tail is drawn in every state, and an answer
 //! whose head is not drawn keeps its verdict disc.
 
+use std::ops::Deref;
+
 use super::mark::{FUTURE_OPACITY, UNKNOWN_OPACITY};
-use super::token::{diamond, token};
+use super::token::{colored_token, diamond};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::{GlyphKind, PROGRESS_AT_LOSS};
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
@@ -204,7 +206,24 @@ impl<'a> ArrowSpec<'a> {
             }
         }
     }
+}
 
+/// An arrow with the color of its message.
+#[derive(Clone, Copy)]
+struct ColoredArrow<'a> {
+    spec: ArrowSpec<'a>,
+    color: Tone,
+}
+
+impl<'a> Deref for ColoredArrow<'a> {
+    type Target = ArrowSpec<'a>;
+
+    fn deref(&self) -> &ArrowSpec<'a> {
+        &self.spec
+    }
+}
+
+impl ColoredArrow<'_> {
     fn stroke(&self) -> Stroke {
         let width = match self.emphasis {
             ArrowEmphasis::Path | ArrowEmphasis::Offending => 4.0,
@@ -223,12 +242,18 @@ impl<'a> ArrowSpec<'a> {
     }
 
     fn tone(&self) -> Tone {
-        if self.emphasis == ArrowEmphasis::Offending { Tone::Hue(Hue::Red) } else { self.family.tone() }
+        if self.emphasis == ArrowEmphasis::Offending { Tone::Hue(Hue::Red) } else { self.color }
     }
 }
 
 /// Draws one message.
 pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
+    colored_arrow(list, spec, spec.family.tone());
+}
+
+/// Like [`arrow`], in the color of the message instead of its family's.
+pub(in crate::scene) fn colored_arrow(list: &mut DisplayList, spec: &ArrowSpec, color: Tone) {
+    let spec = &ColoredArrow { spec: *spec, color };
     let opacity = match spec.presence {
         // An emphasised message is opaque even beyond the playhead.
         _ if matches!(spec.emphasis, ArrowEmphasis::Path | ArrowEmphasis::Offending) => 1.0,
@@ -253,7 +278,7 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
 }
 
 /// A broad edge under the arrow, so that the arrow itself keeps its own colour.
-fn draw_emphasis(list: &mut DisplayList, spec: &ArrowSpec) {
+fn draw_emphasis(list: &mut DisplayList, spec: &ColoredArrow) {
     let Some(tone) = spec.emphasis.tone().filter(|_| spec.emphasis != ArrowEmphasis::Offending) else { return };
     let (from, to) = spec.segment();
     // Fainter beyond the playhead, so that the past stands out.
@@ -261,7 +286,7 @@ fn draw_emphasis(list: &mut DisplayList, spec: &ArrowSpec) {
     list.faded(opacity, |list| list.line(from, to, Stroke::new(tone, width).round()));
 }
 
-fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
+fn draw(list: &mut DisplayList, spec: &ColoredArrow) {
     let (s, start, end, tip, direction) = (spec.scale, spec.start(), spec.end(), spec.tip(), spec.direction());
     let red = Tone::Hue(Hue::Red);
     match spec.fate {
@@ -285,7 +310,7 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
             if free_length(spec) > spec.from_reach + 10.0 * s {
                 draw_tail(list, spec);
             }
-            token(list, end, direction, spec.family, spec.verdict, s);
+            colored_token(list, end, direction, (spec.family, spec.color), spec.verdict, s);
         }
         ArrowState::Lost | ArrowState::ReceiverDown => {
             let stop = if spec.fate == ArrowState::Lost { end } else { end - direction * (3.0 * s) };
@@ -301,11 +326,11 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
         }
         ArrowState::Duplicated { second, count } => {
             let side = direction.perp() * (2.5 * s);
-            let copy = ArrowSpec { fate: ArrowState::Delivered, verdict: None, ..*spec };
+            let copy = ArrowSpec { fate: ArrowState::Delivered, verdict: None, ..spec.spec };
             for (to, side) in [(spec.to, side * -1.0), (second, side)] {
                 // Copies that arrive at one place stay parallel; otherwise each points at its own arrival.
                 let aim = if second == spec.to { to + side } else { to };
-                draw(list, &ArrowSpec { from: spec.from + side, to: aim, ..copy });
+                draw(list, &ColoredArrow { spec: ArrowSpec { from: spec.from + side, to: aim, ..copy }, ..*spec });
             }
             // Both say the same: the verdict is drawn once, between them.
             if let Some(verdict) = spec.verdict {
@@ -326,12 +351,12 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
         }
         ArrowState::Held { steps } => {
             draw_shaft(list, spec, start, end, Dash::None);
-            token(list, end, direction, spec.family, spec.verdict, s);
+            colored_token(list, end, direction, (spec.family, spec.color), spec.verdict, s);
             draw_held_sign(list, spec, end, steps);
         }
         ArrowState::Delayed { original } => {
             draw_original_arrival(list, spec, original);
-            draw(list, &ArrowSpec { fate: ArrowState::Delivered, ..*spec });
+            draw(list, &ColoredArrow { spec: ArrowSpec { fate: ArrowState::Delivered, ..spec.spec }, ..*spec });
             draw_delay_zigzag(list, spec, original);
         }
         ArrowState::Overtook { crossing } => {
@@ -363,12 +388,12 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
 }
 
 /// A filled or hollow head is 8 long and starts where the line ends; the line runs to the point of an open one.
-fn shaft_end(spec: &ArrowSpec, tip: Point) -> Point {
+fn shaft_end(spec: &ColoredArrow, tip: Point) -> Point {
     let head_length = if spec.family == ArrowFamily::Control { 0.0 } else { 8.0 * spec.sign_scale() };
     tip - spec.direction() * head_length.min(spec.start().distance(tip))
 }
 
-fn draw_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point, dash: Dash) {
+fn draw_shaft(list: &mut DisplayList, spec: &ColoredArrow, from: Point, to: Point, dash: Dash) {
     if (to - from).length() < 0.5 {
         return;
     }
@@ -381,7 +406,7 @@ fn draw_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point, 
     }
 }
 
-fn draw_forged_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point) {
+fn draw_forged_shaft(list: &mut DisplayList, spec: &ColoredArrow, from: Point, to: Point) {
     let mut points = zigzag(from, to, 2.4 * spec.scale, 5.0 * spec.scale);
     points[0] = from;
     if let Some(last) = points.last_mut() {
@@ -393,12 +418,12 @@ fn draw_forged_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: 
 }
 
 /// Centre of a forged message's bolt.
-fn bolt_centre(spec: &ArrowSpec) -> Point {
+fn bolt_centre(spec: &ColoredArrow) -> Point {
     spec.start().lerp(spec.tip(), 0.58)
 }
 
 /// A client's line is double: two thin strands, so that whatever lies between them stays to be seen.
-fn strands(spec: &ArrowSpec, stroke: Stroke) -> Vec<(Point, Stroke)> {
+fn strands(spec: &ColoredArrow, stroke: Stroke) -> Vec<(Point, Stroke)> {
     if spec.family != ArrowFamily::Client {
         return vec![(Point::default(), stroke)];
     }
@@ -407,7 +432,7 @@ fn strands(spec: &ArrowSpec, stroke: Stroke) -> Vec<(Point, Stroke)> {
     vec![(side, thin), (side * -1.0, thin)]
 }
 
-fn draw_head(list: &mut DisplayList, spec: &ArrowSpec, tip: Point, direction: Point) {
+fn draw_head(list: &mut DisplayList, spec: &ColoredArrow, tip: Point, direction: Point) {
     let (s, tone) = (spec.sign_scale(), spec.tone());
     match spec.family {
         ArrowFamily::Control => draw_chevron(list, tip, direction, s, Stroke::new(tone, 1.5)),
@@ -430,7 +455,7 @@ fn draw_chevron(list: &mut DisplayList, tip: Point, direction: Point, scale: f32
 }
 
 /// Length of the line from the sender that is free of other marks.
-fn free_length(spec: &ArrowSpec) -> f32 {
+fn free_length(spec: &ColoredArrow) -> f32 {
     let (s, from) = (spec.scale, spec.from);
     match spec.fate {
         ArrowState::InFlight | ArrowState::Held { .. } => from.distance(spec.end()) - 10.0 * s,
@@ -448,14 +473,14 @@ fn free_length(spec: &ArrowSpec) -> f32 {
 
 /// Distance of a sign from the sender: this fraction of the path, at least 15 px, but clear of what follows on the
 /// line.
-fn sign_distance(spec: &ArrowSpec, fraction: f32, half_size: f32) -> f32 {
+fn sign_distance(spec: &ColoredArrow, fraction: f32, half_size: f32) -> f32 {
     let (s, free_px) = (spec.scale, free_length(spec));
     let middle = 0.5 * (free_px + spec.from_reach + s);
     (fraction * spec.from.distance(spec.to)).max(15.0 * s).min((free_px - (half_size + 1.5) * s).max(middle))
 }
 
 /// The tail, and the verdict of an answer whose token does not carry it.
-pub(in crate::scene) fn draw_signs(list: &mut DisplayList, spec: &ArrowSpec) {
+fn draw_signs(list: &mut DisplayList, spec: &ColoredArrow) {
     draw_tail(list, spec);
     if let Some(verdict) = spec.verdict {
         let centre = spec.from + spec.direction() * sign_distance(spec, 0.42, 5.25);
@@ -463,7 +488,7 @@ pub(in crate::scene) fn draw_signs(list: &mut DisplayList, spec: &ArrowSpec) {
     }
 }
 
-fn draw_tail(list: &mut DisplayList, spec: &ArrowSpec) {
+fn draw_tail(list: &mut DisplayList, spec: &ColoredArrow) {
     let fill = Fill::Solid(spec.tone());
     let at = spec.from + spec.direction() * sign_distance(spec, 0.3, 4.0);
     match spec.family {
@@ -478,7 +503,7 @@ fn draw_tail(list: &mut DisplayList, spec: &ArrowSpec) {
 }
 
 /// Draws a zigzag on one side of a held token, and on the other a pause sign with the number of steps it has been held.
-fn draw_held_sign(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
+fn draw_held_sign(list: &mut DisplayList, spec: &ColoredArrow, at: Point, steps: u32) {
     let s = spec.scale;
     let is_flat = spec.direction().x.abs() > 0.7;
     let (a, b) = if is_flat { (pt(-9.0, -13.0), pt(9.0, -13.0)) } else { (pt(-13.0, 9.0), pt(-13.0, -9.0)) };
@@ -492,7 +517,7 @@ fn draw_held_sign(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u3
 }
 
 /// Draws where a delayed message would have arrived.
-fn draw_original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
+fn draw_original_arrival(list: &mut DisplayList, spec: &ColoredArrow, original: Point) {
     let s = spec.scale;
     let direction = (original - spec.from).unit();
     let tip = original - direction * (spec.to_reach.min(4.0) + 0.6 * s);
@@ -503,7 +528,7 @@ fn draw_original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Poi
 }
 
 /// Draws a zigzag from the original arrival to the delayed one.
-fn draw_delay_zigzag(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
+fn draw_delay_zigzag(list: &mut DisplayList, spec: &ColoredArrow, original: Point) {
     let s = spec.scale;
     let back = spec.direction() * (10.0 * s);
     let (from, to) = (original - back, spec.to - back);

@@ -74,7 +74,19 @@ pub fn token(
     verdict: Option<Verdict>,
     scale: f32,
 ) {
-    let (tone, s, forward) = (family.tone(), scale, direction.unit());
+    colored_token(list, at, direction, (family, family.tone()), verdict, scale);
+}
+
+/// Like [`token`], in the color of the message instead of its family's.
+pub(in crate::scene) fn colored_token(
+    list: &mut DisplayList,
+    at: Point,
+    direction: Point,
+    (family, tone): (ArrowFamily, Tone),
+    verdict: Option<Verdict>,
+    scale: f32,
+) {
+    let (s, forward) = (scale, direction.unit());
     let (solid, hollow) = (Fill::Solid(tone), Fill::Solid(Tone::Canvas));
     let draw_nose = |list: &mut DisplayList| {
         let (back, side) = (at + forward * (4.2 * s), forward.perp() * (3.8 * s));

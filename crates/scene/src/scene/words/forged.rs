@@ -56,10 +56,9 @@ fn differing_texts(
     original: PayloadAndKind<'_>,
     forged: PayloadAndKind<'_>,
 ) -> (String, String) {
-    let short_name =
-        |message: PayloadAndKind<'_>| algorithm.kinds().get(usize::from(message.1)).map_or("", |kind| kind.short);
-    if short_name(original) != short_name(forged) {
-        return (short_name(original).to_owned(), short_name(forged).to_owned());
+    let name = |message: PayloadAndKind<'_>| super::generic::message_name(algorithm, message.1);
+    if name(original) != name(forged) {
+        return (name(original).to_owned(), name(forged).to_owned());
     }
     let fields = [original, forged].map(|message| algorithm.fields(message.0));
     let only_in = |all: &[(&'static str, Value)], other: &[(&'static str, Value)]| {

@@ -2,6 +2,7 @@
 
 use orrery_core::internal::sent_serials;
 
+use super::generic::message_name;
 use super::{knowledge, recorded};
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::links::CutPolicy;
@@ -192,7 +193,7 @@ fn with_receivers(name: &str, to: &[ProcessId]) -> String {
 }
 
 fn kind_name<'a>(recording: &'a Recording, row: &MessageRow) -> &'a str {
-    recording.algorithm().kinds().get(usize::from(row.kind)).map_or("message", |kind| kind.name)
+    message_name(&**recording.algorithm(), row.kind)
 }
 
 /// Name of a message with its verdict, and whether it is forged.
@@ -203,7 +204,7 @@ pub fn message_title(recording: &Recording, row: &MessageRow) -> String {
 
 /// "DECISION: commit".
 fn name_with_verdict(algorithm: &dyn DynAlgorithm, kind: u16, sign: Option<ReplyVerdict>) -> String {
-    let name = algorithm.kinds().get(usize::from(kind)).map_or("message", |kind| kind.name);
+    let name = message_name(algorithm, kind);
     match sign {
         Some(sign) if !algorithm.verdict(kind, sign).is_empty() => format!("{name}: {}", algorithm.verdict(kind, sign)),
         _ => name.to_owned(),
@@ -425,15 +426,16 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
 
 /// The messages on their way from one process to another: how many of which kind.
 pub fn stack(input: &SceneInput<'_>, from: ProcessId, to: ProcessId) -> String {
-    let kinds = input.recording.algorithm().kinds();
+    let algorithm = &**input.recording.algorithm();
     let kind_on_link = |pending: &Pending| match &pending.what {
         PendingEvent::Message(message) if (message.id.from, message.id.to) == (from, to) => Some(message.kind),
         _ => None,
     };
-    let flying: Vec<u16> = input.world.pending().iter().filter_map(kind_on_link).collect();
-    let count = |kind: u16| flying.iter().filter(|other| **other == kind).count();
-    let per_kind = (0..).zip(kinds).map(|(number, kind)| (count(number), kind.name)).filter(|(count, _)| *count > 0);
-    let per_kind: Vec<String> = per_kind.map(|(count, name)| format!("{count} {name}")).collect();
+    let mut flying: Vec<u16> = input.world.pending().iter().filter_map(kind_on_link).collect();
+    flying.sort_unstable();
+    let names: Vec<&str> = flying.iter().map(|kind| message_name(algorithm, *kind)).collect();
+    let per_kind: Vec<String> =
+        names.chunk_by(|a, b| a == b).map(|same| format!("{} {}", same.len(), same[0])).collect();
     let total = flying.len();
     format!("{total} messages from {from} to {to}: {}.", per_kind.join(", "))
 }

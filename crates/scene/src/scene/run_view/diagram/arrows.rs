@@ -1,11 +1,11 @@
 //! Lays out and draws messages. One in flight goes on as a dotted line, because its fate isn't known yet.
 
 use super::events::clearance;
-use super::palette::Palette;
 use crate::model::{ProcessId, ReplyVerdict};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{CutKind, RunOptions, Screen};

@@ -1,11 +1,11 @@
 //! Lays out and draws the symbols of events.
 
-use super::palette::Palette;
 use crate::model::IndicationKind;
 use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::legend::Symbol;

@@ -2,8 +2,6 @@
 
 // In reading order. (Empty lines keep rustfmt from sorting them.)
 
-pub mod palette;
-
 pub mod message_text;
 
 mod placer;
@@ -30,11 +28,11 @@ use crate::model::{Role, RoleStyle};
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, ItemGroup};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::generic::message_name;
 use crate::scene::words::sentence;
 use arrows::{Arrow, Ending};
-use palette::Palette;
 use placer::Placer;
 
 /// Draws the diagram, and returns the symbols that the legend has to explain.

@@ -7,9 +7,9 @@ use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke,
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, LabelPlacer};
 use crate::scene::draw::theme::Tone;
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::diagram::arrows::flight_progress;
-use crate::scene::run_view::diagram::palette::Palette;
 use crate::scene::run_view::discs::draw_process;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::words::sentence;

@@ -1,7 +1,7 @@
 //! The colors of messages. Kinds get them in order of appearance, and a reply has the color of its request.
 
 use crate::model::{MessageFamily, MessageKind, ReplyVerdict};
-use crate::scene::draw::theme::Hue;
+use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::EventKind;
 use crate::trace::{MessageRow, Recording};
@@ -29,8 +29,18 @@ pub struct Palette<'a> {
 }
 
 impl<'a> Palette<'a> {
+    /// The colors of the messages that have been sent by now.
     pub fn of(input: &SceneInput<'a>) -> Palette<'a> {
-        let (recording, algorithm) = (input.recording, input.recording.algorithm());
+        Palette::up_to(input.recording, input.event)
+    }
+
+    /// The colors for a picture that also shows the future. Those of earlier messages are the same as in [`Palette::of`].
+    pub fn of_run(recording: &'a Recording) -> Palette<'a> {
+        Palette::up_to(recording, recording.last())
+    }
+
+    fn up_to(recording: &'a Recording, event: u32) -> Palette<'a> {
+        let algorithm = recording.algorithm();
         let style = |(index, kind): (usize, &MessageKind<&str>)| {
             let label = algorithm.view_spec().message(kind.name);
             let like =
@@ -49,10 +59,8 @@ impl<'a> Palette<'a> {
             requests.for_each(|style| style.hue = Some(Hue::Slate));
         }
         let mut hues = HUES.into_iter().cycle();
-        for row in recording
-            .sent_between(0, input.event)
-            .take(MAX_READ as usize)
-            .filter_map(|serial| recording.message(serial))
+        for row in
+            recording.sent_between(0, event).take(MAX_READ as usize).filter_map(|serial| recording.message(serial))
         {
             let Some(index) = kinds.get(usize::from(row.kind)).map(|style| style.colored_like) else { continue };
             if kinds[index].hue.is_none() && !kinds[index].is_reply {
@@ -91,6 +99,10 @@ impl<'a> Palette<'a> {
             Some(ReplyVerdict::No) => Hue::Magenta,
             _ => own(row).or_else(|| own(self.request_of(row)?)).unwrap_or(Hue::Slate),
         }
+    }
+
+    pub fn tone(&self, row: &MessageRow) -> Tone {
+        Tone::Hue(self.hue(row))
     }
 
     /// The message that a reply answers: the one just handled, or else the latest one in the other direction.
