@@ -139,7 +139,7 @@ pub(crate) use lecture::place::Bookmark;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{Input, ItemKind, PinMessage, SpeakerMessage, WorkMessage};
+pub(crate) use message::{Input, ItemKind, Pane, PinMessage, SpeakerMessage, WorkMessage};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::SpeakerNotes;
 #[cfg(target_arch = "wasm32")]

@@ -19,6 +19,7 @@ use crate::session::run::branches::UndoStack;
 use crate::session::run::stage::{Feedback, RunChanges, Stage};
 use crate::session::shown::Shown;
 use crate::session::state::lens::LensView;
+use crate::session::view::panes::Panes;
 use crate::session::work::autosave::SavedWork;
 use crate::session::write::act::WritingPanel;
 use crate::sim::{BuiltinScenario, Plan};
@@ -35,6 +36,7 @@ pub struct Session {
     /// Undo and redo history.
     pub(super) undo_stack: UndoStack,
     run_changes: RunChanges,
+    pub(crate) panes: Panes,
     pub workspace: Workspace,
     pub feedback: Feedback,
 }
@@ -60,6 +62,7 @@ impl From<Shown> for Session {
             visible_past: None,
             undo_stack: UndoStack::default(),
             run_changes: RunChanges::default(),
+            panes: Panes::default(),
             workspace: Workspace::new(shown),
             feedback: Feedback::default(),
         }
@@ -170,7 +173,7 @@ impl Session {
     }
 
     pub(super) fn parts(&mut self) -> (Stage<'_>, Features<'_>) {
-        let Session { lens_view, visible_past, undo_stack, run_changes, workspace, feedback } = self;
+        let Session { lens_view, visible_past, undo_stack, run_changes, workspace, feedback, panes: _ } = self;
         let Workspace {
             shown,
             shares_undone,

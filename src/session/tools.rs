@@ -130,6 +130,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Released(message) => return dispatch_to_tool(session, message),
         Input::FileArrived => return session.resume_pending_lesson(),
         Input::Pin(message) => return update_pins(stage, message),
+        Input::TogglePane(pane) => return session.panes.toggle(pane),
         Input::PlayOnTo(text) => {
             set_draft_ending(stage, text);
             return features.work.questions.save(None, stage);

@@ -31,6 +31,7 @@ use super::{audience, learn, parts, tools};
 use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
+use crate::session::view::panes::Panes;
 use crate::session::{
     Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage,
     QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage, has_algorithm,
@@ -148,6 +149,8 @@ impl Component for App {
         (session.view.looks.code, session.view.looks.theme) = (browser::is_code_docked(), browser::theme());
         session.view.looks.touched = browser::matches_media("(pointer: coarse), (max-width: 500px)");
         session.view.keymap = Keymap::read(&browser::stored_keymap());
+        session.panes = Panes::read(&browser::stored_panes());
+        session.panes.is_window_short = browser::is_window_short();
         let embed = Embed::from_address();
         match embed {
             Some(embed) if embed.is_calm => session.update(QuestionMessage::SetDensity(Density::Simple)),
@@ -238,6 +241,7 @@ impl Component for App {
             let question = session.visible().question_view().filter(|_| session.view.presenting.is_none());
             self.question_focus.follow(question.as_ref());
         } else {
+            calm::fit_text();
             self.question_focus.follow(None);
         }
         self.lesson_focus.follow(&self.session.borrow());
@@ -296,8 +300,11 @@ impl Component for App {
             }
             AppMessage::Resize => {
                 self.refresh_canvases();
+                let is_short = browser::is_window_short();
+                let was_short = std::mem::replace(&mut self.session.borrow_mut().panes.is_window_short, is_short);
                 // Canvases in panels are painted on a render, so render if the pixel ratio has changed.
                 std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
+                    || was_short != is_short
             }
             AppMessage::RepaintAll => {
                 self.canvases.borrow_mut().iter_mut().for_each(Canvases::invalidate);
@@ -367,6 +374,7 @@ impl Component for App {
             None => classes!(
                 is_presenting.then_some("is-presenting"),
                 (is_calm || is_loading).then_some("is-simple"),
+                (!is_calm && !is_loading && !is_presenting).then_some("is-tools"),
                 program_editor.is_some().then_some("is-writing"),
                 audience::page_classes(&full_session)
             ),
@@ -447,7 +455,11 @@ impl App {
         }
         let was_code_docked = self.session.borrow().view.looks.code;
         self.focus.remember_focused();
+        let toggles_pane = matches!(input, Input::TogglePane(_));
         self.session.borrow_mut().handle(input);
+        if toggles_pane {
+            browser::store_panes(&self.session.borrow().panes.write());
+        }
         preferences.store_changed(&self.session.borrow());
         if self.session.borrow().view.looks.code != was_code_docked {
             browser::set_code_docked(!was_code_docked);

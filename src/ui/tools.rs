@@ -141,6 +141,7 @@ pub fn install_watching() {
 pub fn install_tools() {
     session::enable_tools();
     install_watching();
+    sheets::adopt_styles(embedded_text!("static/all-tools.css"));
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
     WATCHING.set(Some(Watching { watch_parts: challenge::watch_parts, ..PLAIN_WATCHING }));

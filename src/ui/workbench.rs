@@ -10,22 +10,22 @@ use super::canvas::export::{self, ExportCommand};
 use super::canvas::film::Film;
 use super::input::{gesture, listeners};
 use super::layout::opening::progress_notice;
-use super::layout::{branches, coming, compare, dock, embed, header, legend, presentation, question};
+use super::layout::{branches, coming, compare, dock, embed, header, heading, legend, presentation};
 use super::layout::{side, split, touch_bar, tracks};
-use super::learn;
 use super::panels::panels;
 use super::widgets::memo;
 use super::work;
+use super::{calm, learn};
 use crate::document::full_title;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
 use crate::session::view::arena::arena_label;
-use crate::session::{ActMessage, Input, Panel, PanelMessage, SelectionMessage, Shown};
+use crate::session::{ActMessage, Input, Pane, Panel, PanelMessage, SelectionMessage, Shown};
 
 /// Time between two updates of a film's progress bar, ms.
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
-/// Strip above the page: the current lesson, or the question in the workbench.
+/// What goes above the page: a warning about storage, and in the Simple view the way back to a lesson.
 pub fn top_strip(app: &App, dispatch: &Callback<Input>) -> Html {
     let full_session = app.session.borrow();
     if full_session.view.presenting.is_some() || app.embed.is_some() {
@@ -34,8 +34,7 @@ pub fn top_strip(app: &App, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             if full_session.view.panel == Panel::None { { work::warning(&full_session, dispatch) } }
-            { learn::lesson_strip(&full_session, dispatch) }
-            { question::strip(&full_session, dispatch) }
+            if app.is_calm() { { learn::lesson_strip(&full_session, dispatch) } }
         </>
     }
 }
@@ -61,7 +60,7 @@ pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Html {
             />
         }
     };
-    let memoised = |draw| memo::memo(&app.session, dispatch, app.text_version, draw);
+    let memoised = |draw: memo::DrawFn| memo::memo(&app.session, dispatch, app.text_version, draw);
     let diagram_label = compare::diagram_label(session);
     let is_presenting = session.view.presenting.is_some();
     // The progress bar may use the whole run, unless a lens or a question hides its length.
@@ -71,38 +70,47 @@ pub fn page(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Html {
         session
     };
     let pictures_only = is_presenting || app.embed.is_some();
+    let is_folded = |pane| !pictures_only && !full_session.panes.is_open(pane);
+    // Splitting the network and moving a process both happen in the network view.
+    let hides_network = is_folded(Pane::Network) && !session.selection.split.open && !session.view.looks.moving;
+    let has_side = !pictures_only && side::is_needed(&full_session);
+    let has_timeline = !pictures_only && !is_folded(Pane::Timeline);
+    let stage_class = classes!(
+        compare::stage_class(session),
+        hides_network.then_some("has-no-network"),
+        (!has_side).then_some("is-wide")
+    );
+    let dock_class = classes!("dock", (!has_timeline).then_some("is-folded"), (!has_side).then_some("is-wide"));
     html! {
         <>
+            if !pictures_only { { memoised(|session, dispatch| calm::top_bar(session.visible(), dispatch)) } }
+            if app.embed.is_none() { { memoised(heading::heading_row) } }
             if !pictures_only {
-                { memoised(header::header) }
-                { memoised(header::properties_row) }
+                { memoised(header::toolbar) }
+                { memoised(|session, dispatch| header::properties_row(session.visible(), dispatch)) }
             }
-            <main class={compare::stage_class(session)} onwheel={link.callback(AppMessage::Wheel)}>
-                <h1 class="unseen">{ full_title(session.card().name, &session.run.title) }</h1>
+            <main class={stage_class} onwheel={link.callback(AppMessage::Wheel)}>
+                if pictures_only { <h1 class="unseen">{ full_title(session.card().name, &session.run.title) }</h1> }
                 { pane(CanvasId::Arena, &app.arena, "arena", arena_label(session)) }
                 { pane(CanvasId::Diagram, &app.diagram, "diagram", diagram_label) }
                 if !pictures_only {
-                    { memoised(split::split_controls) }
+                    { memoised(|session, dispatch| split::split_controls(session.visible(), dispatch)) }
                 }
                 <div class="tooltip" ref={app.tooltip.clone()} aria-hidden="true"></div>
             </main>
-            if !pictures_only {
-                { memoised(side::sidebar) }
-                { memoised(tracks::tracks) }
-            }
-            <footer class="dock">
+            if has_side { { memoised(side::sidebar) } }
+            if !pictures_only { { memoised(|session, dispatch| tracks::tracks(session.visible(), dispatch)) } }
+            <footer class={dock_class}>
                 <div class={branches::strip_classes(session)}>
                     <canvas ref={app.scrubber.clone()} class="strip-canvas" aria-hidden="true"></canvas>
-                    if !pictures_only {
+                    if has_timeline {
                         { dock::scrubber(session, dispatch) }
                         { dock::minimap(session, dispatch) }
                         { branches::track_labels(session, dispatch) }
                     }
                 </div>
-                if !pictures_only {
-                    { dock::playback_controls(session, dispatch) }
-                    { legend::legend(session, dispatch) }
-                }
+                if !pictures_only { { dock::playback_controls(session, dispatch) } }
+                if has_timeline { { legend::legend(session, dispatch) } }
             </footer>
             if app.embed.is_some() {
                 { embed::controls(session, dispatch, &browser::fragment()) }

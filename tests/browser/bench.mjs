@@ -303,6 +303,9 @@ async function watching({ browser }) {
   await orrery(page, "record", 200);
   await page.evaluate(stopwatch);
   const { own } = await page.evaluate(stepTimes, { key: "ArrowRight", count: 150 });
+  await orrery(page, "record", 400);
+  const press = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true, cancelable: true }));
+  const processor = await processorTime(page, "a step of a watched run", press, {});
   await context.close();
   const prepare = async (page) => {
     const session = await page.context().newCDPSession(page);
@@ -322,6 +325,7 @@ async function watching({ browser }) {
     { what: "a link to Raft over 4G: its title", unit: "ms", values: title },
     { what: "a link to Raft over 4G: its first sentence", unit: "ms", target: "≤ 3000", values: sentence },
     { what: "a step of a watched run: the page's work for it", unit: "ms", target: "≤ 16", values: own },
+    ...processor,
   ];
 }
 

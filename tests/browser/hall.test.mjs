@@ -18,7 +18,7 @@ test("a whole run can be presented with Page Down, Page Up, B and the full stop"
   assert.equal(await page.locator(".main.is-simple").count(), 1, "a room sees the calm picture first");
   await press(page, ":");
   assert.equal(await theme(page), "projector");
-  assert.equal(await page.locator("header.head, aside.side, .transport").count(), 0);
+  assert.equal(await page.locator(".top:visible, .head, aside.side, .transport").count(), 0);
   const caption = page.locator(".caption");
   const { size, family } = await caption.evaluate((one) => {
     const { fontSize, fontFamily } = getComputedStyle(one);
@@ -183,7 +183,7 @@ const frame = { width: 640, height: 360 };
 
 test("in a frame: the pictures and one row, nothing cut off", async () => {
   const { page, context, faults } = await open(site, { ...frame, path: "/?embed=1" });
-  assert.equal(await page.locator("header.head, aside.side, .transport, .legend").count(), 0);
+  assert.equal(await page.locator(".top:visible, .head, aside.side, .transport, .legend").count(), 0);
   const [arena, diagram, row] = await Promise.all([".arena", ".diagram", ".row"].map((part) => page.locator(part).boundingBox()));
   assert.ok(arena.height > 80 && diagram.height > 140, `${arena.height} ${diagram.height}`);
   assert.ok(row.y + row.height <= 360.5 && row.height >= 44);

@@ -16,7 +16,7 @@ test("opens at rest in the middle of a run, with a message in flight and a headl
   assert.equal(await orrery(page, "event"), event, "it plays by itself");
   const enabled = await orrery(page, "enabled");
   assert.ok(enabled.some(({ action }) => action.deliver), "nothing is in flight");
-  assert.notEqual((await page.locator(".say h2").textContent()).trim(), "");
+  assert.notEqual((await page.locator(".ask h1").textContent()).trim(), "");
   const flying = await marks(page, "space-time");
   assert.ok(flying.some(({ text }) => text.endsWith("in flight.")), "the diagram shows nothing in flight");
   assert.deepEqual(await faults(), []);

@@ -129,7 +129,7 @@ test("paper holds the picture, its words and its address, and nothing else", asy
   assert.match(text, /Step \d+\. /);
   assert.ok(text.includes(fragment) || fragment.length > 300, "the address");
   assert.ok((await paper.locator("svg text").count()) > 10, "the picture is drawn with words as words");
-  assert.equal(await page.locator("header.head").isVisible(), false);
+  assert.equal(await page.locator(".head").isVisible(), false);
   const box = await paper.locator("svg").boundingBox();
   assert.ok(box.width > 600 && box.height > 300, `${box.width} × ${box.height}`);
   await page.emulateMedia({ media: null });

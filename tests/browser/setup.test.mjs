@@ -144,7 +144,8 @@ test("Explore opens scenarios of every chapter", async () => {
       await card.press("Enter");
       await page.getByRole("dialog").waitFor({ state: "detached" });
       // A long run is opened in slices, and the page stays usable meanwhile.
-      await page.locator(".head .title b").getByText(title, { exact: true }).waitFor();
+      await page.locator(".heading-row").waitFor();
+      await page.waitForFunction((title) => orrery.scenario().title === title, title);
       if (!free) assert.notEqual((await page.locator(".say h2").textContent()).trim(), "");
       await press(page, "End", "ArrowDown", "ArrowLeft", "Home");
       assert.equal(await orrery(page, "event"), 0, title);

@@ -23,7 +23,7 @@ async function forked() {
 async function shared(page) {
   const { event, digest, fork } = await where(page);
   const forks = (await orrery(page, "forks")).map(({ name, parent, from, current }) => ({ name, parent, from, current }));
-  return { event, digest, fork, forks, title: await page.locator(".head .title").textContent(), state: await orrery(page, "state") };
+  return { event, digest, fork, forks, title: await page.locator(".title-line").textContent(), state: await orrery(page, "state") };
 }
 
 /** Compared at the same length: how far ahead a run is recorded is no part of it. */
@@ -254,7 +254,7 @@ test("a title with markup in it is text", async () => {
   await press(page, "y", "Escape", "g");
   assert.equal(await page.evaluate(() => globalThis.intruder), undefined);
   assert.equal(await page.locator("img").count(), 0);
-  assert.match(await page.locator(".head .title").textContent(), /<b>bold<\/b>/);
+  assert.match(await page.locator(".ask").textContent(), /<b>bold<\/b>/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

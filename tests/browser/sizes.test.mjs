@@ -182,7 +182,7 @@ test("on a telephone: step, tap a message, drop it, deliver another", async () =
   await context.close();
 });
 
-test("a broken rule leaves room for the title and for every door", async () => {
+test("a broken rule leaves room for the buttons of the toolbar", async () => {
   for (const scenario of [
     { algorithm: "raft", scenario: "half-majority" },
     { algorithm: "abd-register", scenario: "no-write-back" },
@@ -193,9 +193,9 @@ test("a broken rule leaves room for the title and for every door", async () => {
       await painted(page);
       assert.ok((await overflow(page)) <= 0, `${scenario.scenario} at ${width}`);
       const box = async (what) => page.locator(what).boundingBox();
-      const [title, chip, doors] = [await box(".head .title"), await box(".head .mutant"), await box(".doors")];
-      assert.ok((await box(".head .title b")).width >= 60, `${scenario.scenario} at ${width}`);
-      assert.ok(title.x + title.width <= chip.x && chip.x + chip.width <= doors.x && doors.x + doors.width <= width);
+      const [chip, doors] = [await box(".head .mutant"), await box(".doors")];
+      assert.match(await page.locator(".title-line").innerText(), /without the rule/);
+      assert.ok(chip.x + chip.width <= doors.x && doors.x + doors.width <= width, `${scenario.scenario} at ${width}`);
       assert.match(await page.locator(".head .mutant").textContent(), /^rule off: ./);
       assert.deepEqual(await faults(), []);
       await page.context().close();

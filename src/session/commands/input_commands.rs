@@ -2,7 +2,7 @@
 //!
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
-use crate::session::message::{Input, Panel, PanelMessage, WorkMessage};
+use crate::session::message::{Input, Pane, Panel, PanelMessage, WorkMessage};
 
 /// A command that sends any message, released or not.
 pub struct InputCommand {
@@ -54,6 +54,26 @@ pub fn input_commands() -> Vec<InputCommand> {
             name: "Hand in or grade homework",
             synonyms: &["submissions", "gradebook"],
             input: PanelMessage::Show(Panel::Learn).into(),
+        },
+        InputCommand {
+            name: "Show or hide the network view",
+            synonyms: &["fold the network", "collapse panel"],
+            input: Input::TogglePane(Pane::Network),
+        },
+        InputCommand {
+            name: "Show or hide the details",
+            synonyms: &["fold the inspector", "collapse side panel"],
+            input: Input::TogglePane(Pane::Details),
+        },
+        InputCommand {
+            name: "Show or hide Next up",
+            synonyms: &["fold the next steps", "collapse side panel"],
+            input: Input::TogglePane(Pane::NextUp),
+        },
+        InputCommand {
+            name: "Show or hide the timeline",
+            synonyms: &["fold the dock", "minimap", "collapse panel"],
+            input: Input::TogglePane(Pane::Timeline),
         },
     ]
 }

@@ -3,7 +3,7 @@
 //! [`SessionMessage`] and the enums inside it are released, so they can't gain variants. A new message gets a variant
 //! of the private [`Input`] instead.
 
-use crate::session::message::{PinMessage, SessionMessage, SpeakerMessage, WorkMessage};
+use crate::session::message::{Pane, PinMessage, SessionMessage, SpeakerMessage, WorkMessage};
 
 /// A message to the session, released or not.
 #[derive(Clone, Debug, PartialEq)]
@@ -12,6 +12,8 @@ pub enum Input {
     Work(WorkMessage),
     Speaker(SpeakerMessage),
     Pin(PinMessage),
+    /// Folds a pane of *All tools* away, or unfolds it.
+    TogglePane(Pane),
     /// Sets the step up to which the run plays after the question that is being written. Empty text means automatic.
     PlayOnTo(String),
     /// A file has been fetched or has failed to load, so whatever was waiting for it can go on.

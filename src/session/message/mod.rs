@@ -54,7 +54,8 @@ pub use questions::{DraftField, ExerciseMessage, QuestionMessage};
 pub use run::{BranchMessage, OpenMessage, PlaybackMessage, RunMessage, SetupMessage};
 pub use setup::{ExportField, FieldId, LinkField, NewEntryForm, ScriptMessage};
 pub use view::{
-    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Panel, PanelMessage, PinMessage, ViewMessage,
+    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Pane, Panel, PanelMessage, PinMessage,
+    ViewMessage,
 };
 pub use work::{ItemKind, WorkMessage};
 pub use write::WriteMessage;

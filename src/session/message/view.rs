@@ -50,6 +50,17 @@ pub enum PinMessage {
     Shape,
 }
 
+/// A part of the view *All tools* that can be folded away.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pane {
+    Network,
+    /// The inspector.
+    Details,
+    NextUp,
+    /// The line of the whole run, with the minimap and the legend.
+    Timeline,
+}
+
 /// Messages to the lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneMessage {

@@ -1,4 +1,4 @@
-//! The text above the diagram of the Simple view: the title line, the headline, and the second line.
+//! The text above the diagram of both views: the title line, the headline, and the second line.
 
 use crate::scene::words::telling::MAX_SENTENCE_CHARS;
 use crate::session::page::calm_picture::is_playhead_away_from;
@@ -6,7 +6,7 @@ use crate::session::page::parameters::parameters_text;
 use crate::session::questions::view::question_progress;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::watch::view::{step_text, watched_text};
+use crate::session::watch::view::{context_line, step_text, watched_text, watched_text_at};
 use crate::session::{BeatView, ChallengeView, ExerciseView, QuestionView, WatchView};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -68,14 +68,23 @@ impl Heading {
         let (headline, detail) = watched_text(shown);
         // A lecture can put its own question in place of the step.
         let detail = if headline == view.sentence { detail } else { String::new() };
-        let is_repeated = view.context_line == view.sentence || view.context_line == shown.card().name;
-        let subject = match view.disabled_rules.as_slice() {
-            [] if is_repeated => String::new(),
-            [] => view.context_line.clone(),
+        Heading::under_context(shown, &view.context_line, (view.sentence.clone(), detail))
+    }
+
+    /// The same heading in *All tools*, which narrates routine steps during playback too.
+    pub fn of_step(shown: &Shown) -> Heading {
+        Heading::under_context(shown, &context_line(shown), watched_text_at(shown, shown.playback.event))
+    }
+
+    fn under_context(shown: &Shown, context: &str, text: (String, String)) -> Heading {
+        let disabled = shown.run.entry.card.variants.iter().filter(|variant| shown.has_variant(variant.id));
+        let subject = match disabled.map(|variant| variant.rule).collect::<Vec<_>>().as_slice() {
+            [] if context == text.0 || context == shown.card().name => String::new(),
+            [] => context.to_owned(),
             [rule] => format!("without the rule “{}”", rule.trim_end_matches('.')),
             _ => disabled_rules_text(shown),
         };
-        Heading::new([subject], (view.sentence.clone(), detail))
+        Heading::new([subject], text)
     }
 
     /// The heading of a challenge: its goal, and under it the situation or the current step.

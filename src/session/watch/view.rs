@@ -67,7 +67,7 @@ pub struct SuggestionView {
 }
 
 /// What the person has changed, or else the title of the run.
-fn context_line(shown: &Shown) -> String {
+pub(in crate::session) fn context_line(shown: &Shown) -> String {
     change_summary(shown).unwrap_or_else(|| shown.run.title.clone())
 }
 
@@ -86,7 +86,12 @@ fn described_step(shown: &Shown) -> u32 {
 /// At the start they introduce the scenario. At the end the headline draws the conclusion, and the step's own
 /// narration moves to the second line.
 pub(in crate::session) fn watched_text(shown: &Shown) -> (String, String) {
-    let (event, story) = (described_step(shown), shown_story(shown));
+    watched_text_at(shown, described_step(shown))
+}
+
+/// Like [`watched_text`], for this step.
+pub(in crate::session) fn watched_text_at(shown: &Shown, event: u32) -> (String, String) {
+    let story = shown_story(shown);
     let conclusion = match story {
         Some(story) if event == 0 || event == opening_step(shown) => {
             return (story.question.to_owned(), story.situation.to_owned());

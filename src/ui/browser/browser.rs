@@ -13,6 +13,7 @@ const SINGLE_KEYS_KEY: &str = "orrery.single-keys";
 const KEYMAP_KEY: &str = "orrery.keys";
 const PRESENT_KEY: &str = "orrery.presenting";
 const CODE_DOCKED_KEY: &str = "orrery.code";
+const PANES_KEY: &str = "orrery.panes";
 const VIEW_KEY: &str = "orrery.view";
 /// Name of the calm view, in the storage and in the address.
 const SIMPLE_VIEW: &str = "simple";
@@ -141,6 +142,20 @@ pub fn is_code_docked() -> bool {
 
 pub fn set_code_docked(docked: bool) {
     write_storage(CODE_DOCKED_KEY, if docked { "docked" } else { "folded" });
+}
+
+/// The panes of *All tools* that the user has opened or folded.
+pub fn stored_panes() -> String {
+    read_storage(PANES_KEY).unwrap_or_default()
+}
+
+pub fn store_panes(text: &str) {
+    write_storage(PANES_KEY, text);
+}
+
+/// Whether *All tools* must fit into a window that is too short for all of its panes. A narrow page scrolls instead.
+pub fn is_window_short() -> bool {
+    matches_media("(max-height: 740px) and (min-width: 901px)")
 }
 
 /// Scrolls the first highlighted line of the docked pseudocode into sight, and moves nothing else.

@@ -10,7 +10,8 @@ mod state;
 mod top;
 mod vote;
 
-pub use fit::TIMELINE_ID;
+pub use answers::answer_list;
+pub use fit::{BESIDE_ID, TIMELINE_ID, fit_text};
 pub use foot::playback_button;
 pub use heading::{Terms, heading, heading_under, with_names};
 pub use marks::POPOVER_ID;

@@ -1,4 +1,4 @@
-//! Top bar of the calm view: navigation, search, and the button for all tools.
+//! The top bar of both views: navigation, search, and the switch between the views.
 
 use yew::prelude::*;
 
@@ -18,11 +18,11 @@ pub fn top_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
                 { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ shown.view.keymap.key_label("/") }</kbd>
             </button>
-            <div class="top-end">{ share_and_present(dispatch) }{ theme_button(shown, dispatch) }{ all_tools_button(dispatch) }</div>
+            <div class="top-end">{ share_and_present(dispatch) }{ theme_button(shown, dispatch) }{ view_switch(shown, dispatch) }</div>
             // On a phone the rest is behind one button.
             <details class="top-menu">
                 <summary aria-label="Menu">{ sized_icon(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(shown, dispatch) }{ share_and_present(dispatch) }{ theme_button(shown, dispatch) }{ all_tools_button(dispatch) }</div>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(shown, dispatch) }{ share_and_present(dispatch) }{ theme_button(shown, dispatch) }{ view_switch(shown, dispatch) }</div>
             </details>
         </header>
     }
@@ -51,6 +51,7 @@ fn share_and_present(dispatch: &Callback<Input>) -> Html {
     }
 }
 
-fn all_tools_button(dispatch: &Callback<Input>) -> Html {
-    html! { <button type="button" class="boxed" onclick={on_click_send(dispatch, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
+fn view_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let label = if super::is_calm(shown) { "All tools" } else { "Simple view" };
+    html! { <button type="button" class="boxed view-switch" onclick={on_click_send(dispatch, QuestionMessage::ToggleDensity)}>{ label }</button> }
 }

@@ -8,6 +8,7 @@ use super::source::SourceFile;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::view::code::{event_for_code, pseudocode, source};
 use crate::session::{CodeLineView, Input, SessionMessage, Shown, ViewMessage};
+use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::icon::icon;
 
 /// Collapsed pseudocode, whose summary lists the labels of the lines that the current event executed.
@@ -21,12 +22,10 @@ pub fn collapsible(shown: &Shown) -> Html {
     let mut executed_labels: Vec<&str> =
         lines.filter(|line| line.lit && !line.label.is_empty()).map(|line| line.label).collect();
     executed_labels.dedup();
-    html! {
-        <details class="code-fold">
-            <summary>{ "Pseudocode" }if !executed_labels.is_empty() { { ": " }<b>{ executed_labels.join(", ") }</b> }</summary>
-            { layer_listings(layers) }
-        </details>
-    }
+    let summary = html! {
+        <>{ "Pseudocode" }if !executed_labels.is_empty() { { ": " }<b>{ executed_labels.join(", ") }</b> }</>
+    };
+    html! { <Disclosure class="code-fold" {summary}>{ layer_listings(layers) }</Disclosure> }
 }
 
 /// Docked pane with the whole pseudocode, or the source.

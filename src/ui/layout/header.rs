@@ -1,5 +1,4 @@
-//! Header of the workbench: the run's title, the status of its properties, and navigation. Also the button helpers of
-//! the whole page.
+//! The toolbar of *All tools* and the status of the run's properties. Also the button helpers of the whole page.
 
 use yew::prelude::*;
 
@@ -9,8 +8,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Hue, Theme};
 use crate::session::setup::plan;
 use crate::session::{
-    CausalityMessage, HistoryMessage, Input, Panel, PanelMessage, PresentMessage, PropertyView, QuestionMessage,
-    RunMessage, Session, SessionMessage, Shown, StatusTone, ViewMessage,
+    CausalityMessage, HistoryMessage, Input, Pane, Panel, PanelMessage, PropertyView, RunMessage, Session,
+    SessionMessage, Shown, StatusTone, ViewMessage,
 };
 use crate::ui::widgets::icon::{coloured_icon, icon, sized_icon};
 
@@ -32,8 +31,9 @@ pub fn text_button(dispatch: &Callback<Input>, message: SessionMessage, class: &
     html! { <button type="button" {class} {onclick}>{ content }</button> }
 }
 
-pub fn header(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let plan = shown.recording().plan();
+/// The row under the heading: whose view is shown, warnings about the run, its settings, and the buttons that fold panes.
+pub fn toolbar(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let shown = session.visible();
     let unmet_assumptions = plan::unmet_assumptions(shown);
     let variants = shown.run.entry.card.variants.iter();
     let disabled_rules: Vec<&str> =
@@ -42,13 +42,8 @@ pub fn header(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let rule_off_text = format!("rule off: {}", disabled_rules.join(" "));
     let corrections = shown.missing_corrections();
     html! {
-        <header class={classes!("head", has_rule_off.then_some("is-broken"))}>
-            <button type="button" class="title" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Explore))} title="Choose an algorithm or a scenario">
-                { sized_icon(GlyphKind::IconOrrery, 20, "") }
-                <b>{ shown.run.title.clone() }</b>
-                <span>{ format!("{}, {} processes", shown.card().name, plan.processes) }</span>
-                { sized_icon(GlyphKind::IconDown, 14, "") }
-            </button>
+        <section class={classes!("head", has_rule_off.then_some("is-broken"))} aria-label="Toolbar">
+            { lens::process_picker(shown, dispatch) }
             if has_rule_off {
                 <span class="mutant" title={rule_off_text.clone()}>{ coloured_icon(GlyphKind::Violation, Hue::Red) }<span>{ rule_off_text }</span></span>
             }
@@ -68,18 +63,31 @@ pub fn header(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     </ul>
                 </details>
             }
-            { lens::process_picker(shown, dispatch) }
             <div class="doors">
                 { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Setup)), "", html! { <>{ icon(GlyphKind::IconTurn) }<span>{ "Set up" }</span></> }) }
                 { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Card)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "About" }</span></> }) }
-                { text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "", html! { <>{ icon(GlyphKind::IconShare) }<span>{ "Share" }</span></> }) }
-                { text_button(dispatch, SessionMessage::Present(PresentMessage::Toggle), "", html! { <>{ icon(GlyphKind::IconPresent) }<span>{ "Present" }</span></> }) }
-                { theme_button(shown, dispatch) }
-                { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Search)), "", "Search", icon(GlyphKind::IconSearch)) }
                 { button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Keys)), "", "Keys and help", icon(GlyphKind::IconHelp)) }
-                { text_button(dispatch, SessionMessage::Question(QuestionMessage::ToggleDensity), "simple-door", html! { <>{ icon(GlyphKind::IconPicture) }<span>{ "Simple view" }</span></> }) }
             </div>
-        </header>
+            { pane_buttons(session, dispatch) }
+        </section>
+    }
+}
+
+fn pane_buttons(session: &Session, dispatch: &Callback<Input>) -> Html {
+    const PANES: [(Pane, &str); 4] = [
+        (Pane::Network, "Network"),
+        (Pane::Details, "Details"),
+        (Pane::NextUp, "Next up"),
+        (Pane::Timeline, "Timeline"),
+    ];
+    html! {
+        <div class="panes" role="group" aria-label="Show or hide panels">
+            for (pane, label) in PANES {
+                <button type="button" aria-expanded={session.panes.is_open(pane).to_string()} onclick={on_click_send(dispatch, Input::TogglePane(pane))}>
+                    { sized_icon(GlyphKind::IconDown, 12, "") }{ label }
+                </button>
+            }
+        </div>
     }
 }
 

@@ -1,26 +1,39 @@
 //! The column at the side: what to look at, what the selection is, and what could happen next.
 
+use orrery_scene::internal::Palette;
 use yew::prelude::*;
 
 use super::header::{on_click_send, text_button};
 use super::lens;
 use super::options;
 use super::{charts, code, compare, property};
-use crate::model::{MessageFamily as MessageKind, ProcessId, ReplyVerdict};
+use crate::model::{ProcessId, ReplyVerdict};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::Selection;
 use crate::session::analysis::explanation::explanation;
 use crate::session::view::term::{self, explained_variable};
 use crate::session::{
-    ActMessage, Input, InspectorView, NextUpKind, NextUpRow, PlaybackMessage, QuickAction, QuickActionView,
-    SelectionMessage, SessionMessage, Shown, TermView, VariableView, ViewMessage,
+    ActMessage, Input, InspectorView, NextUpKind, NextUpRow, Pane, PlaybackMessage, QuickAction, QuickActionView,
+    SelectionMessage, Session, SessionMessage, Shown, TermView, VariableView, ViewMessage,
 };
 use crate::ui::panels::causality;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 use crate::ui::widgets::process_list::{self, ProcessList};
 
-pub fn sidebar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+/// Whether the column has anything to show. What the user opens on purpose appears even if its panes are folded.
+pub fn is_needed(session: &Session) -> bool {
+    let (shown, panes) = (session.visible(), &session.panes);
+    panes.is_open(Pane::Details)
+        || panes.is_open(Pane::NextUp)
+        || shown.view.looks.shown
+        || shown.view.looks.code
+        || shown.comparison.compare.is_some()
+        || shown.causality.explained.is_some()
+}
+
+pub fn sidebar(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let (shown, has_details) = (session.visible(), session.panes.is_open(Pane::Details));
     html! {
         // The key resets scrolling and open sections when another run is opened.
         <aside key={shown.run.opened} class="side" aria-label="Details">
@@ -30,19 +43,20 @@ pub fn sidebar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             } else {
                 if let Some(view) = explanation(shown) {
                     { property::explanation(&view, dispatch) }
-                } else if !shown.view.looks.shown {
-                    { narration(shown) }
+                } else if has_details && !shown.view.looks.shown {
+                    { advice(shown) }
                 }
-                { charts::values_table(shown) }
+                if has_details { { charts::values_table(shown) } }
                 if shown.view.looks.code { { code::pane(shown, dispatch) } }
-                { inspector(shown, dispatch) }
-                { next_up_list(shown, dispatch) }
+                if has_details { { inspector(shown, dispatch) } }
+                if session.panes.is_open(Pane::NextUp) { { next_up_list(shown, dispatch) } }
             }
         </aside>
     }
 }
 
-fn narration(shown: &Shown) -> Html {
+/// What to look for in this run. It starts collapsed because it may give away how the run ends.
+fn advice(shown: &Shown) -> Html {
     if let Some(process) = shown.lens.process {
         return lens::knowledge_summary(shown, process);
     }
@@ -55,19 +69,14 @@ fn narration(shown: &Shown) -> Html {
         None => (shown.card().purpose.to_owned(), "Send a request, drop a message, crash a process, and step on."),
     };
     html! {
-        <section class="say" aria-label="What to look at">
-            if headline.ends_with('?') {
-                // The advice gives away the answer to the headline, so it starts collapsed.
-                <h2>{ headline }</h2>
-                <details key={advice} class="told-on-demand"><summary>{ "What happens, and where to look" }</summary><p>{ advice }</p></details>
-            } else {
+        <section class="say is-advice" aria-label="What to look at">
+            <details key={advice} class="told-on-demand">
+                <summary>{ "What to look for" }</summary>
                 <h2>{ headline }</h2>
                 <p>{ advice }</p>
-            }
-            if shown.run.branches.list().len() < 2 {
-                <p class="try by-thumb">{ "Step on below. Or tap a message, drop it, and see what follows." }</p>
-                <p class="try by-key">{ format!("Press {} to step on. Or click a message, press ", shown.view.keymap.key_label("ArrowRight")) }<kbd class="kbd">{ shown.view.keymap.key_label("X") }</kbd>{ " to drop it, and see what follows." }</p>
-            }
+                <p class="try by-thumb">{ "Use the buttons below to take a step, or tap a message to drop it and see what follows." }</p>
+                <p class="try by-key">{ format!("Press {} to take a step, or click a message and press ", shown.view.keymap.key_label("ArrowRight")) }<kbd class="kbd">{ shown.view.keymap.key_label("X") }</kbd>{ " to drop it." }</p>
+            </details>
         </section>
     }
 }
@@ -280,7 +289,7 @@ fn link_list(view: &InspectorView, process: ProcessId, dispatch: &Callback<Input
 
 /// The actions that can happen next, and those that are blocked.
 fn next_up_list(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let rows = shown.choices();
+    let (rows, palette) = (shown.choices(), Palette::of_run(shown.recording()));
     let enabled_count = rows.iter().filter(|row| row.possible).count();
     let overflow_suffix =
         if shown.lens.process.is_none() && shown.world().pending().len() > rows.len() { " of many" } else { "" };
@@ -299,13 +308,13 @@ fn next_up_list(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 </p>
             }
             <ol>
-                for (index, choice) in rows.iter().enumerate() { { choice_row(index, choice, shown, dispatch) } }
+                for (index, choice) in rows.iter().enumerate() { { choice_row(index, choice, shown, &palette, dispatch) } }
             </ol>
         </section>
     }
 }
 
-fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, dispatch: &Callback<Input>) -> Html {
+fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, palette: &Palette<'_>, dispatch: &Callback<Input>) -> Html {
     let selected = row.message.is_some()
         && shown.selection.selection == row.message.map_or(Selection::Nothing, Selection::Message);
     if !row.possible {
@@ -321,6 +330,8 @@ fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, dispatch: &Callback<
         };
     }
     let is_first = index == 0;
+    let hue =
+        row.message.and_then(|serial| shown.recording().message(serial)).map_or(Hue::Slate, |row| palette.hue(row));
     let fault_button = |key: &'static str, name: &'static str, glyph: GlyphKind, fault: QuickAction, serial: u32| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -332,7 +343,7 @@ fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, dispatch: &Callback<
     html! {
         <li class={classes!(is_first.then_some("first"), selected.then_some("is-selected"))}>
             <kbd class="kbd">{ if index < 9 { (index + 1).to_string() } else { String::new() } }</kbd>
-            { row_icon(row.kind) }
+            { row_icon(row.kind, hue) }
             <button type="button" class="what" onclick={on_click_send(dispatch, ActMessage::Action(row.action.clone()))}>{ row.text.clone() }</button>
             if let Some(serial) = row.message {
                 <span class="row-verbs">
@@ -349,19 +360,15 @@ fn choice_row(index: usize, row: &NextUpRow, shown: &Shown, dispatch: &Callback<
     }
 }
 
-fn row_icon(kind: NextUpKind) -> Html {
+/// `hue` is the color of the message, if the row is about one.
+fn row_icon(kind: NextUpKind, hue: Hue) -> Html {
     match kind {
         NextUpKind::Timer => coloured_icon(GlyphKind::TimerFires, Hue::Slate),
         NextUpKind::Request => icon(GlyphKind::Invoke),
         NextUpKind::Recover => coloured_icon(GlyphKind::Recover, Hue::Green),
-        NextUpKind::Message(_, Some(ReplyVerdict::Yes)) => coloured_icon(GlyphKind::Plus, Hue::Blue),
-        NextUpKind::Message(_, Some(ReplyVerdict::No)) => coloured_icon(GlyphKind::Minus, Hue::Blue),
-        NextUpKind::Message(_, Some(ReplyVerdict::Same)) => coloured_icon(GlyphKind::Equal, Hue::Blue),
-        NextUpKind::Message(family, None) => match family {
-            MessageKind::Ask | MessageKind::Answer => coloured_icon(GlyphKind::Receive, Hue::Blue),
-            MessageKind::Payload => coloured_icon(GlyphKind::Receive, Hue::Green),
-            MessageKind::Control => coloured_icon(GlyphKind::Receive, Hue::Slate),
-            MessageKind::Special => coloured_icon(GlyphKind::Receive, Hue::Magenta),
-        },
+        NextUpKind::Message(_, Some(ReplyVerdict::Yes)) => coloured_icon(GlyphKind::Plus, hue),
+        NextUpKind::Message(_, Some(ReplyVerdict::No)) => coloured_icon(GlyphKind::Minus, hue),
+        NextUpKind::Message(_, Some(ReplyVerdict::Same)) => coloured_icon(GlyphKind::Equal, hue),
+        NextUpKind::Message(_, None) => coloured_icon(GlyphKind::Receive, hue),
     }
 }

@@ -82,7 +82,7 @@ pub(super) fn exercise(session: &Session, beat: &BeatView, dispatch: &Callback<I
 }
 
 /// The answers of the question that is asked, as buttons.
-pub fn answer_buttons(session: &Session, dispatch: &Callback<Input>) -> Html {
+fn answer_buttons(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(question) = session.visible().question_view() else { return html! {} };
     let answer = |(index, answer): (u16, &crate::session::AnswerView)| {
         let note = match (answer.chosen, answer.happened) {

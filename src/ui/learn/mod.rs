@@ -8,7 +8,7 @@ mod list;
 mod simple;
 mod summary;
 
-pub use beat::{LessonFocus, answer_buttons, lesson_strip};
+pub use beat::{LessonFocus, lesson_strip};
 pub use simple::lesson_parts;
 
 use yew::html::Scope;

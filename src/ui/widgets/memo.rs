@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::session::{Input, SPEEDS, Shown};
+use crate::session::{Input, SPEEDS, Session, Shown};
 use crate::ui::app::SharedSession;
 
 /// Greatest speed at which the text beside the pictures can be read, events a second.
@@ -11,7 +11,7 @@ const MAX_LEGIBLE_SPEED: f32 = 50.0;
 const TEXT_UPDATE_MS: f64 = 120.0;
 
 /// Function that draws a part of the page.
-pub type DrawFn = fn(&Shown, &Callback<Input>) -> Html;
+pub type DrawFn = fn(&Session, &Callback<Input>) -> Html;
 
 /// A component, so that zooming and panning the diagram do not diff unchanged text.
 pub struct Memo;
@@ -42,7 +42,7 @@ impl Component for Memo {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { session, dispatch, draw, .. } = ctx.props();
-        draw(session.borrow().visible(), dispatch)
+        draw(&session.borrow(), dispatch)
     }
 }
 
