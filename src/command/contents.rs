@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use orrery_scene::internal::message_name;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
 use crate::model::Value;
@@ -18,6 +19,9 @@ pub struct Fields(pub Vec<(&'static str, Value)>);
 #[derive(serde::Serialize)]
 pub struct SentMessage {
     message: String,
+    /// The name that sentences use, which can differ from the kind's name in `message`.
+    #[serde(skip)]
+    shown_name: String,
     to: String,
     fields: Fields,
 }
@@ -28,6 +32,7 @@ impl SentMessage {
         let sent = step.effects.list.iter().take(step.done).filter_map(|entry| match &entry.effect {
             Effect::Send { to, message, kind, .. } => Some(SentMessage {
                 message: algorithm.kinds().get(usize::from(*kind))?.name.to_owned(),
+                shown_name: message_name(algorithm, *kind).to_owned(),
                 to: to.to_string(),
                 fields: Fields(algorithm.fields(&**message)),
             }),
@@ -44,7 +49,7 @@ pub fn with_contents(sentence: &str, received: Option<(&str, &Fields)>, sent: &[
     let mut sending = sending.to_owned();
     for alike in sent.chunk_by(|one, next| one.message == next.message) {
         if alike.iter().all(|message| message.fields == alike[0].fields) {
-            sending = after_name(&sending, &alike[0].message, &alike[0].fields);
+            sending = after_name(&sending, &alike[0].shown_name, &alike[0].fields);
         }
     }
     received.map_or(receiving.to_owned(), |(name, fields)| after_name(receiving, name, fields)) + &sending
@@ -109,6 +114,7 @@ mod tests {
         let fields = |name: &'static str, value: Value| Fields(vec![(name, value)]);
         let sent = |to: &str| SentMessage {
             message: "VOTE".to_owned(),
+            shown_name: "VOTE".to_owned(),
             to: to.to_owned(),
             fields: fields("vote", Value::Truth(true)),
         };

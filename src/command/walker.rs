@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use orrery_scene::internal::message_name;
+
 use crate::causality::{EventTimestamps, TimestampScan};
 use crate::model::{ProcessId, Time};
 use crate::scene::words::sentence;
@@ -151,8 +153,10 @@ impl WalkedEvent<'_> {
 
     /// What was received and sent, with the contents of the messages.
     pub fn sentence_with_contents(&self) -> String {
-        let received = self.message().zip(self.fields());
-        let received = received.as_ref().map(|((name, ..), fields)| (*name, fields));
+        let message = self.recording.row(self.event).and_then(|row| self.recording.message(row.message));
+        let (name, fields) =
+            (message.map(|message| message_name(&**self.recording.algorithm(), message.kind)), self.fields());
+        let received = name.zip(fields.as_ref());
         with_contents(&sentence::event(self.recording, self.event), received, &self.sent())
     }
 
