@@ -15,7 +15,7 @@ pub fn all() -> &'static [Property<Swim>] {
             .unless(accuracy_exemption),
             Property::always(
                 "own incarnation",
-                "No member has a higher incarnation number for another member than that member itself.",
+                "Only a member itself can raise its incarnation number.",
                 own_incarnation,
             )
             .with_label("incarnations come from the owner")

@@ -176,7 +176,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         ClientState::Asking => Narration::new(
             format!("{me} wants to increment the file, so it sends ACQUIRE to {SERVICE}."),
             "Without a lock, two clients could read the same value, and one update would overwrite the other.",
-        ),
+        )
+        .caption("wants the lock"),
         ClientState::Reading(token) => Narration::new(
             format!("{me} receives the GRANT and sends READ with token {token}."),
             "The client includes its fencing token in every request to the storage.",
