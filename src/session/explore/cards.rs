@@ -146,7 +146,7 @@ impl Explore {
             foot.push_str(" · begin here");
         }
         if scenario.plan.broken_rules().next().is_some() {
-            foot.push_str(" · a rule is left out");
+            foot.push_str(" · a rule is disabled");
         }
         CardView {
             algorithm: entry.card.id,

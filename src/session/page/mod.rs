@@ -22,6 +22,7 @@ pub(in crate::session) mod speaker;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod spoken_state;
 #[cfg(test)]
+#[path = "simple_view/tests.rs"]
 mod simple_view_tests;
 #[cfg(test)]
 mod tests;

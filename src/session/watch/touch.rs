@@ -41,7 +41,7 @@ pub struct MenuChoice {
     pub plays_on: bool,
     /// Reason why it is impossible now.
     pub refusal: Option<String>,
-    /// What it would do: “A crash would lose 2 messages that are in flight to B.”
+    /// What it would do: “Crashing it would lose 2 messages that are in flight to B.”
     pub effect: Option<String>,
     /// Label of the keyboard shortcut.
     pub shortcut: Option<String>,
@@ -257,8 +257,8 @@ fn crash_loss_text(shown: &Shown, process: ProcessId) -> Option<String> {
     let messages = messages_in_flight(&world).filter_map(|message| shown.recording().message(message.serial));
     match messages.filter(|row| row.id.to == process).count() {
         0 => None,
-        1 => Some(format!("A crash would lose 1 message that is in flight to {process}.")),
-        count => Some(format!("A crash would lose {count} messages that are in flight to {process}.")),
+        1 => Some(format!("Crashing it would lose 1 message that is in flight to {process}.")),
+        count => Some(format!("Crashing it would lose {count} messages that are in flight to {process}.")),
     }
 }
 
