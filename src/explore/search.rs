@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use super::concepts::{Concept, Glossary};
 use super::course::chapters;
-use super::words::{match_score, search_words};
+use super::words::{PREFIX_SCORE, match_score, search_words};
 use crate::catalog;
 
 /// A command that can be found.
@@ -69,7 +69,8 @@ impl Finder {
             return hits;
         }
         // Beside one typo there may be another that happens to begin a word, as “tow” begins “toward”.
-        self.best_hits(&query_words.iter().map(|word| index.word_scores(word, true)).collect::<Vec<_>>())
+        let only_begins_words = |scores: &Vec<u32>| scores.iter().max() == Some(&PREFIX_SCORE);
+        self.best_hits(&scores.into_iter().filter(|scores| !only_begins_words(scores)).collect::<Vec<_>>())
     }
 
     fn best_hits(&self, scores: &[Vec<u32>]) -> Vec<SearchHit> {

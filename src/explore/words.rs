@@ -49,6 +49,9 @@ pub fn search_words(text: &str) -> Vec<String> {
     normalised.split_whitespace().filter(|word| stop_words_only || !is_stop_word(word)).map(str::to_owned).collect()
 }
 
+/// The score of a typed word that is only the beginning of an indexed one.
+pub(super) const PREFIX_SCORE: u32 = 14;
+
 /// Score of a typed word against an indexed one, both from `search_words`: from 20 for the same word to 0 for no match.
 ///
 /// With `allow_typos`, letters may be missing, extra, wrong or swapped: none in words of up to three letters, one up to
@@ -70,7 +73,7 @@ pub fn match_score(typed: &str, indexed: &str, allow_typos: bool) -> u32 {
         return 19;
     }
     if typed_suffix.is_empty() {
-        return 14;
+        return PREFIX_SCORE;
     }
     if !allow_typos {
         return 0;

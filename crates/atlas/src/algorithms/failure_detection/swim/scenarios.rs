@@ -22,7 +22,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
         BuiltinScenario {
             id: "broken-link",
             title: "Indirect probes around a broken link",
-            headline: "The link between A and C is broken, but both members are up. Do A and C suspect each other?",
+            headline: "The link between A and C has failed, but both members are up. Do A and C suspect each other?",
             look: "When a direct ping times out, the prober sends PING-REQ to two helpers. Their links work, so an \
                    ACK comes back within the same protocol period.",
             ..Plan::new(&CARD).at(0).cut(A, C).shows(10..60, BOTH)
