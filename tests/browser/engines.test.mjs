@@ -24,7 +24,7 @@ for (const name of NAMES) {
       const [{ ask, answers, consequence }] = JSON.parse(readFileSync(join(DIST, "questions/two-phase-commit.json"), "utf8"));
       await page.says("h1", ask);
       await page.click(answers[0].text);
-      await page.says("h1", consequence);
+      await page.says("h1", `Not quite. ${consequence.split(". ")[0]}.`);
     };
 
     test("a first visit answers the first question", async () => {
@@ -35,6 +35,12 @@ for (const name of NAMES) {
 
     test("all tools: each picture has a place of its own", async () => {
       await page.visit("&view=tools");
+      // In a short window, the network view starts folded away.
+      await page.run(() => {
+        const folded = [...document.querySelectorAll('button[aria-expanded="false"]')];
+        folded.find((button) => button.textContent.trim() === "Network")?.click();
+      });
+      await page.says('button[aria-expanded="true"]', "Network");
       const [arena, diagram, transport] = await page.run(() =>
         ["canvas.arena", "canvas.diagram", ".transport"].map((part) => {
           const { top, bottom } = document.querySelector(part).getBoundingClientRect();

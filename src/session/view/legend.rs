@@ -4,6 +4,7 @@ use orrery_scene::internal::{LegendItem, Palette, message_name};
 
 use crate::model::{IndicationKind, LogCell, MessageFamily, ProcessId, ReplyVerdict, RoleStyle, Set};
 use crate::scene::arena::{MAX_DETAILED_PROCESSES, erased};
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
 use crate::scene::input::scene_input::{SceneInput, family_of};
 use crate::scene::overview::legend::{LegendEntry, LegendMark};
@@ -76,6 +77,15 @@ pub(crate) fn colored_legend(shown: &Shown) -> Vec<LegendItem> {
     let messages = looks.chunk_by(|a, b| a.0 == b.0).filter_map(|same| {
         let words = join_names(same.iter().map(|(_, kind)| message_name(algorithm, *kind)))?;
         Some(LegendItem { mark: family_mark(same[0].0.0)?, arrow: Some(same[0].0), words })
+    });
+    // One name can have several looks, as when a request also serves as a heartbeat or a reply is a rejection.
+    let mut used_words: Set<String> = Set::new();
+    let messages = messages.filter_map(|item| {
+        let is_rejection = item.arrow.is_some_and(|(_, hue)| hue == Hue::Magenta);
+        let qualified = format!("{} ({})", item.words, if is_rejection { "rejection" } else { item.mark.words() });
+        let plain = Some(item.words.clone()).filter(|_| !is_rejection);
+        let words = plain.into_iter().chain([qualified]).find(|words| used_words.insert(words.clone()))?;
+        Some(LegendItem { words, ..item })
     });
     let is_message = |mark| ArrowFamily::ALL.into_iter().any(|family| family_mark(family) == Some(mark));
     let others = legend(shown).into_iter().filter(|entry| !is_message(entry.mark)).map(LegendItem::from);
