@@ -19,6 +19,7 @@ const EXAMPLES: [(&str, &str); 29] = [
     ("--events", "500"),
     ("--seed", "7"),
     ("--at", "28"),
+    ("--moments", "45,61,81"),
     ("--script", "\"300ms crash A\""),
     ("--width", "1280"),
     ("--height", "720"),

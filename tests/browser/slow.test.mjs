@@ -28,6 +28,7 @@ test("text that is typed right after the search key ends up in the search field"
 
 test("Enter confirms the step that the arrow key has just chosen", async () => {
   const { page, context } = await open(site, { path: "/#lab=late", view: null });
+  await page.getByRole("button", { name: "Skip to the end" }).click();
   await page.locator("#late-step:focus").waitFor();
   await overload(page);
   for (const key of ["ArrowLeft", "ArrowLeft", "Enter"]) await page.keyboard.press(key);
