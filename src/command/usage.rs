@@ -8,7 +8,7 @@ use super::error::CommandError;
 use crate::catalog;
 
 /// A value for each option that takes one and does not have a list of them. It is shown where the value is missing.
-const EXAMPLES: [(&str, &str); 29] = [
+const EXAMPLES: [(&str, &str); 30] = [
     ("--scenario", "one-rumour"),
     ("--field", "process=event.node"),
     ("--processes", "5"),
