@@ -75,7 +75,7 @@ test("the minimap is a slider, and the keys shift", async () => {
   const box = await page.locator(".minimap").boundingBox();
   await page.mouse.click(box.x + box.width * 0.8, box.y + box.height / 2);
   assert.ok((await shown(page))[0] > 1_000);
-  await page.locator("canvas.diagram").click({ position: { x: 300, y: 300 } });
+  await page.locator("canvas.diagram").click({ position: { x: 300, y: 200 } });
   const before = await shown(page);
   await page.keyboard.press("Shift+K");
   assert.ok((await shown(page))[0] < before[0]);

@@ -3,6 +3,7 @@
 use super::conditions::Conditions;
 use crate::model::{Map, ProcessId};
 use crate::recorded::{RecordedError, RecordedEvent, RecordedMessage, RecordedRun, RunBuilder};
+use crate::scene::words::generic::message_name;
 use crate::scene::words::sentence;
 use crate::sim::{DeliveryStatus, Effect, EventKind, EventRow, flags};
 use crate::trace::{MessageRow, Recording};
@@ -83,7 +84,7 @@ pub fn record_without(
             let received = drawn_index_of.get(&row.ended).copied().filter(|_| arrived).into_iter().collect();
             let lost = !arrived && row.fate != DeliveryStatus::InFlight;
             builder.add_message(RecordedMessage {
-                text: sentence::message_title(recording, row).into(),
+                text: drawn_title(recording, row).into(),
                 sent: Some(*number),
                 from: Some(row.id.from),
                 to: Some(row.id.to),
@@ -96,7 +97,7 @@ pub fn record_without(
         let delivery = recording.row(*event).filter(|row| row.kind == EventKind::Deliver);
         let row = delivery.and_then(|row| recording.message(row.message));
         if let Some(row) = row.filter(|row| !drawn_index_of.contains_key(&row.sent) && !filter.leaves_out(row)) {
-            let text = sentence::message_title(recording, row).into();
+            let text = drawn_title(recording, row).into();
             let (from, to) = (Some(row.id.from), Some(row.id.to));
             builder.add_message(RecordedMessage {
                 text,
@@ -123,7 +124,7 @@ impl EventFilter<'_> {
     }
 
     fn leaves_out(&self, message: &MessageRow) -> bool {
-        !self.excluded_words.is_empty() && self.is_excluded_name(&sentence::message_title(self.recording, message))
+        !self.excluded_words.is_empty() && self.is_excluded_name(&drawn_title(self.recording, message))
     }
 
     fn includes(&self, event: u32, row: &EventRow) -> bool {
@@ -169,4 +170,13 @@ fn event_text(recording: &Recording, event: u32, row: &EventRow) -> String {
     let full_text = parts.join("; ");
     let short: String = full_text.chars().take(MAX_TEXT_CHARS).collect();
     if short.len() < full_text.len() { format!("{}…", short.trim_end()) } else { full_text }
+}
+
+/// A drawing shows no fields, so its arrows keep the name of their kind, which tells a heartbeat from other messages.
+fn drawn_title(recording: &Recording, row: &MessageRow) -> String {
+    let (title, algorithm) = (sentence::message_title(recording, row), &**recording.algorithm());
+    match algorithm.kinds().get(usize::from(row.kind)) {
+        Some(kind) => title.replacen(message_name(algorithm, row.kind), kind.name, 1),
+        None => title,
+    }
 }
