@@ -1,7 +1,7 @@
 //! `cargo xtask build`: the page as it is published, in `dist/`.
 
 use crate::options::Options;
-use crate::{TaskResult, guides, process, root, size, tools, xz};
+use crate::{TaskResult, process, root, size, tools, xz};
 use std::process::Command;
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
@@ -15,7 +15,6 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
 /// Builds the page as `cargo xtask serve` does, whole and unoptimized, so that a browser test can follow an edit.
 fn quick_page(wants_single_file: bool) -> TaskResult {
     process::run(tools::trunk()?.args(["build", "--public-url", "./"]), "trunk build")?;
-    guides::write(&["--lenient"])?;
     if wants_single_file {
         tools::npm()?;
         finish(&["--quick"])?;
@@ -36,7 +35,6 @@ pub fn page() -> TaskResult {
     // Relative addresses, so that the folder can be published at any place of any site.
     trunk.args(["build", "--locked", "--public-url", "./"]);
     process::run(as_published(&mut trunk), "trunk build")?;
-    guides::write(&[])?;
     xz::compress_program(&root().join("dist"))?;
     finish(&[])?;
     size::check()

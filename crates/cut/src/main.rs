@@ -1,4 +1,4 @@
-//! Finishes what Trunk has built: it adds the texts, and cuts the published program into parts that load on demand.
+//! Finishes what Trunk has built: it adds the texts and the guides, and cuts the published program into parts.
 //!
 //! Trunk calls this after each build (`[[hooks]]` in Trunk.toml), but only the published page is cut: while you edit,
 //! the program stays whole. A program to be cut must have been linked with `--emit-relocs`, because its relocations
@@ -6,6 +6,7 @@
 //! and `xtask/site/parts.js` makes the published files from the pieces.
 
 mod contents;
+mod guides;
 mod texts;
 
 use std::error::Error;
@@ -18,6 +19,8 @@ use orrery_gather::Atlas;
 use serde_json::{Value, json};
 use wasm_split_cli_support::{Options, transform};
 
+use guides::served::{Guides, UPDATE_OPTION};
+
 /// How the names of the program's files begin, after its name in Cargo.toml.
 const PROGRAM: &str = "orrery-page";
 
@@ -28,33 +31,64 @@ const CUT_VARIABLE: &str = "ORRERY_CUT";
 /// text would outdate.
 const SERVE_VARIABLE: &str = "ORRERY_SERVE";
 
+/// A placeholder in the script that `trunk serve` adds to the page, and `trunk build` doesn't.
+const IN_RELOAD_SCRIPT: &str = "{{__TRUNK_ADDRESS__}}";
+
 type Done<T = ()> = Result<T, Box<dyn Error>>;
 
 fn main() -> Done {
-    if let Some(folder) = env::args_os().skip_while(|argument| argument != "--texts").nth(1) {
+    let option = |name: &str| env::args_os().skip_while(|argument| argument != name).nth(1).map(PathBuf::from);
+    if let Some(page) = option(UPDATE_OPTION) {
+        return Guides::of(&env::current_dir()?).update(&page);
+    }
+    if let Some(page) = option("--texts") {
         // `cargo xtask serve` asks for this after every edit.
-        let (source, folder) = (env::current_dir()?, PathBuf::from(folder));
-        texts::write_embedded(&source, &folder)?;
-        return texts::write(&source, &folder).map(drop);
+        let source = env::current_dir()?;
+        texts::write_embedded(&source, &page)?;
+        texts::write(&source, &page)?;
+        return Guides::of(&source).add(&page, &page);
     }
     let folder =
         |name: &str| env::var_os(name).map(PathBuf::from).ok_or(format!("{name} is not set: Trunk calls this program"));
     let (source, staging) = (folder("TRUNK_SOURCE_DIR")?, folder("TRUNK_STAGING_DIR")?);
+    let (trunk_serves, xtask_serves) = (remove_reload_script(&staging)?, env::var_os(SERVE_VARIABLE).is_some());
     if env::var_os(CUT_VARIABLE).is_some() {
         cut(&source, &staging)?;
     } else {
         texts::write_embedded(&source, &staging)?;
     }
     let texts = texts::write(&source, &staging)?;
-    if env::var_os(SERVE_VARIABLE).is_none() {
+    if !xtask_serves {
         name_in_page(&staging, "texts", &texts::write_bundle(&texts, &staging)?)?;
     }
-    Ok(())
+    if trunk_serves || xtask_serves {
+        Guides::of(&source).add(&staging, &folder("TRUNK_DIST_DIR")?)
+    } else {
+        guides::write(&source, &staging)
+    }
+}
+
+/// Takes out the script with which `trunk serve` reloads the page, and returns whether it was there. The page's content
+/// security policy forbids inline scripts, so `static/reload.js` does that work.
+fn remove_reload_script(staging: &Path) -> Done<bool> {
+    let page = staging.join("index.html");
+    let html = fs::read_to_string(&page)?;
+    let around = html
+        .split_once(IN_RELOAD_SCRIPT)
+        .and_then(|(before, after)| Some((before.rsplit_once("<script")?.0, after.split_once("</script>")?.1)));
+    let Some((before, after)) = around else { return Ok(false) };
+    fs::write(page, format!("{before}{after}"))?;
+    Ok(true)
+}
+
+/// The folder that Cargo builds into.
+fn target_folder(source: &Path) -> PathBuf {
+    source.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
 /// Replaces the staged program with its first download and its parts.
 fn cut(source: &Path, staging: &Path) -> Done {
-    let target = source.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
+    let target = target_folder(source);
     let program = target.join("wasm32-unknown-unknown/page").join(PROGRAM).with_extension("wasm");
     let whole = fs::read(&program).map_err(|error| format!("{} cannot be read: {error}", program.display()))?;
 

@@ -76,7 +76,7 @@ pub fn write_embedded(source: &Path, page: &Path) -> Done {
 }
 
 /// Adds a file, or the files in a folder and its subfolders, if their names end this way.
-fn read_into(texts: &mut Texts, path: &Path, name: &str, ending: &str) -> Done {
+pub fn read_into(texts: &mut Texts, path: &Path, name: &str, ending: &str) -> Done {
     if path.is_dir() {
         for entry in fs::read_dir(path)? {
             let entry = entry?;
@@ -93,7 +93,7 @@ fn read_into(texts: &mut Texts, path: &Path, name: &str, ending: &str) -> Done {
     Ok(())
 }
 
-fn write_if_changed(file: &Path, text: &str) -> Done {
+pub fn write_if_changed(file: &Path, text: &str) -> Done {
     if fs::read(file).is_ok_and(|old| old == text.as_bytes()) {
         return Ok(());
     }

@@ -6,7 +6,7 @@ mod watch;
 
 use crate::options::Options;
 use crate::process::spoken;
-use crate::{Failure, TaskResult, build, guides, process, target_folder, tools};
+use crate::{Failure, TaskResult, build, process, target_folder, tools};
 use http::Site;
 use rebuild::Builder;
 use std::net::{Ipv4Addr, TcpListener};
@@ -45,13 +45,10 @@ fn serve_edits(port: u16, open: bool) -> TaskResult {
     if open {
         open_browser(&format!("http://127.0.0.1:{port}/"));
     }
-    // The guides need a native build, so they follow once the page is up.
-    guides::write_for_server(&folder, &[]);
     loop {
         let changed = watcher.wait_for_changes();
         let began = Instant::now();
         let failure = builder.update(&changed).err().map(|Failure(reason)| reason);
-        guides::write_for_server(&folder, &changed);
         match &failure {
             None => println!("Updated the page in {}.", spoken(began.elapsed())),
             Some(reason) => eprintln!("{}", last_line(reason)),

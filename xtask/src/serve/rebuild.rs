@@ -7,6 +7,7 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::thread;
 use std::time::SystemTime;
 
 use crate::process::{cannot_start, cargo_command};
@@ -92,12 +93,12 @@ fn run(command: &mut Command, what: &str) -> TaskResult {
         command.envs(HUGE_PAGES.into_iter().filter(|(name, _)| std::env::var_os(name).is_none()));
     }
     let mut child = command.stderr(Stdio::piped()).spawn().map_err(|error| cannot_start(command, &error))?;
-    let mut output = String::new();
-    for line in child.stderr.take().into_iter().flat_map(|errors| BufReader::new(errors).lines().map_while(Result::ok))
-    {
-        eprintln!("{line}");
-        output += &format!("{line}\n");
+    let lines = child.stderr.take().into_iter().flat_map(|errors| BufReader::new(errors).lines().map_while(Result::ok));
+    // The process that builds the guides in the background keeps this output open, so only a failure waits for its end.
+    let reader =
+        thread::spawn(|| lines.inspect(|line| eprintln!("{line}")).map(|line| line + "\n").collect::<String>());
+    if child.wait().map_err(|error| cannot_start(command, &error))?.success() {
+        return Ok(());
     }
-    let status = child.wait().map_err(|error| cannot_start(command, &error))?;
-    if status.success() { Ok(()) } else { Err(Failure(format!("{output}{what} failed; the reason is above."))) }
+    Err(Failure(format!("{}{what} failed; the reason is above.", reader.join().unwrap_or_default())))
 }
