@@ -40,6 +40,12 @@ test("the installed command serves the page, and the first question can be answe
   assert.deepEqual(await faults(), []);
 });
 
+// Only the archive is meant for a computer without a compiler.
+const isWindowsArchive = process.platform === "win32" && process.env.ORRERY_WAY === "archive";
+test("the executable for Windows doesn't need the Visual C++ runtime", { skip: !isWindowsArchive }, () => {
+  assert.doesNotMatch(readFileSync(program, "latin1"), /vcruntime\d+\.dll/i);
+});
+
 // The unoptimized page has no single file.
 test("the installed command exports a run", { skip: "ORRERY_QUICK_PAGE" in env }, async () => {
   execFileSync(program, ["export", "raft", "--scenario", "two-crowns", "--at", "9", "-o", "raft.html"], { cwd: home, env });

@@ -352,13 +352,11 @@ mod installed {
     }
 
     #[test]
-    fn an_attached_page_is_served_and_the_browser_gets_its_address() {
-        let installation = Installation::new("attached");
-        let zip = orrery_site::zip(&[("index.html".to_owned(), INDEX.into())]).unwrap();
-        orrery_site::attach(&zip, &mut fs::File::create(installation.0.join("page")).unwrap()).unwrap();
-        installation.shell("cat page >> orrery && mkfifo opened", "");
+    fn the_browser_gets_the_address_of_the_page() {
+        let installation = Installation::new("opened");
+        installation.shell("mkfifo opened", "");
         installation.script("browser", r#"printf %s "$1" > opened"#);
-        let server = Server::of(installation.serve().env("BROWSER", "browser"));
+        let server = Server::of(installation.serve().env("BROWSER", "browser").env("ORRERY_SITE", site("opened")));
         assert_eq!(server.get("/").text(), INDEX);
         assert_eq!(fs::read_to_string(installation.0.join("opened")).unwrap(), format!("http://{}/", server.socket));
     }

@@ -5,16 +5,18 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use orrery_site::NamedFile;
+use serde_json::Value;
 
 use crate::package::{LICENSES, at, copy, empty_folder, folder, single_file_index};
 use crate::process::{self, cargo_command};
-use crate::{TaskResult, root, target_folder};
+use crate::{TaskResult, registry_names, root, target_folder};
 
 /// The largest crate that crates.io accepts.
-const MAX_CRATE_BYTES: u64 = 10 << 20;
+pub const MAX_CRATE_BYTES: u64 = 10 << 20;
 
 /// A crate that is published.
 pub struct Crate {
+    /// Its name on crates.io.
     pub name: String,
     pub version: String,
     /// Its folder, from the top of the project.
@@ -32,34 +34,57 @@ impl Crate {
     }
 }
 
-/// Every crate of the workspace that doesn't say `publish = false`.
-pub fn published() -> TaskResult<Vec<Crate>> {
-    let json = process::answer(&mut cargo_command("metadata --no-deps --format-version=1"));
-    let metadata: serde_json::Value =
-        json.and_then(|json| serde_json::from_str(&json).ok()).ok_or("`cargo metadata` failed.")?;
-    let read = |package: &serde_json::Value| {
+/// A package of the workspace, as `cargo metadata` describes it.
+struct Member {
+    name: String,
+    version: String,
+    folder: PathBuf,
+    is_published: bool,
+}
+
+fn metadata(top: &Path) -> TaskResult<Value> {
+    let json = process::answer(cargo_command("metadata --no-deps --format-version=1").current_dir(top));
+    json.and_then(|json| serde_json::from_str(&json).ok()).ok_or_else(|| "`cargo metadata` failed.".into())
+}
+
+fn members() -> TaskResult<Vec<Member>> {
+    let metadata = metadata(&root())?;
+    let read = |package: &Value| {
         let manifest = Path::new(package["manifest_path"].as_str()?);
-        Some(Crate {
+        Some(Member {
             name: package["name"].as_str()?.to_owned(),
             version: package["version"].as_str()?.to_owned(),
             folder: manifest.parent()?.strip_prefix(metadata["workspace_root"].as_str()?).ok()?.to_owned(),
+            is_published: package["publish"].is_null(),
         })
     };
-    let packages = metadata["packages"].as_array().into_iter().flatten();
-    let crates: Option<Vec<Crate>> = packages.filter(|package| package["publish"].is_null()).map(read).collect();
-    crates.ok_or_else(|| "the output of `cargo metadata` has an unknown form.".into())
+    let members: Option<Vec<Member>> = metadata["packages"].as_array().into_iter().flatten().map(read).collect();
+    members.ok_or_else(|| "the output of `cargo metadata` has an unknown form.".into())
 }
 
-/// Writes and verifies the `.crate` files. They are made from a copy of the source code, so that the built page never
-/// lies in the checkout.
+/// Every crate of the workspace that doesn't say `publish = false`.
+pub fn published() -> TaskResult<Vec<Crate>> {
+    let published = members()?.into_iter().filter(|member| member.is_published);
+    let renamed = |Member { name, version, folder, .. }| Crate { name: registry_names::of(&name), version, folder };
+    Ok(published.map(renamed).collect())
+}
+
+/// The zip files of `crates/site` and `crates/single-file`.
+pub fn packed(page: &[NamedFile]) -> TaskResult<[Vec<u8>; 2]> {
+    let mut site = page.to_vec();
+    let single_file = [site.remove(single_file_index(page)?)];
+    let zip = |files| orrery_site::zip(files).map_err(|error| format!("the page can't be packed: {error}."));
+    Ok([zip(&site)?, zip(&single_file)?])
+}
+
+/// Writes and verifies the `.crate` files. They are made from a copy of the source code, so that the checkout keeps its
+/// names and never holds the built page.
 pub fn package(page: &[NamedFile]) -> TaskResult<Vec<PathBuf>> {
     let (crates, source) = (published()?, target_folder().join("package-source"));
-    copy_tracked_files(empty_folder(&source)?)?;
-    let mut site = page.to_vec();
-    let single_file = vec![site.remove(single_file_index(page)?)];
-    for (name, files) in [("crates/site/site.zip", site), ("crates/single-file/single-file.zip", single_file)] {
+    copy_for_registry(&source)?;
+    for (name, zip) in ["crates/site/site.zip", "crates/single-file/single-file.zip"].into_iter().zip(packed(page)?) {
         let file = source.join(name);
-        orrery_site::zip(&files).and_then(|zip| fs::write(&file, zip)).map_err(at(&file))?;
+        fs::write(&file, zip).map_err(at(&file))?;
     }
     let mut command = cargo_command("package --locked --allow-dirty");
     unoptimized(&mut command).current_dir(&source);
@@ -71,6 +96,16 @@ pub fn package(page: &[NamedFile]) -> TaskResult<Vec<PathBuf>> {
     }
     process::run(&mut command, "cargo package")?;
     crates.iter().map(collect).collect()
+}
+
+/// Copies the source code, and gives the published crates their names on crates.io.
+fn copy_for_registry(to: &Path) -> TaskResult {
+    copy_tracked_files(empty_folder(to)?)?;
+    let members = members()?;
+    let published: Vec<&str> =
+        members.iter().filter(|member| member.is_published).map(|member| &*member.name).collect();
+    let manifests = members.iter().map(|member| member.folder.join("Cargo.toml"));
+    manifests.chain(["Cargo.lock".into()]).try_for_each(|file| registry_names::rename_in(&to.join(file), &published))
 }
 
 /// Makes Cargo compile as quickly as it can, in a folder that all checks of packages share.
@@ -107,4 +142,37 @@ fn collect(published: &Crate) -> TaskResult<PathBuf> {
     }
     copy(&packaged, &collected)?;
     Ok(collected)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The name of each published package, with the names of its library and its executables.
+    fn names(top: &Path) -> Vec<(String, Vec<Value>)> {
+        let metadata = metadata(top).unwrap();
+        let published = metadata["packages"].as_array().unwrap().iter().filter(|package| package["publish"].is_null());
+        let names = |package: &Value| {
+            let targets = package["targets"].as_array().unwrap().iter().map(|target| target["name"].clone());
+            (package["name"].as_str().unwrap().to_owned(), targets.collect())
+        };
+        published.map(names).collect()
+    }
+
+    #[test]
+    fn the_packaged_copies_have_other_names_but_the_same_libraries_and_executables() {
+        let copy = target_folder().join("tmp/renamed-source");
+        copy_for_registry(&copy).unwrap();
+        let original = names(&root());
+        assert!(original.iter().any(|(name, _)| name == "orrery"));
+        let expected = original.into_iter().map(|(name, targets)| (format!("distributed-{name}"), targets));
+        assert_eq!(names(&copy), expected.collect::<Vec<_>>());
+
+        // This fails unless every dependency, and the lock file, use the new names.
+        let mut tree = cargo_command("tree --locked --offline --prefix none --package distributed-orrery");
+        let output = tree.current_dir(&copy).output().unwrap();
+        let (tree, errors) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+        assert!(output.status.success() && tree.contains("\ndistributed-orrery-core v"), "{errors}");
+        assert!(!tree.contains("\norrery"), "{tree}");
+    }
 }

@@ -17,6 +17,7 @@ mod package;
 mod process;
 mod public_api;
 mod reference_figures;
+mod registry_names;
 mod screenshots;
 mod serve;
 mod size;

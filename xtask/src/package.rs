@@ -1,7 +1,7 @@
 //! `cargo xtask package`: the files of a release, in `target/packages/`.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
-use std::fs::{self, OpenOptions};
+use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -29,7 +29,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut written = Vec::new();
     for part in parts {
         match part {
-            "archive" => written.push(archive(&page, &build_command(is_debug)?)?),
+            "archive" => written.push(archive(&page, is_debug)?),
             "site" => written.extend(site(&page)?),
             _ => written.extend(crates::package(&page)?),
         }
@@ -49,19 +49,20 @@ pub fn read_page(folder: &Path) -> TaskResult<Vec<NamedFile>> {
     orrery_site::files_in(folder).map_err(at(folder))
 }
 
-/// Builds the command, and returns its executable.
-fn build_command(is_debug: bool) -> TaskResult<PathBuf> {
-    process::run(cargo_command("build --locked --bin orrery").args((!is_debug).then_some("--release")), "cargo")?;
-    Ok(built_command(if is_debug { "debug" } else { "release" }))
+/// Builds the command with the page compiled in, and returns its executable. Anything that is added to an executable
+/// after linking would keep macOS from signing it.
+fn build_command(page: &[NamedFile], is_debug: bool) -> TaskResult<PathBuf> {
+    let zip = target_folder().join("packed-page.zip");
+    write_zip(&zip, page)?;
+    let mut cargo = cargo_command("build --locked --bin orrery-release");
+    // With `--workspace`, it shares every compiled crate with the tests.
+    cargo.args(if is_debug { &["--workspace"][..] } else { &["--package", "orrery-release", "--release"] });
+    process::run(cargo.env("ORRERY_PACKED_PAGE", zip), "building the command")?;
+    Ok(target_folder().join(if is_debug { "debug" } else { "release" }).join(format!("orrery-release{EXE_SUFFIX}")))
 }
 
-/// Where Cargo puts the command when it builds it with this profile.
-pub fn built_command(profile: &str) -> PathBuf {
-    target_folder().join(profile).join(format!("orrery{EXE_SUFFIX}"))
-}
-
-/// Writes the archive for this system. Its executable is `command` with the page attached.
-pub fn archive(page: &[NamedFile], command: &Path) -> TaskResult<PathBuf> {
+/// Writes the archive for this system.
+pub fn archive(page: &[NamedFile], is_debug: bool) -> TaskResult<PathBuf> {
     let (name, program) = (archive_name()?, format!("orrery{EXE_SUFFIX}"));
     let staging = target_folder().join("package-archive");
     let contents = empty_folder(&staging)?.join(&name);
@@ -69,11 +70,7 @@ pub fn archive(page: &[NamedFile], command: &Path) -> TaskResult<PathBuf> {
     for file in LICENSES.into_iter().chain(["README.md"]) {
         copy(&root().join(file), &contents.join(file))?;
     }
-    let executable = contents.join(&program);
-    copy(command, &executable)?;
-    let attach =
-        || orrery_site::attach(&orrery_site::zip(page)?, &mut OpenOptions::new().append(true).open(&executable)?);
-    attach().map_err(at(&executable))?;
+    copy(&build_command(page, is_debug)?, &contents.join(&program))?;
 
     let archive = archive_file()?;
     if cfg!(windows) {

@@ -1,7 +1,7 @@
 //! The sizes of what visitors download, and their budgets.
 
 use crate::process::cannot_start;
-use crate::{TaskResult, root, xz};
+use crate::{TaskResult, crates, package, root, xz};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -18,6 +18,9 @@ const LINK_BUDGET: u64 = 1_000_000;
 /// Budget of `orrery.html`, in bytes. It has to fit into an email of 10 MB, and an attachment grows by 37% when it is
 /// encoded. That leaves about 100 kB for the message and for an exported run.
 const SINGLE_FILE_BUDGET: u64 = 7_200_000;
+
+/// Budget of the zip file in the crate `orrery-site`, in bytes. The rest is for the crate's source code and licenses.
+const SITE_CRATE_BUDGET: u64 = crates::MAX_CRATE_BYTES - 50_000;
 
 /// Prefix of the name of the file with all texts.
 const TEXTS: &str = "texts-";
@@ -46,7 +49,9 @@ pub fn check() -> TaskResult {
     println!("\nThe smallest link, to {smallest}, needs {} bytes.", bytes_of(few));
     within_budget(&format!("the largest link, to {largest},"), bytes_of(most), LINK_BUDGET)?;
     within_budget("the first download", first_bytes, BUDGET)?;
-    within_budget("orrery.html", read(&dist, "orrery.html")?.len() as u64, SINGLE_FILE_BUDGET)
+    within_budget("orrery.html", read(&dist, "orrery.html")?.len() as u64, SINGLE_FILE_BUDGET)?;
+    let [site, _] = crates::packed(&package::read_page(&dist)?)?;
+    within_budget("the site's crate", site.len() as u64, SITE_CRATE_BUDGET)
 }
 
 fn within_budget(what: &str, bytes: u64, budget: u64) -> TaskResult {

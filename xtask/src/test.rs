@@ -4,7 +4,8 @@ use crate::background::{Background, Priority, this_program};
 use crate::options::Options;
 use crate::process::{cargo_command, run as run_command, spoken};
 use crate::times::Kind;
-use crate::{Failure, TaskResult, engines, nginx, package, public_api, root, test_install, tools};
+use crate::{Failure, TaskResult, engines, guides, nginx, public_api, root, target_folder, test_install, tools};
+use std::env::consts::EXE_SUFFIX;
 use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
@@ -45,8 +46,9 @@ const NATIVE: &[Stage] = &[
 const INSIDE_LAYERS: &str = "--lib";
 const ACROSS_LAYERS: &str = "--bins --test all --test algorithms";
 
+/// The archive comes last because it needs Cargo, which would wait for the lints of the native stages.
 const BROWSER: &[Stage] =
-    &[("release archive", test_install::debug_archive), ("browser tests", browser), ("the single file", single_file)];
+    &[("browser tests", browser), ("the single file", single_file), ("release archive", test_install::debug_archive)];
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut options = Options::new(arguments);
@@ -116,13 +118,17 @@ fn cargo(line: &str) -> TaskResult {
 }
 
 fn test_line(targets: &str) -> String {
-    // What cuts the page is tested by the page, and the released API only has to compile.
-    format!("test --workspace --exclude orrery-cut --exclude orrery-released-api --locked {targets}")
+    // What cuts the page is tested by the page, and the command of a release by its archive. The released API only has
+    // to compile.
+    let untested = "--exclude orrery-cut --exclude orrery-release --exclude orrery-released-api";
+    format!("test --workspace {untested} --locked {targets}")
 }
 
-/// Builds the native tests, and with them the command, which the browser tests run.
+/// Builds the native tests, and with them the command, which the browser tests run. The program for the guides is built
+/// now too, so that the page doesn't have to compile it while the lints need the same folder.
 fn build_tests() -> TaskResult {
-    cargo(&test_line(&format!("--no-run {INSIDE_LAYERS} {ACROSS_LAYERS}")))
+    cargo(&test_line(&format!("--no-run {INSIDE_LAYERS} {ACROSS_LAYERS}")))?;
+    guides::build_program()
 }
 
 /// Runs these native tests. Cargo starts each test program through `cargo xtask run-tests`, which notes the times.
@@ -198,6 +204,6 @@ fn node_tests() -> TaskResult<Command> {
     node.args(["--test-reporter=spec", &format!("--test-reporter-destination={BROWSER_REPORT}")]);
     node.current_dir(root()).env("CHROMIUM", tools::chromium()?);
     // Building the command on its own would compile the simulator again, with other features of its dependencies.
-    node.env("ORRERY_COMMAND", package::built_command("debug"));
+    node.env("ORRERY_COMMAND", target_folder().join(format!("debug/orrery{EXE_SUFFIX}")));
     Ok(node)
 }

@@ -9,7 +9,7 @@ use std::time::Instant;
 use crate::options::Options;
 use crate::package::{self, empty_folder};
 use crate::process::{self, cargo_command, spoken};
-use crate::{TaskResult, crates, root, tools};
+use crate::{TaskResult, crates, registry_names, root, tools};
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut options = Options::new(arguments);
@@ -19,9 +19,9 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     ways.into_iter().try_for_each(|way| test(way, is_debug))
 }
 
-/// The stage of `cargo xtask test`, which reuses the page and the command that the earlier stages have built.
+/// The stage of `cargo xtask test`, which reuses the page and the crates that the earlier stages have built.
 pub fn debug_archive() -> TaskResult {
-    package::archive(&package::read_page(&root().join("dist"))?, &package::built_command("debug"))?;
+    package::archive(&package::read_page(&root().join("dist"))?, true)?;
     test("archive", true)
 }
 
@@ -39,7 +39,9 @@ fn test(way: &str, is_debug: bool) -> TaskResult {
     };
     let executable = folder.join(format!("orrery{}", env::consts::EXE_SUFFIX));
     let installed = start.elapsed();
-    node.env("ORRERY_INSTALLED", executable).env("ORRERY_HOME", empty_folder(&scratch.join("home"))?);
+    node.env("ORRERY_WAY", way)
+        .env("ORRERY_INSTALLED", executable)
+        .env("ORRERY_HOME", empty_folder(&scratch.join("home"))?);
     process::run(&mut node, &format!("the test of the installation in {}", scratch.display()))?;
     println!("{way}: installed in {}, first question answered after {}.", spoken(installed), spoken(start.elapsed()));
     // A leftover in the temporary folder does no harm.
@@ -70,7 +72,7 @@ fn from_crates(scratch: &Path, is_debug: bool) -> TaskResult<PathBuf> {
     for published in crates::published()? {
         unpack(&package::folder()?.join(published.file_name()), scratch)?;
         let source = scratch.join(published.versioned_name());
-        if published.name == "orrery" {
+        if published.name == registry_names::of("orrery") {
             command.arg("--path").arg(source);
         } else {
             command.args(["--config", &format!("patch.crates-io.{}.path='{}'", published.name, source.display())]);

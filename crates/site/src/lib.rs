@@ -3,11 +3,11 @@
 //! `cargo xtask package` does the packing, and the command `orrery` does the reading. A zip file and a gzip response
 //! use the same compression, so the command can serve a packed file without compressing it again.
 
-mod attach;
 mod pack;
 mod site;
 
-pub use attach::{attach, attached};
+use std::sync::OnceLock;
+
 pub use pack::{NamedFile, files_in, zip};
 pub use site::{Site, SiteFile};
 
@@ -15,5 +15,17 @@ pub use site::{Site, SiteFile};
 pub const SINGLE_FILE: &str = "orrery.html";
 
 /// A zip file with everything but [`SINGLE_FILE`]. It is empty in the repository, and `cargo xtask package` fills it
-/// in.
+/// in for the packaged crate.
 pub static PACKED: &[u8] = include_bytes!("../site.zip");
+
+static PROVIDED: OnceLock<&[u8]> = OnceLock::new();
+
+/// Makes this zip file the whole page. The command of a release archive calls this when it starts.
+pub fn provide(zip: &'static [u8]) {
+    PROVIDED.get_or_init(|| zip);
+}
+
+/// The zip file that was given to [`provide`], unless it is empty.
+pub fn provided() -> Option<&'static [u8]> {
+    PROVIDED.get().copied().filter(|zip| !zip.is_empty())
+}

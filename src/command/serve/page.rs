@@ -1,6 +1,5 @@
 //! Finds the built page, which each way of installing Orrery puts in a different place.
 
-use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::{env, io};
 
@@ -25,8 +24,8 @@ pub fn find() -> Result<Site, ServeError> {
         let zips = [orrery_site::PACKED, orrery_single_file::PACKED];
         return Site::unpack(&zips).map_err(damaged);
     }
-    if let Some(zip) = File::open(&executable).and_then(|mut file| orrery_site::attached(&mut file)).map_err(damaged)? {
-        return Site::unpack(&[&zip]).map_err(damaged);
+    if let Some(zip) = orrery_site::provided() {
+        return Site::unpack(&[zip]).map_err(damaged);
     }
     let source = Path::new(env!("CARGO_MANIFEST_DIR"));
     if executable.starts_with(source) {
