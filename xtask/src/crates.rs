@@ -160,6 +160,14 @@ mod tests {
     }
 
     #[test]
+    fn all_published_crates_have_one_version() {
+        let crates = published().unwrap();
+        for other in &crates {
+            assert_eq!(other.version, crates[0].version, "{}", other.name);
+        }
+    }
+
+    #[test]
     fn the_packaged_copies_have_other_names_but_the_same_libraries_and_executables() {
         let copy = target_folder().join("tmp/renamed-source");
         copy_for_registry(&copy).unwrap();
