@@ -174,8 +174,13 @@ fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
         SessionMessage::Challenge(message) => features.challenges.update(message, stage, features.learning),
         SessionMessage::Lecture(message) => {
             let (learning, drawing) = (&*features.learning, &*features.drawing);
-            let sources =
-                StepSources { learning, drawing, undo_stack: stage.undo_stack, shares_undone: *stage.shares_undone };
+            let sources = StepSources {
+                learning,
+                drawing,
+                saved_drawings: features.work.drawings.items(),
+                undo_stack: stage.undo_stack,
+                shares_undone: *stage.shares_undone,
+            };
             features.lectures.update(message, stage, &sources)
         }
         SessionMessage::Present(message) => features.lectures.update_presentation(message, stage, features.learning),

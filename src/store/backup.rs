@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value};
 use thiserror::Error;
 
 use super::merge::items;
@@ -79,8 +79,9 @@ impl Backup {
             Err(_) => return Err(BackupError::NotABackup),
         }
         let backup: Backup = serde_json::from_str(text).map_err(damaged)?;
-        match backup.work.iter().find(|(_, value)| items(value).len() > MAX_ITEMS) {
-            Some((key, value)) => Err(BackupError::TooManyItems { key: key.clone(), count: items(value).len() }),
+        let count = |value: &Value| value.as_object().map_or(items(value).len(), Map::len);
+        match backup.work.iter().find(|(_, value)| count(value) > MAX_ITEMS) {
+            Some((key, value)) => Err(BackupError::TooManyItems { key: key.clone(), count: count(value) }),
             None => Ok(backup),
         }
     }

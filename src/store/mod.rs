@@ -6,11 +6,13 @@
 
 mod backup;
 mod merge;
+mod route;
 mod section;
 mod shelf;
 mod store;
 
 pub use backup::{Backup, is_backup};
+pub use route::ROUTE;
 pub use section::{Section, Shape};
 pub use shelf::{Shelf, free_name, is_replacement};
 pub use store::{Backend, StorageError, Store};

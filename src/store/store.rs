@@ -6,6 +6,7 @@ use std::rc::Rc;
 use serde_json::Value;
 use thiserror::Error;
 
+use super::route;
 use super::section::Section;
 
 /// Key under which damaged text is kept once its own key is needed again.
@@ -13,6 +14,8 @@ const DAMAGED_KEY: &str = "orrery.damaged";
 
 /// Text by key, such as a browser's local storage.
 pub trait Backend {
+    /// Every key that has a text. There are none if the storage can't be read.
+    fn keys(&self) -> Vec<String>;
     fn read(&self, key: &str) -> Result<Option<String>, StorageError>;
     /// Replaces the text under a key. If that fails, the old text stays.
     fn write(&self, key: &str, text: &str) -> Result<(), StorageError>;
@@ -86,6 +89,16 @@ impl Store {
             },
         };
         readable
+    }
+
+    /// The ticks on the route through the book, unless there are none.
+    pub fn route_ticks(&self) -> Option<Value> {
+        route::stored_ticks(&*self.backend)
+    }
+
+    /// Adds the ticks from a backup to the stored ones, and returns whether any of them was new.
+    pub fn add_route_ticks(&self, ticks: &Value) -> Result<bool, StorageError> {
+        route::add_ticks(&*self.backend, ticks)
     }
 
     /// The reason why some of this tab's work isn't stored, if that is so.

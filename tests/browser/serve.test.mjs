@@ -65,6 +65,17 @@ test("the run follows a program's file, keeps its step, survives an error and a 
   await says(page, /no longer watching lock\.orr/);
 });
 
+test("a program with an error opens as a draft, and runs once its file is fixed", async (t) => {
+  save("draft.orr", `${PROGRAM}nonsense\n`);
+  const { page, faults } = await visit(t, "open", "draft.orr");
+  await edits(page, `${PROGRAM}nonsense\n`);
+  await page.getByText(/Fix the error on line \d+/).waitFor();
+  await page.waitForFunction(() => sessionStorage.getItem("orrery.followed"));
+  save("draft.orr", PROGRAM);
+  await until(async () => assert.equal(await running(page), PROGRAM));
+  assert.deepEqual(await faults(), []);
+});
+
 test("saving the file doesn't overwrite an edit that was made in the page", async (t) => {
   save("both.orr", PROGRAM);
   const { page } = await visit(t, "open", "both.orr");

@@ -168,6 +168,12 @@ test("an exporter's address opens, and then its files, as if they were chosen un
   assert.deepEqual(await faults(), []);
 });
 
+test("Your work says that a moved copy of the file may not find it", async (t) => {
+  const { page } = await openFresh(t, withOpens({ address: "?view=simple#write", files: [] }));
+  await button(page, "Open").click();
+  assert.match(await page.locator(".work-risk").innerText(), /move it, rename it, or download it again/);
+});
+
 test("damaged content is reported", async (t) => {
   for (const opens of ["not base64!", btoa("{"), { address: "other.html", files: [] }, { address: "", files: [null] }]) {
     const { page } = await openFresh(t, withOpens(opens));

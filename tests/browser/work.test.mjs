@@ -190,6 +190,48 @@ test("with storage refused, the work can be exported and imported in another bro
   await Promise.all([context.close(), home.context.close()]);
 });
 
+test("the ticks on the route reach another browser in a backup, whose date is shown", async () => {
+  const home = await openWrite();
+  await home.page.goto(`${site.base}guides/route/`);
+  for (const index of [0, 1, 2]) await home.page.locator("tr[id] input").nth(index).check();
+  await home.page.goto(`${site.base}?view=simple#write`);
+  await ready(home.page);
+  await click(home.page, "Open");
+  await home.page.getByText("You haven't exported your work from this browser yet.").waitFor();
+  assert.equal(await home.page.locator(".work-risk").count(), 0);
+  const file = await downloaded(home.page, () => click(home.page, "Export everything"));
+  await home.page.getByText(/You last exported your work on \w+ \d+, \d{4}\./).waitFor();
+
+  const { page, context } = await openWrite();
+  await click(page, "Open");
+  await importBackup(page, file.text);
+  await page.getByText("Imported your progress.").waitFor();
+  await page.goto(`${site.base}guides/route/`);
+  await page.getByText(/^3 of \d+ sections done$/).waitFor();
+  await Promise.all([context.close(), home.context.close()]);
+});
+
+test("Safari is asked to keep the work, and its users are warned once that it may not", async () => {
+  const asSafari = () => {
+    Object.defineProperty(navigator, "vendor", { value: "Apple Computer, Inc." });
+    navigator.storage.persist = async () => !(globalThis.wasAsked = true);
+  };
+  const { page, context, faults } = await openWrite({ prepare: (page) => page.addInitScript(asSafari) });
+  const warning = page.locator(".work-warning");
+  assert.deepEqual([await warning.count(), await page.evaluate(() => globalThis.wasAsked)], [0, undefined]);
+  await nameProgram(page, "Mine");
+  assert.match(await warning.innerText(), /seven days/);
+  assert.ok(await page.evaluate(() => globalThis.wasAsked));
+  await click(page, "Close");
+  await reloadNow(page);
+  await edit(page, (text) => `${text}# more\n`);
+  assert.equal(await warning.count(), 0);
+  await click(page, "Open");
+  assert.match(await page.locator(".work-risk").innerText(), /seven days/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
 test("a damaged entry is reported, and costs neither itself nor the good ones", async () => {
   const { page, context, faults } = await openWrite({ width: 390, height: 844, theme: "dark" });
   await nameProgram(page, "Good");

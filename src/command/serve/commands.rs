@@ -21,8 +21,16 @@ pub fn serve(options: &ServerArguments, out: &mut impl Write) -> Result<(), Comm
 
 /// `orrery open`
 pub fn open(options: &OpenArguments, out: &mut impl Write) -> Result<(), CommandError> {
-    let local = Local::new(Opening::of_subject(&options.subject)?, program_file(&options.subject.plan));
-    start(&options.server, Some(local), out)
+    let opening = match Opening::of_subject(&options.subject) {
+        Err(CommandError::Program(errors)) => {
+            let Some(draft) = Opening::of_draft(&options.subject) else { return Err(CommandError::Program(errors)) };
+            errors.iter().for_each(|line| print_stderr(line));
+            print_stderr("orrery: the program will open as a draft, and it will run once you fix it");
+            draft
+        }
+        opening => opening?,
+    };
+    start(&options.server, Some(Local::new(opening, program_file(&options.subject.plan))), out)
 }
 
 /// `--open`: shows the result of another command. The address goes to standard error, because standard output may be

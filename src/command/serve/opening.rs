@@ -15,7 +15,7 @@ use crate::command::{link, source};
 use crate::document::{Document, Exercise, MAX_FILE_BYTES};
 use crate::lesson::{ALL_LESSON_IDS, Homework, Lecture, LessonWork};
 use crate::model::strip_bom;
-use crate::program::is_program;
+use crate::program::{MAX_SOURCE_BYTES, is_program};
 
 /// The query that opens a run in the simple view.
 const SIMPLE_VIEW: &str = "?view=watch";
@@ -43,6 +43,13 @@ impl Opening {
         let (document, exercise, _) =
             link::linked_document(plan, options.seed, options.network.as_deref(), options.at)?;
         Opening::of_document(&document, &exercise, plan)
+    }
+
+    /// Opens the file of a program that has errors, unless an option asks for a particular run of it.
+    pub fn of_draft(options: &SubjectArguments) -> Option<Opening> {
+        let text = only_file(&options.plan).filter(|text| text.len() <= MAX_SOURCE_BYTES && !options.changes_run())?;
+        let file = OpenedFile { name: file_name(&options.plan.subject), text };
+        Some(Opening { address: SIMPLE_VIEW.to_owned(), files: vec![file] })
     }
 
     /// Opens a run as a link, or as a file if it is too large for a link.

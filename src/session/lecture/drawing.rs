@@ -5,6 +5,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
 use crate::scene::drawing::{Blanks, DrawingOptions, drawing};
 use crate::session::DrawingPanel;
+use crate::session::drawing::saved::SavedDrawing;
 use crate::session::lecture::desk::LectureLibrary;
 
 /// Size at which a drawing is laid out, px. Enlarged from there to the smallest projector, its text is 22 px high.
@@ -28,9 +29,21 @@ impl LectureLibrary {
     }
 }
 
-/// The drawing of the *Draw* panel as a lecture item, or why it cannot be one.
-pub(in crate::session) fn drawing_item(drawing: &DrawingPanel) -> Result<LectureItem, &'static str> {
-    if drawing.run.events.is_empty() || drawing.refused.is_some() {
+/// The drawing that the *Draw* panel shows, or would show if it were opened, as a lecture item.
+pub(in crate::session) fn drawing_item(
+    panel: &DrawingPanel,
+    saved: &[SavedDrawing],
+) -> Result<LectureItem, &'static str> {
+    let latest = saved.first().filter(|_| panel.text.is_empty()).map(|latest| {
+        let mut panel = DrawingPanel::default();
+        panel.restore(latest);
+        panel
+    });
+    let drawing = latest.as_ref().unwrap_or(panel);
+    if drawing.refused.is_some() {
+        return Err("Your drawing has an error. Fix it in Draw first.");
+    }
+    if drawing.run.events.is_empty() {
         return Err("You don't have a drawing yet. Create one in Draw.");
     }
     let link = drawing.link().ok_or("This drawing is too large for a lecture. Save it as an image instead.")?;

@@ -2,6 +2,7 @@
 
 use crate::lesson::{Lecture, LectureItem, LectureStep, RunExcerpt};
 use crate::session::drawing::draw::DrawingPanel;
+use crate::session::drawing::saved::SavedDrawing;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lecture::drawing::drawing_item;
 use crate::session::lecture::view::step_title;
@@ -22,6 +23,7 @@ const DEFAULT_TITLE: &str = "My lecture";
 pub(in crate::session) struct StepSources<'a> {
     pub learning: &'a Learning,
     pub drawing: &'a DrawingPanel,
+    pub saved_drawings: &'a [SavedDrawing],
     pub undo_stack: &'a UndoStack,
     /// Whether undone forks are shared with a run.
     pub shares_undone: bool,
@@ -55,7 +57,9 @@ impl LectureLibrary {
             LectureMessage::AddShown => {
                 self.add_lecture_step(current_lecture_item(shown, sources), false, shown, learning)
             }
-            LectureMessage::AddDrawing => self.add_lecture_step(drawing_item(sources.drawing), false, shown, learning),
+            LectureMessage::AddDrawing => {
+                self.add_lecture_step(drawing_item(sources.drawing, sources.saved_drawings), false, shown, learning)
+            }
             LectureMessage::RemoveStep(index) => self.with_selected_lecture(|lecture| {
                 if usize::from(index) < lecture.steps.len() && lecture.steps.len() > 1 {
                     lecture.steps.remove(usize::from(index));

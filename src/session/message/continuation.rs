@@ -63,6 +63,8 @@ pub enum LectureContinuation {
 pub enum WriteContinuation {
     /// Opens a program unless one is shown already.
     EnsureProgram,
+    /// Opens the text of a program's file, as a draft if it has errors.
+    OpenFile(String),
     /// The run of this saved program has been opened, unless `old_serial` is still current.
     SavedRunOpened {
         name: String,

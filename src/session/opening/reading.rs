@@ -5,7 +5,9 @@ use orrery_core::internal::{FieldChoices, RecordInput};
 use crate::document::{DocumentError, Exercise, OpenedDocument, UNTITLED, open_inputs, open_native_input};
 use crate::history::{self, counted};
 use crate::recorded::{FieldNames, RecordedForm, Source, field_names};
-use crate::session::message::{HistoryMessage, OpenMessage, Panel, ReadMessage, RunMessage, WorkMessage};
+use crate::session::message::{
+    HistoryMessage, OpenMessage, Panel, ReadMessage, RunMessage, WorkMessage, WriteContinuation,
+};
 use crate::session::opening::kind::TextKind;
 use crate::session::response::{Response, SessionChange};
 
@@ -110,8 +112,8 @@ impl ReadingPanel {
         match message {
             ReadMessage::Show => return Response::with_changes([SessionChange::ShowPanel(Panel::Open)]),
             ReadMessage::Files(files) => {
-                if let [(_, text)] = files.as_slice()
-                    && let Some(response) = open_without_preview(text)
+                if let [(name, text)] = files.as_slice()
+                    && let Some(response) = open_without_preview(name, text)
                 {
                     return response;
                 }
@@ -202,12 +204,13 @@ fn is_only_a_link(text: &str) -> bool {
 }
 
 /// Opens a text at once if it isn't a run, because then there is nothing to preview.
-fn open_without_preview(text: &str) -> Option<Response> {
+fn open_without_preview(name: &str, text: &str) -> Option<Response> {
     let close_panel = || Response::with_changes([SessionChange::SetPanel(Panel::None)]);
     match TextKind::of(text) {
         TextKind::Backup => Some(Response::send(WorkMessage::Import(text.to_owned()))),
-        TextKind::Program => Some(close_panel().then(RunMessage::Open(text.to_owned()))),
-        TextKind::Run => None,
+        // An error in the first line hides that a text is a program, but the name of its file still shows it.
+        TextKind::Run if !name.ends_with(".orr") => None,
+        TextKind::Program | TextKind::Run => Some(close_panel().and(WriteContinuation::OpenFile(text.to_owned()))),
         TextKind::Submissions | TextKind::LectureLink | TextKind::Homework | TextKind::Worksheet
             if !is_only_a_link(text) =>
         {

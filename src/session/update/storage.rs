@@ -10,7 +10,7 @@ use crate::session::session::Session;
 use crate::session::update::kinds::KINDS;
 use crate::session::work::actions::FileRequest;
 use crate::session::work::autosave::Problems;
-use crate::store::{Backend, Backup, Store};
+use crate::store::{Backend, Backup, ROUTE, Section, StorageError, Store};
 
 const BACKUP_FILE_NAME: &str = "orrery-backup.json";
 
@@ -56,6 +56,7 @@ pub fn connect_store(session: &mut Session, backend: Rc<dyn Backend>) {
 pub fn save_changes(session: &mut Session) {
     if session.workspace.work.store.is_some() && revisions(session) != session.workspace.work.revisions {
         session.workspace.work.is_exported = false;
+        session.workspace.work.has_changed = true;
         sync(session, false);
     }
 }
@@ -94,11 +95,11 @@ fn sync_kind(session: &mut Session, store: &mut Store, index: usize) {
 fn export(session: &mut Session) {
     sync(session, true);
     let unreadable = session.workspace.work.store.as_ref().map(Store::unreadable_texts).unwrap_or_default();
-    let text =
-        Backup::new(KINDS.iter().map(|kind| (kind.section, (kind.get)(&session.workspace))), unreadable).to_json();
+    let ticks = session.workspace.work.store.as_ref().and_then(Store::route_ticks).map(|ticks| (ROUTE, ticks));
+    let sections = KINDS.iter().map(|kind| (kind.section, (kind.get)(&session.workspace)));
+    let text = Backup::new(sections.chain(ticks), unreadable).to_json();
     let work = &mut session.workspace.work;
-    work.file_request =
-        Some(FileRequest::Download { name: BACKUP_FILE_NAME.to_owned(), media_type: "application/json", text });
+    work.file_request = Some(FileRequest::Backup { name: BACKUP_FILE_NAME, text });
     work.is_exported = true;
     session.stage().notify(format!("Exported your work to {BACKUP_FILE_NAME}."));
 }
@@ -124,20 +125,28 @@ fn import(session: &mut Session, text: &str) {
             None => has_new_progress = true,
         }
     }
+    let added_ticks = backup.section(ROUTE).map_or(Ok(false), |ticks| {
+        session.workspace.work.store.as_ref().ok_or(StorageError::Refused)?.add_route_ticks(ticks)
+    });
+    has_new_progress |= added_ticks == Ok(true);
     added.extend(has_new_progress.then(|| "your progress".to_owned()));
     session.workspace.work.is_exported &= added.is_empty();
     sync(session, true);
     session.handle(WorkMessage::Show.into());
     let summary = match added.as_slice() {
+        [] if added_ticks.is_err() => "Nothing was imported.".to_owned(),
         [] => "The file contains nothing new.".to_owned(),
         [only] => format!("Imported {only}."),
         [first, second] => format!("Imported {first} and {second}."),
         [others @ .., last] => format!("Imported {}, and {last}.", others.join(", ")),
     };
-    match backup.unreadable_count(&KINDS.each_ref().map(|kind| kind.section)) {
-        0 => session.stage().notify(summary),
-        count => session
-            .stage()
-            .refuse(format!("{summary} Orrery skipped {} that it can't read.", counted(count, "item", "items"))),
+    let sections: Vec<Section> = KINDS.iter().map(|kind| kind.section).chain([ROUTE]).collect();
+    let mut problems = match backup.unreadable_count(&sections) {
+        0 => String::new(),
+        count => format!(" Orrery skipped {} that it can't read.", counted(count, "item", "items")),
+    };
+    if let Err(error) = added_ticks {
+        problems += &format!(" Your progress on the route through the book couldn't be saved because {error}.");
     }
+    if problems.is_empty() { session.stage().notify(summary) } else { session.stage().refuse(summary + &problems) }
 }

@@ -13,7 +13,8 @@ const MAX_FILE_STEM_CHARS: usize = 60;
 /// Something that only the page can do with files.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileRequest {
-    Download { name: String, media_type: &'static str, text: String },
+    Program { name: String, text: String },
+    Backup { name: &'static str, text: String },
     ChooseBackup,
 }
 
@@ -63,8 +64,7 @@ fn program_download(index: Option<usize>, shown: &Shown, writing: &WritingPanel)
         None => return Err("There's no program to download. Open a program in Write first."),
     };
     let name = format!("{}.orr", file_stem(algorithm_name_in(&text)));
-    // Some browsers add “.txt” to the name of a file that is declared as plain text.
-    Ok(FileRequest::Download { name, media_type: "application/octet-stream", text })
+    Ok(FileRequest::Program { name, text })
 }
 
 /// A name in lower case, with hyphens in place of everything but letters and digits.

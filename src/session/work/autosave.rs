@@ -22,6 +22,8 @@ pub struct SavedWork {
     checked_run: u32,
     pub(in crate::session) problems: Problems,
     pub(in crate::session) is_warning_dismissed: bool,
+    /// Whether the user has changed any work since the page was opened.
+    pub(crate) has_changed: bool,
     /// Whether everything has been exported since the last change.
     pub(in crate::session) is_exported: bool,
     pub(in crate::session) file_request: Option<FileRequest>,

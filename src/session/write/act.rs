@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::document::{Density, scenario_errors};
-use crate::program::ProgramError;
+use crate::model::strip_bom;
+use crate::program::{MAX_SOURCE_BYTES, ProgramError, is_program};
 use crate::session::analysis::check::CheckPanel;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{
-    BranchMessage, CausalityMessage, FieldId, LessonMessage, LinkField, Panel, SessionMessage, WriteContinuation,
-    WriteMessage,
+    BranchMessage, CausalityMessage, FieldId, LessonMessage, LinkField, Panel, RunMessage, SessionMessage,
+    WriteContinuation, WriteMessage,
 };
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
@@ -20,6 +21,9 @@ use crate::session::write::follow::with_other_program;
 use crate::session::write::kept::{SavedPrograms, StoredProgram};
 use crate::sim::Plan;
 use orrery_core::internal::parse_definition;
+
+/// The program that runs beside a draft that has never run.
+pub(super) const EMPTY_PROGRAM: &str = "language 2\nalgorithm \"Empty program\"\n";
 
 /// Text that does not parse yet. The run keeps the last program that did.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -135,6 +139,7 @@ impl WritingPanel {
     ) -> Response {
         match next {
             WriteContinuation::EnsureProgram => self.ensure_program(shown),
+            WriteContinuation::OpenFile(text) => self.open_file(text, shown),
             // If its link is damaged, the previous program is still shown and must not be saved under this name.
             WriteContinuation::SavedRunOpened { old_serial, .. } if shown.run.opened == old_serial => {
                 Response::default()
@@ -183,6 +188,23 @@ impl WritingPanel {
     fn open_example(&mut self, text: &str) -> Response {
         self.is_choosing_program = true;
         Response::of(SessionChange::OpenDocument(text.to_owned())).and(self.show_program())
+    }
+
+    fn open_file(&mut self, text: String, shown: &Shown) -> Response {
+        let text = strip_bom(&text).replace("\r\n", "\n");
+        let has_errors = parse_definition(&text).is_err();
+        // Text above the limit can't become a program by a small fix, so it is refused as usual.
+        if (is_program(&text) && !has_errors) || text.len() > MAX_SOURCE_BYTES {
+            return Response::forward(RunMessage::Open(text));
+        }
+        let saved = self.leave_program(shown);
+        (self.saved.open_name, self.is_choosing_program) = (None, false);
+        let notice = "This program has an error, so it's open as a draft. It will run once you fix it.";
+        saved
+            .and(SessionChange::OpenDocument(EMPTY_PROGRAM.to_owned()))
+            .and(self.show_program())
+            .and(WriteContinuation::Edit(text))
+            .and(has_errors.then(|| Response::notify(notice.to_owned())))
     }
 
     /// Shows the program of the run that has just been opened.

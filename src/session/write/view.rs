@@ -12,7 +12,7 @@ use crate::session::analysis::check::CheckPanel;
 use crate::session::message::PropertyReply;
 use crate::session::run::branches::UndoStack;
 use crate::session::shown::Shown;
-use crate::session::write::act::{WritingPanel, is_writing, program_text};
+use crate::session::write::act::{EMPTY_PROGRAM, WritingPanel, is_writing, program_text};
 use crate::session::write::colours::ColouredNames;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples;
@@ -344,7 +344,10 @@ impl WritingPanel {
         let violated = violation_sentence(shown, program).or_else(|| undecided_sentence(shown.recording().head()));
         if error.is_some() {
             let line = line_mapping.first_changed().unwrap_or(1);
-            let line = format!(" as it was before line {line} changed");
+            let line = match program_text(shown) {
+                EMPTY_PROGRAM => ", which runs until your draft has no errors".to_owned(),
+                _ => format!(" as it was before line {line} changed"),
+            };
             return Some(WriteHeading { shows_algorithm: true, context_line: line, sentence: violated });
         }
         let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });

@@ -195,13 +195,13 @@ pub fn is_embedded() -> bool {
 }
 
 /// Storage may be refused, for example in a private window; then the choice lasts as long as the page.
-fn write_storage(key: &str, value: &str) {
+pub fn write_storage(key: &str, value: &str) {
     if let Some(storage) = storage().filter(|_| !is_embedded()) {
         let _ = storage.set_item(key, value);
     }
 }
 
-fn read_storage(key: &str) -> Option<String> {
+pub fn read_storage(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
 }
 

@@ -10,7 +10,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;
 
 use super::browser;
-use crate::session::{Input, PanelMessage, ReadMessage, RunMessage, WriteMessage};
+use crate::session::{Input, PanelMessage, ReadMessage, WriteMessage};
 use crate::ui::app::SharedSession;
 
 const KEY_PARAMETER: &str = "local";
@@ -143,7 +143,7 @@ impl Page {
         match change.text {
             Some(text) if is_unchanged_here => self.dispatch.emit(WriteMessage::SetText(text).into()),
             // Opening the file as a new run keeps whatever the user has done in the page meanwhile.
-            Some(text) => self.dispatch.emit(RunMessage::Open(text).into()),
+            Some(text) => self.dispatch.emit(ReadMessage::Files(vec![(followed.name.clone(), text)]).into()),
             None => self.say(format!("The run wasn't updated. {}.", change.problem.unwrap_or_default())),
         }
         // The session handles messages as soon as this task yields.

@@ -7,7 +7,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::recorded::MAX_RECORD_BYTES;
-use crate::session::{Input, PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage, SessionMessage};
+use crate::session::{Input, PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
@@ -166,14 +166,13 @@ impl App {
             return self.perform(ctx, PanelMessage::Say(notice).into());
         }
         let dispatch = ctx.link().callback(AppMessage::Session);
+        let name = file.name();
         browser::read_file(&file, move |text| {
-            dispatch.emit(
-                text.map_or_else(
-                    |error| SessionMessage::Panel(PanelMessage::Say(format!("Couldn't open it: {error}."))),
-                    |text| SessionMessage::Run(RunMessage::Open(text)),
-                )
-                .into(),
-            );
+            dispatch.emit(match text {
+                Ok(text) if name.ends_with(".orr") => ReadMessage::Files(vec![(name, text)]).into(),
+                Ok(text) => RunMessage::Open(text).into(),
+                Err(error) => PanelMessage::Say(format!("Couldn't open it: {error}.")).into(),
+            });
         });
     }
 }

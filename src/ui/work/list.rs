@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::lifetime;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, ItemKind, ItemList, ItemRow, Panel, PanelMessage, Session, StoreStatus, WorkMessage};
 use crate::ui::browser::browser;
@@ -29,10 +30,12 @@ pub fn section(session: &Session, dispatch: &Callback<Input>) -> Html {
             if let Some(text) = status.unreadable {
                 <p class="work-problem">{ icon(GlyphKind::IconLock) }<span>{ text }</span>{ button(dispatch, WorkMessage::DiscardUnreadable, "Delete unreadable data") }</p>
             }
+            { for lifetime::risks().map(|text| html! { <p class="work-risk">{ text }</p> }) }
             <div class="work-buttons">
                 { button(dispatch, WorkMessage::Export, "Export everything") }
                 { button(dispatch, WorkMessage::ChooseBackup, "Import a backup") }
             </div>
+            <p>{ lifetime::last_export() }</p>
             <div class="work-lists">
                 { for kinds.map(|kind| item_list(session, kind, dispatch)) }
                 if let Some(lectures) = status.lectures {
@@ -88,19 +91,27 @@ pub fn item_list(session: &Session, kind: ItemKind, dispatch: &Callback<Input>) 
     }
 }
 
-/// The warning that stays on the page while work can't be saved or read, until the user closes it.
+/// The warning that stays on the page while work can't be saved, can't be read, or may expire, until the user closes it.
 pub fn warning(session: &Session, dispatch: &Callback<Input>) -> Html {
     let status = StoreStatus::of(session);
     // The list of all work says the same, and an audience doesn't need to see it.
     let is_hidden = status.is_dismissed || session.view.panel == Panel::Open || session.view.presenting.is_some();
-    let Some(text) = status.not_saved.or(status.unreadable).filter(|_| !is_hidden) else { return html! {} };
+    let problem = status.not_saved.or(status.unreadable);
+    let expiry = (problem.is_none() && session.workspace.work.has_changed).then(lifetime::expiry_warning).flatten();
+    let Some(text) = problem.or(expiry.map(str::to_owned)).filter(|_| !is_hidden) else { return html! {} };
+    let close = dispatch.reform(move |close: Input| {
+        if expiry.is_some() {
+            lifetime::note_expiry_warning_closed();
+        }
+        close
+    });
     html! {
         <div class="work-warning" role="alert">
             <p>{ icon(GlyphKind::IconLock) }<span>{ text }</span></p>
             <div class="work-buttons">
                 { button(dispatch, WorkMessage::Export, "Export everything") }
                 { button(dispatch, WorkMessage::Show, "Show your work") }
-                { button(dispatch, WorkMessage::DismissWarning, "Close") }
+                { button(&close, WorkMessage::DismissWarning, "Close") }
             </div>
         </div>
     }

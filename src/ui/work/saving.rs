@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement};
 use yew::Callback;
 
-use super::tab;
+use super::{lifetime, tab};
 use crate::session::{
     DrawMessage, FileRequest, Input, Panel, PanelMessage, Session, WorkMessage, connect_store, save_changes,
 };
@@ -22,6 +22,11 @@ const LATE_FIELDS: &str = ":is(.exercise, .draw) input:focus:not([type=checkbox]
 struct LocalStorage;
 
 impl Backend for LocalStorage {
+    fn keys(&self) -> Vec<String> {
+        let Some(storage) = browser::storage() else { return Vec::new() };
+        (0..storage.length().unwrap_or_default()).filter_map(|index| storage.key(index).ok()?).collect()
+    }
+
     fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
         browser::storage().and_then(|storage| storage.get_item(key).ok()).ok_or(StorageError::Refused)
     }
@@ -49,6 +54,7 @@ pub struct Saving {
     listeners: Vec<EventListener>,
     /// The field whose file dialog was opened last, and its listener.
     file_dialog: Option<(HtmlInputElement, EventListener)>,
+    has_asked_to_keep: bool,
 }
 
 impl Saving {
@@ -58,6 +64,9 @@ impl Saving {
             self.listeners = listen(session, dispatch);
         }
         save_changes(&mut session.borrow_mut());
+        if session.borrow().workspace.work.has_changed && !std::mem::replace(&mut self.has_asked_to_keep, true) {
+            lifetime::ask_to_keep();
+        }
         // The run in the address opens first, because opening a run closes every panel.
         let is_run_open = session.borrow().run.opening.is_none() && session.borrow().workspace.awaited.is_none();
         let returns = is_run_open && std::mem::take(&mut session.borrow_mut().workspace.work.returns_to_drawing);
@@ -66,9 +75,17 @@ impl Saving {
             dispatch.emit(DrawMessage::Show.into());
         }
         let request = session.borrow_mut().workspace.work.take_file_request();
+        // A browser that blocks downloads says so itself.
         match request {
-            // A browser that blocks downloads says so itself.
-            Some(FileRequest::Download { name, media_type, text }) => _ = browser::download(&name, media_type, &text),
+            // Some browsers add “.txt” to the name of a file that is declared as plain text.
+            Some(FileRequest::Program { name, text }) => {
+                _ = browser::download(&name, "application/octet-stream", &text);
+            }
+            Some(FileRequest::Backup { name, text }) => {
+                _ = browser::download(name, "application/json", &text);
+                lifetime::note_export();
+                dispatch.emit(WorkMessage::Refresh.into());
+            }
             Some(FileRequest::ChooseBackup) => self.file_dialog = choose_backup(dispatch.clone()),
             None => {}
         }

@@ -1,6 +1,11 @@
 //! Exporting, importing, and downloading work.
 
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
 use super::*;
+use crate::lesson::LectureItem;
 use crate::session::work::actions::FileRequest;
 use crate::session::{DrawMessage, ReadMessage};
 
@@ -8,7 +13,8 @@ use crate::session::{DrawMessage, ReadMessage};
 fn download(tab: &mut Tab, input: impl Into<Input>) -> (String, String) {
     tab.send(input);
     match tab.session.workspace.work.take_file_request() {
-        Some(FileRequest::Download { name, text, .. }) => (name, text),
+        Some(FileRequest::Program { name, text }) => (name, text),
+        Some(FileRequest::Backup { name, text }) => (name.to_owned(), text),
         other => panic!("expected a download, but got {other:?}"),
     }
 }
@@ -107,4 +113,100 @@ fn search_finds_the_commands() {
             .inputs_to_open(session.workspace.explore.chosen_result(typed, &session).unwrap(), &session);
         assert_eq!(inputs.last(), Some(&message.into()), "{typed}");
     }
+}
+
+#[test]
+fn a_backup_carries_the_ticks_on_the_route_and_replaces_none() {
+    let mut home = Tab::open(&Rc::default());
+    for (section, tick) in [("s8-1", "1"), ("s8-2", "1"), ("s8-3", "0")] {
+        home.storage.put(&format!("orrery.route.{section}"), tick);
+    }
+    let (_, file) = download(&mut home, WorkMessage::Export);
+
+    let mut school = Tab::open(&Rc::default());
+    school.storage.put("orrery.route.s8-2", "0");
+    school.storage.is_full.set(true);
+    school.send(WorkMessage::Import(file.clone()));
+    assert!(school.notice().ends_with("couldn't be saved because this browser's storage is full."));
+    school.storage.is_full.set(false);
+    school.send(WorkMessage::Import(file.clone()));
+    assert_eq!(school.notice(), "Imported your progress.");
+    let ticks = ["s8-1", "s8-2", "s8-3"].map(|section| school.storage.text(&format!("orrery.route.{section}")));
+    assert_eq!(ticks, ["1", "0", "0"]);
+    school.send(WorkMessage::Import(file.replace(r#""s8-1":"1""#, r#""s8-1":"1","s9-1":"yes""#)));
+    assert_eq!(school.notice(), "The file contains nothing new. Orrery skipped 1 item that it can't read.");
+}
+
+/// The keys that hold a preference or the state of one tab, and no work.
+const KEYS_WITHOUT_WORK: [&str; 13] = [
+    "code",
+    "exported",
+    "followed",
+    "keys",
+    "lecture-place",
+    "open-drawing",
+    "open-program",
+    "panes",
+    "presenting",
+    "single-keys",
+    "theme",
+    "view",
+    "warned-of-expiry",
+];
+
+/// What follows `"orrery.` in the strings of the page's sources.
+fn keys_in(path: &Path, keys: &mut BTreeSet<String>) {
+    if path.is_dir() {
+        fs::read_dir(path).unwrap().for_each(|entry| keys_in(&entry.unwrap().path(), keys));
+    } else if !path.iter().any(|part| part == "tests") {
+        let text = fs::read_to_string(path).unwrap_or_default();
+        let words = text.split("\"orrery.").skip(1).map(|rest| rest.split(['"', '.', ' ']).next().unwrap());
+        keys.extend(words.filter(|word| *word != "html" && !word.starts_with('{')).map(str::to_owned));
+    }
+}
+
+#[test]
+fn every_stored_key_is_backed_up_or_holds_no_work() {
+    let mut keys = BTreeSet::new();
+    ["src", "static"].iter().for_each(|folder| keys_in(Path::new(folder), &mut keys));
+    let mut tab = Tab::open(&Rc::default());
+    tab.storage.put("orrery.route.s8-1", "1");
+    tab.storage.put("orrery.damaged", "lost text");
+    let (_, file) = download(&mut tab, WorkMessage::Export);
+    keys.retain(|key| !file.contains(&format!("\"orrery.{key}\"")));
+    assert_eq!(Vec::from_iter(keys), KEYS_WITHOUT_WORK);
+}
+
+#[test]
+fn a_downloaded_program_with_an_error_opens_as_a_draft_elsewhere() {
+    let mut home = Tab::open(&Rc::default());
+    home.begin_program("Mine");
+    let valid = home.program_texts().remove(0);
+    home.type_line("on PING from q");
+    let (name, unfinished) = download(&mut home, WorkMessage::DownloadProgram(None));
+    let from_a_pdf = "algorithm “Mine”\n".to_owned();
+    for text in [unfinished, from_a_pdf] {
+        let mut school = Tab::open(&Rc::default());
+        school.begin_program("Other");
+        school.send(ReadMessage::Files(vec![(name.clone(), format!("\u{feff}{}", text.replace('\n', "\r\n")))]));
+        assert!(school.notice().contains("open as a draft"), "{}", school.notice());
+        school.reload();
+        let draft = school.session.workspace.writing.invalid_draft(&school.session).expect("a draft");
+        assert_eq!((&draft.text, draft.errors.is_empty()), (&text, false));
+        assert_eq!(school.titles(ItemKind::Program)[1..], ["Other"]);
+
+        school.send(WriteMessage::SetText(valid.clone()));
+        assert_eq!(school.session.recording().plan(), home.session.recording().plan());
+    }
+}
+
+#[test]
+fn a_new_tab_adds_the_saved_drawing_to_a_lecture() {
+    let mut first = Tab::open(&Rc::default());
+    first.send(DrawMessage::Type("title: Figure\nA: a1\n".to_owned()));
+    let mut second = Tab::open(&first.storage);
+    second.send(LectureMessage::AddDrawing);
+    let steps = second.session.workspace.lectures.own.iter().flat_map(|lecture| &lecture.steps);
+    let shown: Vec<_> = steps.map(|step| &step.show).collect();
+    assert!(matches!(shown[..], [LectureItem::SharedLink { title, .. }] if title == "Figure"), "{}", second.notice());
 }

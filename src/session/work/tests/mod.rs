@@ -40,6 +40,10 @@ impl Storage {
 }
 
 impl Backend for Storage {
+    fn keys(&self) -> Vec<String> {
+        if self.is_refused.get() { Vec::new() } else { self.texts.borrow().keys().cloned().collect() }
+    }
+
     fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
         if self.is_refused.get() { Err(StorageError::Refused) } else { Ok(self.texts.borrow().get(key).cloned()) }
     }
