@@ -1,7 +1,7 @@
 //! Raft with snapshots, with servers that join and leave, and with clients that repeat their writes.
 
 use crate::support::Run;
-use crate::support::schedules::{self, Mix, is_broken, variants_are_found_out};
+use crate::support::schedules::{Mix, nothing_breaks, variants_are_found_out};
 use orrery::algorithms::consensus::raft::{Group, Members};
 use orrery::faults::Fault;
 use orrery::links::Network;
@@ -134,13 +134,7 @@ const MIX: Mix = Mix { steps: 500, requests: 25, crashes: 4, any_order: true, re
 
 #[test]
 fn random_schedules_break_nothing() {
-    for seed in 0..1_500 {
-        // These clients also repeat writes that they never made, so their history says nothing about Raft.
-        let run = schedules::play(raft(), &extended(seed), seed, MIX);
-        for info in run.world.algorithm().properties().iter().filter(|info| info.name != "linearizable") {
-            assert!(!is_broken(&run, info.name), "seed {seed}: {}", info.name);
-        }
-    }
+    nothing_breaks(raft(), 1_500, extended, MIX);
 }
 
 #[test]

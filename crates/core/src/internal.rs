@@ -32,7 +32,7 @@ pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::sim::budget::{Limit, exceeds_property_work};
 pub use crate::sim::directive::Directive;
-pub use crate::sim::linearizable::with_linearizability;
+pub use crate::sim::linearizable::{RETRY, with_linearizability};
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};
 pub use crate::trace::sent::sent_serials;

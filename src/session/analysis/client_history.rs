@@ -3,6 +3,8 @@
 //! An algorithm says which object its clients see, which of its requests is which operation, and which indication is
 //! the answer. An operation that is pending at a crash is never answered; later calls come from a new client.
 
+use orrery_core::internal::RETRY;
+
 use crate::history::{Datum, History, HistoryBuilder, OperationKind, OperationOutcome};
 use crate::model::{Map, ProcessId};
 use crate::sim::{Action, ClientResponse, Effect, EventKind, flags};
@@ -138,6 +140,15 @@ impl HistoryCollector {
     }
 }
 
+/// Whether the request of this event only retries an earlier operation.
+fn is_retry(recording: &Recording, event: u32) -> bool {
+    let says_so = |effect: &Effect| match effect {
+        Effect::Indicate { indication, .. } => recording.algorithm().operation(&**indication) == Some(RETRY),
+        _ => false,
+    };
+    recording.replayed(event).step.effects.list.iter().any(|entry| says_so(&entry.effect))
+}
+
 pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory {
     let algorithm = recording.algorithm();
     let (mut collector, mut replayed_count) = (HistoryCollector::default(), 0);
@@ -147,6 +158,7 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
             && !row.has(flags::IGNORED)
             && let Some(Action::Request { offer, argument, .. }) = recording.act(event)
             && let Some(call) = algorithm.call(*offer, *argument)
+            && !(row.mark.is_some() && is_retry(recording, event))
         {
             collector.record_call(row.process, call, event);
         }
@@ -171,7 +183,7 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
                     }
                     None => {}
                 }
-                if let Some(operation) = operation.filter(|_| is_request) {
+                if let Some(operation) = operation.filter(|operation| is_request && *operation != RETRY) {
                     collector.number_last_call(row.process, operation);
                 }
             }

@@ -30,6 +30,9 @@ const PROMISE: &str = "Every client operation appears to take effect at one mome
 /// The most values that a violation lists as the possible results of an operation.
 const MAX_LISTED_RESULTS: usize = 6;
 
+/// The operation number with which a process reports that a request only retries an earlier operation.
+pub const RETRY: u64 = u64::MAX - 1;
+
 /// Adds the property "linearizable" after the algorithm's own properties. The runs and their digests don't change.
 ///
 /// The algorithm is returned as it is if it already has the property, if its clients don't see an object, or if one of
@@ -94,7 +97,9 @@ impl Monitor {
         let requested = event.request.and_then(|(offer, argument)| algorithm.call(offer, argument));
         if let Some(call) = requested.and_then(|(kind, argument)| call_of(self.spec, kind, argument)) {
             let number = event.indications.iter().find_map(|indication| algorithm.operation(&**indication));
-            self.orders.call((event.process, number), call);
+            if number != Some(RETRY) {
+                self.orders.call((event.process, number), call);
+            }
         }
         for indication in event.indications {
             let caller = (event.process, algorithm.operation(&**indication));

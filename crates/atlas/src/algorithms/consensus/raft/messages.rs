@@ -1,5 +1,7 @@
 //! What servers say to each other, what clients ask, and what servers report.
 
+use orrery_core::internal::RETRY;
+
 use super::{Command, Snapshot};
 use crate::sim;
 use crate::sim::prelude::*;
@@ -191,8 +193,8 @@ pub enum Request {
     Write(#[argument("x", 0..=999, default = 1)] u32),
     #[request("read", call = Read)]
     Read,
-    /// A client that had no answer sends its write again: not an operation of its own.
-    #[request("repeat")]
+    /// A client that had no answer sends its write again. It's a new operation only if the log lacks that write.
+    #[request("repeat", call = Write)]
     Repeat(#[argument("x", 0..=999, default = 1)] u32),
     /// Change of membership to the first servers; the argument is their number.
     #[request("members")]
@@ -296,7 +298,11 @@ impl sim::Indication for Indication {
     fn operation(&self) -> Option<u64> {
         match self {
             Indication::Written { index, entry } | Indication::Applied { index, entry, .. } => {
-                matches!(Command::decode(*entry), Command::Write(_)).then(|| digest_of(&(entry.term, *index)))
+                match Command::decode(*entry) {
+                    Command::Write(_) => Some(digest_of(&(entry.term, *index))),
+                    Command::Repeat(_) => Some(RETRY),
+                    _ => None,
+                }
             }
             Indication::Asked { term, round } | Indication::Told { term, round, .. } => {
                 Some(digest_of(&(*term, *round, Request::Read)))
