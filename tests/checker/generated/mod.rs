@@ -8,6 +8,8 @@
 
 mod enumerator;
 mod generator;
+mod loops;
+mod relay;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -164,12 +166,16 @@ fn test_program(seed: u64) -> usize {
     found
 }
 
-#[test]
-fn no_run_within_the_fully_explored_bounds_contradicts_a_verdict() {
+/// The numbers of the programs to test.
+fn seeds() -> std::ops::Range<u64> {
     let range = std::env::var("ORRERY_GENERATED_PROGRAMS").unwrap_or_else(|_| "0..24".to_owned());
     let (first, end) = range.split_once("..").expect("a range such as 100..400");
-    let seeds: std::ops::Range<u64> = first.parse().unwrap()..end.parse().unwrap();
-    let found: usize = seeds.clone().map(test_program).sum();
+    first.parse().unwrap()..end.parse().unwrap()
+}
+
+#[test]
+fn no_run_within_the_fully_explored_bounds_contradicts_a_verdict() {
+    let found: usize = seeds().map(test_program).sum();
     println!("{found} violations were found and replayed");
-    assert!(found >= 3 * seeds.count(), "only {found} of the properties were violated");
+    assert!(found >= 3 * seeds().count(), "only {found} of the properties were violated");
 }

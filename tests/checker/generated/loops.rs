@@ -1,0 +1,159 @@
+//! Compares the plain check with the complete state graph of programs that have roles and never stop.
+//!
+//! The graph of the program without counters and clocks says what the right verdict is. Its twins that have them
+//! behave in the same way, so the check must agree on those too, although none of their states ever repeats.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::sync::Arc;
+
+use orrery::model::ProcessId;
+use orrery::program::ProgramText;
+use orrery::program_run::{algorithm_of, default_plan, program_of};
+use orrery::sim::{Action, Cause, PendingEvent, Plan, Step, World};
+use orrery_core::internal::{PlainCheck, PlainLimits, Subject};
+
+use super::relay::{Extras, relay};
+use super::{PROPERTY, seeds};
+use crate::support::Dice;
+
+/// A message or a timer, by its sender, its receiver, and its content.
+type Event = (ProcessId, ProcessId, Option<u64>);
+
+struct State {
+    /// The variable `a` of each process. The server comes first.
+    values: Vec<String>,
+    /// Each pending event, and the state to which it leads unless an earlier message is in its way.
+    events: Vec<(Event, Option<usize>)>,
+}
+
+fn plan_of(text: &str) -> Plan {
+    let carrier = Plan { program: Some(ProgramText::new(text)), ..Plan::new(&orrery::program_run::CARD) };
+    default_plan(&program_of(&carrier).unwrap_or_else(|error| panic!("{error}\n{text}")))
+}
+
+fn pending_events(world: &World) -> Vec<(Event, Action)> {
+    let events = world.pending().iter().map(|pending| match &pending.what {
+        PendingEvent::Message(it) => {
+            ((it.id.from, it.id.to, Some(it.payload.digest())), Action::Deliver { message: it.id })
+        }
+        &PendingEvent::Timer { process, timer } => ((process, process, None), Action::Fire { process, timer }),
+    });
+    events.collect()
+}
+
+/// Every state that the program can reach. A link holds one message at a time, so its order doesn't matter.
+fn state_graph(text: &str) -> Vec<State> {
+    let plan = plan_of(text);
+    let mut worlds = vec![World::new(algorithm_of(&plan), Rc::new(plan), &mut Step::default())];
+    let contents = |world: &World| {
+        let states: Vec<_> = world.hosts().iter().map(|host| host.state.as_deref().map(|it| it.digest())).collect();
+        (states, pending_events(world).into_iter().map(|(event, _)| event).collect::<BTreeSet<_>>())
+    };
+    let (mut numbers, mut graph) = (BTreeMap::from([(contents(&worlds[0]), 0)]), Vec::new());
+    while let Some(world) = worlds.get(graph.len()).cloned() {
+        let mut follow = |action: Action| {
+            let mut next = world.clone();
+            next.apply(&action, Cause::User, &mut Step::default()).ok()?;
+            Some(*numbers.entry(contents(&next)).or_insert_with(|| {
+                worlds.push(next);
+                worlds.len() - 1
+            }))
+        };
+        let events = pending_events(&world).into_iter().map(|(event, action)| (event, follow(action))).collect();
+        let value = |process| world.variables(process).iter().find(|it| it.name == "a").unwrap().value.to_string();
+        graph.push(State { values: ProcessId::all(world.plan().processes).map(value).collect(), events });
+    }
+    graph
+}
+
+/// Whether a run can stop in a bad state, or return to one forever without neglecting a pending event. The loop only
+/// takes the steps that `may_take` allows.
+fn has_fair_loop(graph: &[State], is_bad: &dyn Fn(&State) -> bool, may_take: &dyn Fn(&State, &Event) -> bool) -> bool {
+    let steps = |from: usize| {
+        let allowed = graph[from].events.iter().filter(move |(event, _)| may_take(&graph[from], event));
+        allowed.filter_map(|(event, to)| Some((*event, (*to)?)))
+    };
+    let reach = |start: usize| {
+        let (mut reached, mut stack) = (BTreeSet::from([start]), vec![start]);
+        while let Some(from) = stack.pop() {
+            stack.extend(steps(from).map(|(_, to)| to).filter(|to| reached.insert(*to)));
+        }
+        reached
+    };
+    let reached: Vec<BTreeSet<usize>> = (0..graph.len()).map(reach).collect();
+    (0..graph.len()).filter(|bad| is_bad(&graph[*bad])).any(|bad| {
+        let around = reached[bad].iter().flat_map(|state| steps(*state));
+        let taken: BTreeSet<Event> = around.filter(|(_, to)| reached[*to].contains(&bad)).map(|it| it.0).collect();
+        graph[bad].events.iter().all(|(event, _)| taken.contains(event))
+    })
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Verdict {
+    Passes,
+    Undecided,
+    Violated,
+}
+
+fn verdict(text: &str) -> Verdict {
+    let subject = Subject {
+        plan: plan_of(text),
+        build: Arc::new(algorithm_of),
+        properties: vec![0, PROPERTY],
+        scenarios: vec![],
+    };
+    let mut check = PlainCheck::new(subject, PlainLimits { states: 12_000, bytes: 1 << 30, threads: 1 });
+    while !check.run_for(1_000) {}
+    match check.finding() {
+        Some(finding) => {
+            assert_eq!(finding.property, PROPERTY, "the program has a mistake:\n{text}");
+            Verdict::Violated
+        }
+        None if check.extent(PROPERTY).undecided.is_some() => Verdict::Undecided,
+        None => Verdict::Passes,
+    }
+}
+
+/// Checks one safety and one liveness property of a program's twins, and returns the verdicts that they had to get.
+fn test_program(seed: u64) -> Vec<(&'static str, Verdict)> {
+    let (graph, dice) = (state_graph(&relay(seed, Extras::None)), &mut Dice::new(seed + 1_000));
+    let mut expected = Vec::new();
+    for operator in ["always", "eventually"] {
+        let (server, client) = (dice.below(3).to_string(), dice.below(3).to_string());
+        let property = format!("{operator} \"p\": Server.a != {server} or all(c.a != {client} for c in Client)\n");
+        let is_bad = |state: &State| state.values[0] == server && state.values[1..].contains(&client);
+        // The manual lets a timer fire too early only in a loop in which the property is always false.
+        let is_patient = |state: &State, event: &Event| event.2.is_some() || state.events.len() == 1;
+        let (may_fail, must_fail) = match operator {
+            "always" => (graph.iter().any(is_bad), graph.iter().any(is_bad)),
+            _ => (
+                has_fair_loop(&graph, &is_bad, &|_, _| true),
+                has_fair_loop(&graph, &is_bad, &is_patient) || has_fair_loop(&graph, &is_bad, &|it, _| is_bad(it)),
+            ),
+        };
+        for extras in [Extras::None, Extras::Unused, Extras::Counter, Extras::Clock] {
+            let text = relay(seed, extras) + &property;
+            // Nothing proves a loop if a condition reads a growing value.
+            let can_prove = operator == "always" || matches!(extras, Extras::None | Extras::Unused);
+            let least = match (must_fail, can_prove) {
+                (false, _) => Verdict::Passes,
+                (true, false) => Verdict::Undecided,
+                (true, true) => Verdict::Violated,
+            };
+            let (allowed, given) = (least..=if may_fail { Verdict::Violated } else { Verdict::Passes }, verdict(&text));
+            assert!(allowed.contains(&given), "program {seed} gets {given:?} instead of {allowed:?}:\n{text}");
+        }
+        expected.extend((may_fail == must_fail).then_some(match must_fail {
+            true => (operator, Verdict::Violated),
+            false => (operator, Verdict::Passes),
+        }));
+    }
+    expected
+}
+
+#[test]
+fn verdicts_on_endless_programs_agree_with_their_state_graphs() {
+    let expected: BTreeSet<_> = seeds().flat_map(test_program).collect();
+    assert_eq!(expected.len(), 4, "some kind of verdict isn't tested, because there are only {expected:?}");
+}
