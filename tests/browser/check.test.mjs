@@ -18,6 +18,15 @@ async function opened(scenario, options) {
 
 const done = (dialog) => dialog.locator("[role=status]", { hasText: "Done." }).waitFor();
 const HALF = { algorithm: "raft", scenario: "half-majority" };
+const STUCK = `language 2
+run 2 processes
+state: tries = 0
+on start: timer retry in 1 s
+on timer retry:
+    tries += 1
+    timer retry in 1 s
+eventually "it gives up": A.tries < 0
+`;
 
 test("a worker finds a shortest way to two leaders, and it opens as a fork at the violation", async () => {
   const { page, faults, dialog } = await opened(HALF);
@@ -42,6 +51,21 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
   await dialog.waitFor({ state: "detached" });
   assert.deepEqual((await orrery(page, "summary")).violations, []);
   assert.deepEqual(await faults(), []);
+});
+
+test("a run that got stuck without a proof opens from the panel, by keyboard", async () => {
+  const { page, faults } = await open(site);
+  await orrery(page, "load", STUCK);
+  await press(page, "Shift+W");
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("button", { name: "Search" }).click();
+  await done(dialog);
+  assert.match(await dialog.innerText(), /it gives up\s*: undecided.* may be a livelock/s);
+  await dialog.getByRole("button", { name: "Open the stuck run" }).focus();
+  await page.keyboard.press("Enter");
+  await dialog.waitFor({ state: "detached" });
+  assert.ok((await orrery(page, "event")) > 0);
+  assert.deepEqual([(await orrery(page, "summary")).violations, await faults()], [[], []]);
 });
 
 test("by keyboard alone, from where the playhead is, and stopped with what it has", async () => {

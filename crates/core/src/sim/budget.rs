@@ -115,7 +115,6 @@ pub(super) struct Account {
     fuel_before: u64,
     /// The memory can't exceed its limit before the handlers have taken this many more steps.
     work_until_measurement: u32,
-    pub last_step_work: u32,
     handler: Costliest,
     property: Costliest,
     /// The first limit that was exceeded.
@@ -163,7 +162,6 @@ impl World {
     /// Charges the event that has just been counted.
     pub(super) fn finish_charging(&mut self) {
         let steps = self.algorithm.fuel_used().wrapping_sub(self.account.fuel_before);
-        self.account.last_step_work = u32::try_from(steps).unwrap_or(u32::MAX);
         if steps == 0 {
             return;
         }

@@ -86,9 +86,6 @@ pub struct PropertyRemark {
 
 /// The verdict on a run that ends in this world. It's a trait so that it stays out of the public API.
 pub trait RunVerdict {
-    /// The execution steps that the last event took, including its observer and its `always` properties. It is 0 for a
-    /// compiled algorithm.
-    fn last_step_work(&self) -> u64;
     /// The limit that keeps the run from going on to `max_events` events. A run that has ended by itself or has all its
     /// events isn't cut short, unless it has lost a message for lack of room.
     fn cutoff(&self, max_events: u32) -> Option<Limit>;
@@ -101,10 +98,6 @@ pub trait RunVerdict {
 }
 
 impl RunVerdict for World {
-    fn last_step_work(&self) -> u64 {
-        self.account.last_step_work.into()
-    }
-
     fn cutoff(&self, max_events: u32) -> Option<Limit> {
         let limit = self.exceeded_limit()?;
         (limit == Limit::Pending || (self.events() < max_events && !self.is_over())).then_some(limit)

@@ -201,7 +201,7 @@ impl Describer<'_> {
         let names: Vec<String> = goals.map(|goal| quoted_name(self.world, goal.property)).collect();
         match names.len() {
             count if count == self.property_count => String::new(),
-            0 => "; for no property".to_owned(),
+            0 => "; but that decides none of the properties".to_owned(),
             _ => format!("; only for {}", names.join(", ")),
         }
     }
