@@ -3,6 +3,7 @@
 use std::io::Write;
 
 use orrery_core::internal::{Directive, with_commas};
+use orrery_scene::internal::{Failure, Incident};
 
 use super::arguments::CheckArguments;
 use super::error::CommandError;
@@ -13,13 +14,15 @@ use crate::check::{Counterexample, ReplayStep};
 use crate::document::Document;
 use crate::model::Time;
 use crate::scene::words::sentence;
-use crate::sim::PropertyStatus;
+use crate::sim::{Action, PropertyStatus, flags};
 use crate::trace::Recording;
 
 /// Of a longer counterexample, only the first and the last steps are printed.
 const MAX_PRINTED_STEPS: usize = 80;
 const FIRST_STEPS: usize = 15;
 const LAST_STEPS: usize = 25;
+/// A longer counterexample is printed without the deliveries that change nothing.
+const MAX_UNFOLDED_STEPS: u32 = 15;
 /// The longest sentence that is printed in full, in characters.
 const MAX_SENTENCE_CHARS: usize = 600;
 
@@ -95,14 +98,22 @@ pub fn write(
     let is_loop_marked = schedule.moves().any(|step| *step == ReplayStep::Act(Directive::LoopStarts.action()));
     let loop_start =
         schedule.round.filter(|_| !is_loop_marked).map(|index| schedule.choices[..index].iter().map(Vec::len).sum());
+    let incident = Incident::ending_at(&recording, document.view.event.min(recording.last()));
+    let folded = incident.as_ref().map_or_else(Vec::new, |incident| folded_events(&recording, incident, start_event));
+    let steps: Vec<(u32, String)> =
+        (start_event + 1..).zip(steps).filter(|(event, _)| !folded.contains(event)).collect();
     let omitted = if steps.len() > MAX_PRINTED_STEPS { FIRST_STEPS..steps.len() - LAST_STEPS } else { 0..0 };
     writeln!(out)?;
-    for (index, sentence) in steps.iter().enumerate() {
-        if loop_start == Some(index) {
+    for (index, (event, sentence)) in steps.iter().enumerate() {
+        let number = event - start_event;
+        if loop_start == Some(number as usize - 1) {
             writeln!(out, "             from here on, these steps repeat forever")?;
         }
         if !omitted.contains(&index) {
-            writeln!(out, "{:>10}   {sentence}", index + 1)?;
+            writeln!(out, "{number:>10}   {sentence}")?;
+            for remark in incident.iter().flat_map(|incident| remarks(&recording, incident, *event)) {
+                writeln!(out, "             {remark}")?;
+            }
         } else if index == omitted.start {
             let count = with_commas(omitted.len() as u64);
             writeln!(out, "{:>10}   {count} steps aren't shown; use --save or --json to get all of them", "…")?;
@@ -116,5 +127,45 @@ pub fn write(
             writeln!(out, "             {}: {}", info.name, sentence::with_full_stop(abridged(&violation.sentence)))?;
         }
     }
+    if !folded.is_empty() {
+        let numbers: Vec<String> = folded.iter().map(|event| (event - start_event).to_string()).collect();
+        let list = abridged(&numbers.join(", "));
+        writeln!(
+            out,
+            "\nnot shown    {} deliveries that change nothing (steps {list}); --json lists them",
+            folded.len()
+        )?;
+    }
     Ok(())
+}
+
+/// The deliveries that a long counterexample leaves out because they change nothing. An endless loop is printed whole.
+fn folded_events(recording: &Recording, incident: &Incident, start_event: u32) -> Vec<u32> {
+    // An ignored message is often the very reason why a liveness property doesn't come true.
+    let is_suspect = |event: u32| {
+        incident.failure != Failure::Unsafe && recording.row(event).is_some_and(|row| row.has(flags::IGNORED))
+    };
+    let steps = start_event + 1..incident.loop_start.unwrap_or(incident.end + 1);
+    let idle = incident.idle.iter().copied().filter(|event| steps.contains(event) && !is_suspect(*event));
+    let folded: Vec<u32> = idle.collect();
+    let is_long = incident.end - start_event > MAX_UNFOLDED_STEPS;
+    if is_long && folded.len() > 1 { folded } else { Vec::new() }
+}
+
+/// What an event means for the clients and for a liveness property.
+fn remarks(recording: &Recording, incident: &Incident, event: u32) -> impl Iterator<Item = String> {
+    // The violation follows the last step, and it says what that step returns.
+    let returns = incident.returning_at(event).filter(|_| event < incident.end).map(|call| {
+        let name = match recording.act(call.start) {
+            Some(Action::Request { offer, .. }) => recording.algorithm().offers().get(usize::from(*offer)),
+            _ => None,
+        };
+        format!("{}'s {} {}.", call.process, name.map_or("operation", |kind| kind.name), call.outcome)
+    });
+    let turns = match incident.failure {
+        Failure::TurnsFalse(turn) if turn == event => Some("turns false here and stays false"),
+        Failure::KeepsTurningFalse(turn) if turn == event => Some("turns false here every time the loop repeats"),
+        _ => None,
+    };
+    returns.into_iter().chain(turns.map(|turns| format!("“{}” {turns}.", incident.name)))
 }

@@ -14,9 +14,10 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
 use crate::session::page::calm_export::screen_for;
-use crate::session::view::export::{figure_frame_height, figure_with};
+use crate::session::view::export::{figure_frame_height, figure_heading, figure_with};
 use crate::session::watch::outline::column_choice;
 use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, Zoom, outside};
+use crate::sim::PropertyStatus;
 
 use super::arguments::{RenderArguments, TimeDirection};
 use super::draw::text_form_of_path;
@@ -30,8 +31,15 @@ use super::values::PictureView;
 const DIAGRAM_HEIGHT_SHARE: f32 = 0.63;
 /// Length of a step along time with `--from`, unless a size is given, px.
 const PX_PER_STEP: f32 = 26.0;
-/// The length of a step in a counterexample, which leaves room for the names of its messages, px.
-const PX_PER_LABELED_STEP: f32 = 48.0;
+/// The least and the greatest length of a step in a counterexample, which leave room for its labels, px.
+const PX_PER_LABELED_STEP: (f32, f32) = (48.0, 80.0);
+/// The length that the steps of a counterexample share within those bounds, px.
+const COUNTEREXAMPLE_LENGTH: f32 = 1_800.0;
+/// The distance between the lanes of a counterexample, unless it has more than `MAX_SPREAD_LANES`, px.
+const PX_PER_LABELED_LANE: f32 = 105.0;
+const MAX_SPREAD_LANES: f32 = 6.0;
+/// The room for the names of the lanes, px.
+const LANE_NAME_ROOM: f32 = 100.0;
 /// The greatest number of moments in one picture.
 const MAX_MOMENTS: usize = 12;
 
@@ -45,7 +53,10 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     }
     let (session, title, is_counterexample) = open_session(options)?;
     let (name, event) = (session.card().name.to_owned(), session.playback.event);
-    let description = sentence::event(session.recording(), event);
+    let (title, description) = match session.incident() {
+        Some(_) => figure_heading(&session, event),
+        None => (format!("{}, step {event}", full_title(&name, &title)), sentence::event(session.recording(), event)),
+    };
     let (list, export_options) = match options.view {
         _ if !options.moments.is_empty() => moments_picture(&session, options)?,
         // Charts have their own function, so they never get here.
@@ -65,7 +76,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
         list: &list,
         colours: &colours,
         background: (!export_options.clear).then_some(Tone::Canvas),
-        title: &format!("{}, step {event}", full_title(&name, &title)),
+        title: &title,
         description: &description,
         pixel_ratio: export_options.sharpness,
     };
@@ -95,8 +106,9 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String, bool), Co
         return Err(CommandError::EventBeyondLimit { option: "--at", at: event, last: last_event });
     }
     // A counterexample ends at its violation, so its picture has no faded future.
-    let is_counterexample =
-        !has_end && options.at.is_none() && branch > 0 && !recording.world_at(event).violations().is_empty();
+    let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
+    let is_violated = recording.world_at(event).property_statuses().iter().any(is_broken);
+    let is_counterexample = !has_end && options.at.is_none() && branch > 0 && is_violated;
     if is_counterexample && options.moments.is_empty() {
         *recording = recording.truncated_with(event, []);
     }
@@ -188,12 +200,17 @@ fn lay_out_views(
         let axis_length = if is_vertical { &mut height } else { &mut width };
         *axis_length = axis_length.max(needed_length);
     } else if is_counterexample && views != ExportViews::Arena {
+        let lanes = f32::from(session.recording().plan().processes).min(MAX_SPREAD_LANES);
+        let breadth = if is_vertical { &mut width } else { &mut height };
+        *breadth = breadth.max((lanes + 0.7) * PX_PER_LABELED_LANE * scale);
         let (axis_length, given) =
             if is_vertical { (&mut height, options.height) } else { (&mut width, options.width) };
         if given.is_none() {
             // A run that is too long even for the largest picture shows its last steps.
-            session.diagram.zoom = Zoom::At(PX_PER_LABELED_STEP * scale);
-            *axis_length = axis_length.max((session.time_scale().end() + 5.0) * PX_PER_LABELED_STEP * scale);
+            let steps = session.time_scale().end() + 3.0;
+            let step = (COUNTEREXAMPLE_LENGTH / steps).clamp(PX_PER_LABELED_STEP.0, PX_PER_LABELED_STEP.1) * scale;
+            session.diagram.zoom = Zoom::At(step);
+            *axis_length = axis_length.max(steps * step + LANE_NAME_ROOM * scale);
         }
     }
     if views == ExportViews::Both {

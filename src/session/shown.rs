@@ -18,6 +18,7 @@ use crate::session::interfere::selection::SelectionState;
 use crate::session::lecture::presentation::Presentation;
 use crate::session::message::Panel;
 use crate::session::questions::asked::QuestionState;
+use crate::session::run::incident::IncidentCache;
 use crate::session::run::other_fork::{ComparisonCache, ComparisonState};
 use crate::session::run::playback::Playback;
 use crate::session::run::policy::{Guide, Waiting};
@@ -121,6 +122,8 @@ pub(super) struct Caches {
     pub causal_overlay: Cache<(u32, u32), CausalOverlay>,
     /// The events that show why a property is violated.
     pub evidence: EvidenceCache,
+    /// The shown fork as a counterexample.
+    pub incident: IncidentCache,
     /// Events that ran the selected line of the program, keyed by branch, its length and playhead.
     pub line_events: LineCache,
     /// Clock stamps and folded stretches of the pictures.

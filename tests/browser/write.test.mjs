@@ -1,6 +1,7 @@
 // Write: an algorithm in the page, with its run beside it.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { addressed, axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 
@@ -95,6 +96,17 @@ test("a bug is found, and explained by its lines", async () => {
   await button(page, "Language");
   await button(page, "Back to your run");
   assert.equal(await page.locator(".script .is-broken").count(), 0);
+  assert.deepEqual(await faults(), []);
+});
+
+test("the headline of a bug names its processes, and their values come second", async () => {
+  const { page, faults } = await exclusion();
+  await page.locator("#program").fill(readFileSync(new URL("../data/plain-check/ack-after-vote.orr", import.meta.url), "utf8"));
+  await painted(page);
+  await button(page, "Find a bug");
+  await page.getByRole("button", { name: "Back to your run" }).waitFor();
+  assert.match(await heading(page), /is violated: it fails when l is Node 2 and p is Node 1\.$/);
+  assert.match(await page.locator(".ask").innerText(), /Node 2: role = leader, term = 2, log = \[\]/);
   assert.deepEqual(await faults(), []);
 });
 

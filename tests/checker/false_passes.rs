@@ -102,7 +102,10 @@ fn the_bounds_grow_past_the_constants_of_the_program() {
 
 #[test]
 fn a_counterexample_has_no_harmless_round() {
-    assert_eq!(fails(&program("get-then-delete"), &[])["properties"][1]["steps"], 15);
+    let verdict = fails(&program("get-then-delete"), &[]);
+    let events = verdict["events"].to_string();
+    assert!(events.contains("SET_RESULT") && !events.contains("\"ok\":false"), "Pod 2 asks in vain: {events}");
+    assert!(verdict["properties"][1]["steps"].as_u64().is_some_and(|steps| steps <= 10), "{verdict}");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod check;
 mod check_page;
 mod conformance;
+mod counterexamples;
 mod explanations;
 mod false_passes;
 mod generated;

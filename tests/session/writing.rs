@@ -45,6 +45,29 @@ fn steps_that_miss_a_liveness_property_are_not_called_all_right() {
     assert_eq!(view(&session).heading.unwrap().sentence.as_deref(), Some("These steps no longer cause a violation."));
 }
 
+#[test]
+fn a_found_bug_names_its_processes_and_counts_the_start_as_run() {
+    let mut session = exclusion();
+    session.update(WriteMessage::SetText(include_str!("../data/plain-check/ack-after-vote.orr").to_owned()));
+    search(&mut session);
+    let found = view(&session);
+    let sentence = found.heading.and_then(|heading| heading.sentence).unwrap_or_default();
+    assert!(sentence.contains("is violated: it fails when l is Node 2 and p is Node 1. "), "{sentence}");
+    assert_eq!(found.hint, "2 lines never ran: 27, 29.");
+}
+
+#[test]
+fn a_found_liveness_bug_stops_where_the_property_turns_false() {
+    let mut session = exclusion();
+    session.update(WriteMessage::SetText(include_str!("../data/plain-check/old-death-rumor.orr").to_owned()));
+    search(&mut session);
+    let watched = session.watch_view().expect("a run");
+    let turn = watched.milestones.iter().find(|stop| stop.label == "Turns false").expect("a stop").event;
+    let headline = format!("“Nobody is thought dead who is up” turns false at step {turn} and stays false.");
+    assert_eq!((watched.sentence, turn < session.playback.event), (headline, true));
+    assert_eq!(watched.context_line, "Counterexample for “nobody is thought dead who is up”");
+}
+
 /// Presses *Find a bug*, and waits for the end.
 fn search(session: &mut Session) {
     session.update(WriteMessage::FindBug(String::new()));

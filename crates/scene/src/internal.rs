@@ -1,6 +1,7 @@
 //! Items that Orrery's other crates need, but that are not part of the public API.
 
 pub use crate::paint::variables::css_variable_colors;
+pub use crate::scene::input::incident::{Failure, Incident};
 pub use crate::scene::input::palette::Palette;
 pub use crate::scene::measures::{
     ChartChoices, LoadChoice, Plotted, Queue, SettingStyle, Split, SweepChart, SweepCurve, SweepPicture, TimeCharts,
@@ -20,5 +21,6 @@ pub use crate::scene::run_view::stacked::{StackedPicture, StackedRun, stacked_ru
 pub use crate::scene::run_view::table::model::{StateTable, TableCell, TableColumn, TableRow, state_table};
 pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
 pub use crate::scene::words::generic::message_name;
+pub use crate::scene::words::incident::{incident_heading, violation_heading};
 pub use crate::scene::words::narration::narration;
 pub use crate::scene::words::symbols::sign_meaning;

@@ -269,8 +269,7 @@ pub fn picture_on(
     theme: Theme,
     (width, height): (f32, f32),
 ) -> Result<DisplayList, String> {
-    let mut input = shown.scene_input(shown.playback.event as f32, None, theme.enlargement());
-    *input.time_scale_mut() = shown.time_scale_on(axis);
+    let input = shown.scene_input_on(shown.time_scale_on(axis), shown.playback.event as f32, None, theme.enlargement());
     let mut list = match view {
         "arena" => arena(&input, width, height),
         "space-time" => shown.diagram(&input, shown.viewport(&input, width, height), width, height),

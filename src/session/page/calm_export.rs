@@ -80,9 +80,9 @@ pub(crate) fn calm_frame(shown: &Shown, export: &ExportOptions, moment: f32) -> 
 }
 
 fn step_heading(shown: &Shown, event: u32) -> Heading {
-    let title = full_title(&algorithm_heading(shown), &shown.run.title);
+    let title = full_title(&algorithm_heading(shown), &shown.subject());
     if event == 0 {
-        return [title, shown.run.title.clone(), String::new()];
+        return [title, shown.subject(), String::new()];
     }
     let step = narration(shown.recording(), event);
     [title, step.headline, step.reason]
@@ -139,7 +139,7 @@ fn current_heading(session: &Session) -> Heading {
         }
         (None, None) if shown.is_watched() && shown.playback.event > 0 => {
             let (headline, second_line) = watched_text_at(shown, shown.playback.event);
-            [full_title(&algorithm_heading(shown), &shown.run.title), headline, second_line]
+            [full_title(&algorithm_heading(shown), &shown.subject()), headline, second_line]
         }
         (None, None) => step_heading(shown, shown.playback.event),
     }

@@ -26,6 +26,11 @@ impl Heading {
         Heading { title, verdict: None, headline, detail }
     }
 
+    /// A heading without a title line, whose headline is the first of these sentences.
+    pub fn of_sentences(text: &str) -> Heading {
+        Heading::new([], split_explanation(text, false))
+    }
+
     /// The words that come before the headline.
     pub fn verdict_text(&self) -> &'static str {
         match self.verdict {

@@ -10,3 +10,4 @@ pub(in crate::session) mod run;
 pub(in crate::session) mod sharing;
 pub(in crate::session) mod spoken;
 pub(in crate::session) mod stage;
+pub(in crate::session) mod incident;

@@ -1,6 +1,6 @@
 //! Pictures of a moment, the same for the screen, for a file and for paper.
 
-use orrery_scene::internal::legend_rows;
+use orrery_scene::internal::{incident_heading, legend_rows};
 
 use crate::document::full_title;
 use crate::scene::arena::arena;
@@ -12,6 +12,7 @@ use crate::scene::overview::page_frame;
 use crate::scene::words::sentence;
 use crate::session::Density;
 use crate::session::field::{FieldView, TWO_DECIMALS, choice_field, number_field, parse_decimal, to_strings};
+use crate::session::lookup::messages_in_flight;
 use crate::session::message::{ExportField, FieldId};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
@@ -147,12 +148,29 @@ pub(crate) fn figure_with(
     list
 }
 
+/// The title of a picture, and the sentence under it. At the end of a counterexample, the title is the violation.
+pub(crate) fn figure_heading(shown: &Shown, event: u32) -> (String, String) {
+    let Some(incident) = shown.incident().filter(|incident| incident.end == event) else {
+        let sentence = format!("Step {event}. {}", sentence::event(shown.recording(), event));
+        return (full_title(shown.card().name, &shown.subject()), sentence);
+    };
+    let (headline, detail) = incident_heading(shown.recording(), &incident);
+    let bars = if incident.calls.is_empty() { "" } else { " Each bar is a client operation." };
+    let is_in_flight = messages_in_flight(&shown.recording().world_at(event)).next().is_some();
+    let faded = match (incident.idle.is_empty(), is_in_flight) {
+        (true, false) => "",
+        (true, true) => " The faded messages haven't arrived yet.",
+        (false, false) => " The faded messages change nothing.",
+        (false, true) => " The faded messages change nothing or haven't arrived yet.",
+    };
+    (headline, format!("Counterexample in {}. {detail}{bars}{faded}", shown.card().name))
+}
+
 /// The header with title and sentence, and the footer with the legend.
 fn header_and_footer(shown: &Shown, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
     let (width, scale) = (options.width as f32, options.colours().enlargement());
     let header = if options.words {
-        let title = full_title(shown.card().name, &shown.run.title);
-        let sentence = format!("Step {event}. {}", sentence::event(shown.recording(), event));
+        let (title, sentence) = figure_heading(shown, event);
         page_frame::head(&title, &sentence, width, scale)
     } else {
         page_frame::head("", "", width, scale)

@@ -58,6 +58,11 @@ pub(crate) fn legend(shown: &Shown) -> Vec<LegendEntry> {
         sent().for_each(|row| add_delivery_marks(&mut marks, row));
     }
     add_state_marks(&mut marks, &input);
+    if let Some(incident) = shown.incident() {
+        marks.remove(&LegendMark::ByYou);
+        marks
+            .extend(incident.turning_point().filter(|event| (from..=to).contains(event)).map(|_| LegendMark::Violated));
+    }
     marks.extend((shown.playback.event < to).then_some(LegendMark::NotYet));
     marks
         .into_iter()

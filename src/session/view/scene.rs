@@ -3,6 +3,7 @@
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::{SceneInput, Selection};
+use crate::scene::input::time_scale::TimeScale;
 use crate::scene::symbols::mark::MarkState;
 use crate::scene::words::sentence;
 use crate::session::shown::{SPEEDS, Shown};
@@ -11,10 +12,23 @@ impl Shown {
     /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of
     /// it. `scale`: how much larger than on a laptop everything is drawn.
     pub fn scene_input(&self, moment: f32, hover: Option<HitTarget>, scale: f32) -> SceneInput<'_> {
+        self.scene_input_on(self.time_scale(), moment, hover, scale)
+    }
+
+    /// Like [`Shown::scene_input`], on another time scale.
+    pub(in crate::session) fn scene_input_on<'a>(
+        &'a self,
+        time_scale: TimeScale<'a>,
+        moment: f32,
+        hover: Option<HitTarget>,
+        scale: f32,
+    ) -> SceneInput<'a> {
         let mut input = SceneInput::between(self.recording(), moment, &FontTable);
         input.hover = hover;
+        let (incident, current) = (self.incident(), self.playback.event);
+        let focus = incident.as_ref().map_or(Some(current), |incident| incident.focus(current));
         input.selection = match self.selection.selection {
-            Selection::Nothing if moment == self.playback.event as f32 => Selection::Event(self.playback.event),
+            Selection::Nothing if moment == current as f32 => focus.map_or(Selection::Nothing, Selection::Event),
             chosen => chosen,
         };
         input.scale = scale;
@@ -23,11 +37,14 @@ impl Shown {
         input.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
         input.order = self.view.looks.lanes.clone();
         input.stamps = self.stamps();
-        *input.time_scale_mut() = self.time_scale();
+        *input.time_scale_mut() = time_scale;
         input.arrangement = self.view.looks.arrangement.clone();
         input.causal = self.causal_overlay_for(hover);
         input.ghost = self.abandoned_future();
         input.eyes = self.lens.eyes.clone();
+        if let Some(incident) = incident {
+            incident.show_in(&mut input);
+        }
         input
     }
 

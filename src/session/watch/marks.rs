@@ -73,6 +73,10 @@ pub(in crate::session) fn timeline(shown: &Shown) -> Vec<KeyStep> {
         stops.insert(0, stop(0, "Setup"));
     }
     stops.extend(key_steps(shown.recording(), &outline(shown), (start, end)));
+    if let Some(turn) = shown.incident().and_then(|incident| incident.turning_point()).filter(|turn| *turn <= end) {
+        stops.retain(|other| other.event != turn && other.event != end);
+        stops.insert(stops.partition_point(|other| other.event < turn), stop(turn, "Turns false"));
+    }
     if stops.last().is_some_and(|last| last.event < end) {
         stops.push(stop(end, "End"));
     }

@@ -1,6 +1,6 @@
 //! View data of a run in the calm view: its sentence, milestones and suggestions.
 
-use orrery_scene::internal::{KeyStep, narration};
+use orrery_scene::internal::{Failure, Incident, KeyStep, incident_heading, narration};
 
 use crate::explore;
 use crate::faults::Fault;
@@ -68,7 +68,7 @@ pub struct SuggestionView {
 
 /// What the person has changed, or else the title of the run.
 pub(in crate::session) fn context_line(shown: &Shown) -> String {
-    change_summary(shown).unwrap_or_else(|| shown.run.title.clone())
+    shown.incident().is_none().then(|| change_summary(shown)).flatten().unwrap_or_else(|| shown.subject())
 }
 
 /// The step that the text is about. During playback, routine steps leave the text of the last other step on screen.
@@ -91,20 +91,29 @@ pub(in crate::session) fn watched_text(shown: &Shown) -> (String, String) {
 
 /// Like [`watched_text`], for this step.
 pub(in crate::session) fn watched_text_at(shown: &Shown, event: u32) -> (String, String) {
-    let story = shown_story(shown);
+    let (story, incident) = (shown_story(shown), shown.incident());
+    // A built-in algorithm has its own words for a safety violation.
+    let is_told =
+        |incident: &Incident| incident.failure == Failure::Unsafe && shown.recording().plan().program.is_none();
+    if let Some(incident) = incident.as_ref().filter(|incident| incident.end == event && !is_told(incident)) {
+        return incident_heading(shown.recording(), incident);
+    }
     let conclusion = match story {
         Some(story) if event == 0 || event == opening_step(shown) => {
             return (story.question.to_owned(), story.situation.to_owned());
         }
         None if event == 0 => {
             let rule = explore::idea(shown.run.entry.card.id).map_or("", |idea| idea.rule);
-            return (shown.run.title.clone(), rule.to_owned());
+            return (shown.subject(), rule.to_owned());
         }
         Some(story) if event == story.ends_at => Some(story.ending.to_owned()),
         None if event == shown.story_end() && !is_violated_at(shown, event) => outcome_of_change(shown),
         _ => None,
     };
-    let step = narration(shown.recording(), event);
+    let mut step = narration(shown.recording(), event);
+    if let Some(incident) = incident.filter(|incident| incident.turning_point() == Some(event)) {
+        step.reason = format!("This step makes “{}” false. {}", incident.name, step.reason).trim_end().to_owned();
+    }
     match conclusion.filter(|conclusion| *conclusion != step.headline) {
         Some(conclusion) => (conclusion, format!("{} {}", step.headline, step.reason).trim_end().to_owned()),
         None => (step.headline, step.reason),

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use orrery_core::internal::{Definition, RunVerdict, program_warnings};
+use orrery_scene::internal::violation_heading;
 
 use crate::document::scenario_errors;
 use crate::model::ProcessId;
@@ -18,7 +19,7 @@ use crate::session::write::difference::LineMapping;
 use crate::session::write::examples;
 use crate::session::write::lines::{self, events_of_line, executed_lines, unused_lines};
 use crate::session::{PropertyView, StatusTone};
-use crate::sim::{PropertyStatus, World};
+use crate::sim::{NO_PROCESS, PropertyStatus, World};
 
 /// Most processes that a sentence names.
 const MAX_NAMED_PROCESSES: usize = 4;
@@ -122,7 +123,11 @@ fn marked_lines(shown: &Shown, program: &Definition, shows_found_bug: bool) -> V
     }
     let evidence = shown.explained_events();
     let mut lines: Vec<LineView> = match evidence.is_empty() {
-        true => executed_lines(shown, shown.playback.event).into_iter().map(highlighted_line).collect(),
+        true => {
+            let current = shown.playback.event;
+            let focus = shown.incident().map_or(Some(current), |incident| incident.focus(current));
+            focus.into_iter().flat_map(|event| executed_lines(shown, event)).map(highlighted_line).collect()
+        }
         false => explaining_lines(shown, program, &evidence),
     };
     if shows_found_bug {
@@ -173,10 +178,11 @@ fn violation_sentence(shown: &Shown, program: &Definition) -> Option<String> {
     let name = world.algorithm().properties().get(usize::from(violated.property))?.name;
     let reason =
         shared_value_text(shown, program, violated.property).unwrap_or_else(|| violated.violation.sentence.clone());
-    Some(sentence::with_full_stop(match violated.property {
-        0 => format!("A line failed to run: {reason}"),
-        _ => format!("“{}” is violated: {reason}", sentence::capital(name)),
-    }))
+    if violated.property == 0 {
+        return Some(sentence::with_full_stop(format!("A line failed to run: {reason}")));
+    }
+    let (headline, values) = violation_heading(name, &reason);
+    Some(format!("{headline} {values}").trim_end().to_owned())
 }
 
 /// Names the processes that share a value that they must not, if the property reads one variable whose values are
@@ -219,6 +225,7 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
         }
     }
     let at = |(process, times): &(ProcessId, usize)| match times {
+        _ if *process == NO_PROCESS => "at the start".to_owned(),
         1 => format!("at {process}"),
         2 => format!("twice at {process}"),
         times => format!("{times} times at {process}"),
@@ -226,6 +233,7 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
     let mut phrases: Vec<String> = counts.iter().map(at).collect();
     match (events.len(), phrases.pop()) {
         (0, _) | (_, None) => "This line has not run yet.".to_owned(),
+        (1, _) if counts[0].0 == NO_PROCESS => "This line ran at the start.".to_owned(),
         (1, Some(phrase)) => format!("This line has run once, {phrase}."),
         (total, Some(_)) if counts.len() == 1 => {
             format!("This line has run {total} times, all at {}.", counts[0].0)
@@ -372,7 +380,7 @@ impl WritingPanel {
             }),
             None => violated.map(|sentence| WriteHeading {
                 shows_algorithm: true,
-                context_line: format!(": {}", shown.run.title),
+                context_line: format!(": {}", shown.subject()),
                 sentence: Some(sentence),
             }),
         }

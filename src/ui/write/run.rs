@@ -34,8 +34,8 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
     let mut parts = watch::run_parts(session, &run, dispatch);
     let Some(view) = visible_write_view(session) else { return Some(parts) };
     if let Some(write_heading) = &view.heading {
-        let text = match write_heading.sentence.clone() {
-            Some(headline) => Heading { headline, ..Heading::default() },
+        let text = match &write_heading.sentence {
+            Some(sentences) => Heading::of_sentences(sentences),
             None => Heading::of_run(session, &run),
         };
         let title = title_line(session, write_heading, dispatch);

@@ -44,6 +44,7 @@ pub(crate) mod definition;
 mod dispatch;
 mod evaluate_run;
 mod execute_effects;
+mod failing_cases;
 mod ordering;
 pub(crate) mod output;
 mod parse_calls;

@@ -1,6 +1,7 @@
 //! State of a process that runs a program, and the interpreter's environments for handlers and properties.
 
 use std::any::Any;
+use std::cell::RefCell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -138,6 +139,8 @@ pub struct PropertySurroundings<'a> {
     pub crashed_read: Option<ProcessId>,
     /// The steps that it took to evaluate initial values.
     pub work: u32,
+    /// If there is one, the list of the processes whose variables were asked for.
+    pub reads: Option<&'a RefCell<Vec<ProcessId>>>,
 }
 
 impl Surroundings for PropertySurroundings<'_> {
@@ -155,6 +158,9 @@ impl Surroundings for PropertySurroundings<'_> {
     }
 
     fn variables(&self, process: ProcessId) -> Option<&[Datum]> {
+        if let Some(reads) = self.reads.filter(|reads| !reads.borrow().contains(&process)) {
+            reads.borrow_mut().push(process);
+        }
         let state = ProcessState::of_host(self.global.hosts().get(process.index())?)?;
         Some(&state.variables)
     }

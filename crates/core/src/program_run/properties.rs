@@ -1,5 +1,6 @@
 //! Properties of a program, and its observer, for a moment of a run.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::algorithm::{ProgramAlgorithm, add_fuel_used};
@@ -63,9 +64,7 @@ impl ProgramAlgorithm {
         declaration: &'p PropertyDeclaration,
         global: &DynGlobalState<'_>,
     ) -> Evaluation<bool> {
-        let observed = || {
-            global.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &ObserverState| ghost.variables.clone())
-        };
+        let observed = || observer_variables(global);
         let mut evaluation =
             self.interpret(global, &mut observed(), true, |interpreter| interpreter.property_holds(declaration));
         // The observer stops where it reads a crashed process, so it may have missed what would make the property false.
@@ -97,7 +96,7 @@ impl ProgramAlgorithm {
         let (program, setup) = (self.program(), &self.setup);
         let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
         let mut surroundings =
-            PropertySurroundings { program, setup, global, sees_survivors, crashed_read: None, work: 0 };
+            PropertySurroundings { program, setup, global, sees_survivors, crashed_read: None, work: 0, reads: None };
         let mut interpreter = Interpreter::new(program, setup, &mut surroundings, memory);
         let result = run(&mut interpreter);
         let (first_line, has_read_observer) = (interpreter.first_line, interpreter.has_read_observer.get());
@@ -137,7 +136,7 @@ impl ProgramAlgorithm {
                         property,
                         global.touched,
                         variable,
-                        self.describe_values(declaration, global, crashed_read),
+                        self.describe_violation(declaration, global, crashed_read),
                     );
                 }
                 Err(error) => {
@@ -180,7 +179,9 @@ impl ProgramAlgorithm {
             (Ok(false), None) => {
                 return Some(match self.find_unexpected_crash(global) {
                     Some(process) => LivenessProgress::Blocked(down(process).to_string()),
-                    None => LivenessProgress::NotYet(self.describe_values(declaration, global, None)),
+                    // Finding the failing cases takes time, so it waits until the property is violated.
+                    None if global.over => LivenessProgress::NotYet(self.describe_violation(declaration, global, None)),
+                    None => LivenessProgress::NotYet(self.describe_values(declaration, global, None, None)),
                 });
             }
             (Err(error), _) => match skip_for(&error) {
@@ -204,15 +205,43 @@ impl ProgramAlgorithm {
         (0..).map(ProcessId).zip(global.hosts()).find(|(_, host)| host.state.is_none()).map(|(process, _)| process)
     }
 
-    /// What the processes hold in the variables that a property reads.
-    fn describe_values(
+    /// The cases in which a false property fails, followed by the values of the processes that these cases read.
+    /// The work isn't counted, because a description must not use up the budget of a run.
+    fn describe_violation(
         &self,
         declaration: &PropertyDeclaration,
         global: &DynGlobalState<'_>,
         crashed_read: Option<ProcessId>,
     ) -> String {
+        let (program, setup, log) = (self.program(), &self.setup, RefCell::default());
+        let observer_variables = &mut observer_variables(global);
+        let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
+        let (sees_survivors, reads) = (true, Some(&log));
+        let mut surroundings =
+            PropertySurroundings { program, setup, global, sees_survivors, crashed_read: None, work: 0, reads };
+        let cases = Interpreter::new(program, setup, &mut surroundings, memory)
+            .failing_cases(declaration, &|| log.borrow_mut().clear());
+        let describe = || cases.ok()?.describe(&program.symbol_names);
+        let Some(cases) = with_process_names(self.process_names.clone(), describe) else {
+            return self.describe_values(declaration, global, crashed_read, None);
+        };
+        match log.take().as_slice() {
+            [] => cases,
+            read => format!("{cases}. {}", self.describe_values(declaration, global, crashed_read, Some(read))),
+        }
+    }
+
+    /// What the processes, or `only` these, hold in the variables that a property reads.
+    fn describe_values(
+        &self,
+        declaration: &PropertyDeclaration,
+        global: &DynGlobalState<'_>,
+        crashed_read: Option<ProcessId>,
+        only: Option<&[ProcessId]>,
+    ) -> String {
         let symbol_names = &self.program().symbol_names;
         let describe_process = |(process, host): (u16, &Rc<Host>)| {
+            only.is_none_or(|only| only.contains(&ProcessId(process))).then_some(())?;
             let Some(state) = ProcessState::of_host(host) else {
                 return (crashed_read == Some(ProcessId(process))).then(|| format!("{} is down", ProcessId(process)));
             };
@@ -238,6 +267,10 @@ impl ProgramAlgorithm {
             descriptions.join("; ")
         }
     }
+}
+
+fn observer_variables(global: &DynGlobalState<'_>) -> Vec<Datum> {
+    global.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &ObserverState| ghost.variables.clone())
 }
 
 fn is_read_of_crashed(error: &ProgramError) -> bool {

@@ -117,8 +117,18 @@ impl World {
         world.take_initial_draws();
         world.init_clocks();
         world.begin_event(EventKind::Start, NO_PROCESS, Cause::Clock, step);
+        // The start is one event of all processes, so it has run every line of a program that any of them has.
+        let mut lines = Vec::new();
         for process in ProcessId::all(process_count) {
             world.run_handler(process, HandlerCall::Start, step);
+            for line in step.effects.steps.iter().filter(|_| world.plan.program.is_some()) {
+                if !lines.contains(line) {
+                    lines.push(*line);
+                }
+            }
+        }
+        if !lines.is_empty() {
+            step.effects.steps = lines;
         }
         step.row.process = NO_PROCESS;
         if !world.plan.clocks.is_empty() {

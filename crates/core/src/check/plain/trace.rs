@@ -11,7 +11,7 @@ use crate::faults::Fault;
 use crate::model::{MessageId, ProcessId};
 use crate::sim::directive::Directive;
 use crate::sim::draw::{Draw, watch_draws};
-use crate::sim::{Action, InFlight, PendingEvent, Plan, PropertyStatus, ScriptEntry, Step, World};
+use crate::sim::{Action, EventKind, InFlight, PendingEvent, Plan, PropertyStatus, ScriptEntry, Step, World, flags};
 
 /// The number of steps that may be replayed to shorten one run.
 const MAX_SHORTENING_STEPS: u64 = 200_000;
@@ -234,15 +234,64 @@ impl Shortener<'_> {
                 stretch /= 2;
             }
         }
+        let mut is_simpler = false;
         for index in (0..moves.len()).rev() {
             let Some(steps) = moves.get(index).map(|made| self.simplified(&made.steps)) else { continue };
             if steps != moves[index].steps && !self.is_tired() {
                 let mut simpler = moves.clone();
                 simpler[index].steps = steps;
-                moves = self.violating(simpler.iter()).map_or(moves, |(simpler, _)| simpler);
+                if let Some((simpler, _)) = self.violating(simpler.iter()) {
+                    (moves, is_simpler) = (simpler, true);
+                }
             }
         }
-        moves
+        // The simpler run may do without moves that the other one needed.
+        if is_simpler && !self.is_tired() { self.shorten(moves) } else { moves }
+    }
+
+    /// The moves with each step of the clock replaced by its delivery or timeout, or `None` if one is neither.
+    ///
+    /// A needless step of the clock can't be left out, because the next step of the clock would take its place.
+    fn spelled_out(&self, moves: &[NamedMove]) -> Option<Vec<NamedMove>> {
+        let (mut world, mut step, mut spelled) = (self.start.clone(), Step::default(), moves.to_vec());
+        for next in spelled.iter_mut().flat_map(|made| &mut made.steps) {
+            let before = world.clone();
+            next.apply(&mut world, &mut step).then_some(())?;
+            if *next == ReplayStep::Clock {
+                let row = &step.row;
+                *next = ReplayStep::Act(match row.kind {
+                    _ if row.has(flags::SCRIPT) => return None,
+                    EventKind::Fire => Action::Fire { process: row.process, timer: row.timer },
+                    EventKind::Deliver => {
+                        Action::Deliver { message: messages(&before).find(|sent| sent.serial == row.message)?.id }
+                    }
+                    _ => return None,
+                });
+            }
+        }
+        Some(self.violating(spelled.iter())?.0)
+    }
+
+    /// Shortens a safety violation that has steps of the clock, although its events may happen in any order. The result
+    /// is only taken if it needs no weaker assumption. Also returns whether every move is needed.
+    fn without_idle_ticks(&self, moves: Vec<NamedMove>) -> (Vec<NamedMove>, bool) {
+        let has_ticks = moves.iter().any(|made| made.steps.contains(&ReplayStep::Clock));
+        if !has_ticks || !self.goal.is_safety || self.rules.pace != SchedulingMode::Free {
+            return (moves, true);
+        }
+        let Some(shorter) = self.spelled_out(&moves).map(|spelled| self.shorten(spelled)) else {
+            return (moves, false);
+        };
+        let cost = |moves: &[NamedMove]| {
+            let schedule = Schedule { choices: moves.iter().map(|made| made.steps.clone()).collect(), round: None };
+            (schedule.moves().count(), freedoms(self.start, &schedule, self.rules))
+        };
+        let ((steps, causes), (former_steps, former_causes)) = (cost(&shorter), cost(&moves));
+        let is_minimal = shorter.len() == moves.len();
+        let is_known = |cause: &Freedom| {
+            former_causes.iter().any(|former| cause.ruled_out_by.is_none() || former.ruled_out_by == cause.ruled_out_by)
+        };
+        if steps < former_steps && causes.iter().all(is_known) { (shorter, true) } else { (moves, is_minimal) }
     }
 }
 
@@ -318,10 +367,12 @@ impl Trace {
         };
         let patience = (2 * (steps_to_end + self.moves.len() as u32) + 20).min(MAX_STEPS);
         let quick = Shortener { patience, notes: Notes::default(), ..thorough };
-        let shorter = thorough.violating(quick.shorten(original.0.clone()).iter()).unwrap_or(original);
+        let (moves, is_minimal) = quick.without_idle_ticks(quick.shorten(original.0.clone()));
+        let shorter = thorough.violating(moves.iter());
+        let (is_minimal, shorter) = (is_minimal && shorter.is_some(), shorter.unwrap_or(original));
         // A few more steps are better than blaming the violation on a message that overtakes another one by chance.
         let in_order = thorough.in_link_order(&shorter.0).and_then(|moves| thorough.violating(moves.iter()));
-        let is_minimal = goal.is_safety && !quick.is_tired() && in_order.is_none();
+        let is_minimal = is_minimal && goal.is_safety && !quick.is_tired() && in_order.is_none();
         let (moves, ending) = in_order.unwrap_or(shorter);
         let is_minimal = is_minimal && !self.is_shorter_when_reordered(&moves, rules);
         let schedule = with_ending(moves.into_iter().map(|made| made.steps).collect(), ending);

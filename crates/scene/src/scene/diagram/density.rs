@@ -449,7 +449,7 @@ impl<'a> VisibleColumns<'a> {
                 continue;
             }
             let lane = process.map_or(lane_count, |process| process.index());
-            for (kind, tone, kind_index) in pins_of(row) {
+            for (kind, tone, kind_index) in pins_of(row, input.is_by_user(row)) {
                 let last_pin = &mut last_pins[lane * PIN_KINDS + kind_index];
                 if along - *last_pin < MIN_PIN_GAP && along >= *last_pin {
                     continue;
@@ -499,7 +499,7 @@ fn strip_extent(geometry: &DiagramGeometry, first: u16, lane_count: u16) -> (f32
 const PIN_KINDS: usize = 8;
 
 /// The pins of an event, each with the index of its kind.
-fn pins_of(row: &EventRow) -> impl Iterator<Item = (GlyphKind, Tone, usize)> + use<> {
+fn pins_of(row: &EventRow, is_by_user: bool) -> impl Iterator<Item = (GlyphKind, Tone, usize)> + use<> {
     let red = Tone::Hue(Hue::Red);
     let fault = match row.kind {
         _ if row.has(flags::CRASHED) => Some((GlyphKind::Crash, red, 0)),
@@ -511,7 +511,7 @@ fn pins_of(row: &EventRow) -> impl Iterator<Item = (GlyphKind, Tone, usize)> + u
         kind if kind.is_injected_fault() => Some((fault_icon(kind), Tone::Ink0, 4)),
         _ => None,
     };
-    let user = row.has(flags::USER).then_some((GlyphKind::UserTab, Tone::Ink0, 5));
+    let user = is_by_user.then_some((GlyphKind::UserTab, Tone::Ink0, 5));
     let violation = row.has(flags::VIOLATION).then_some((GlyphKind::Violation, red, 6));
     fault.into_iter().chain(user).chain(violation)
 }

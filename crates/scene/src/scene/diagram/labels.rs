@@ -122,6 +122,11 @@ impl<'a> LabelLayout<'a> {
         };
         let mut forms = SHORTENED_CHARS.map(shortened).to_vec();
         forms.dedup();
+        self.add_first_along(&forms, best, ends);
+    }
+
+    /// Like [`LabelLayout::add_along`], with the first of these texts that fits.
+    pub(super) fn add_first_along(&mut self, forms: &[String], best: Point, ends: (Point, Point)) {
         for (index, form) in forms.iter().enumerate() {
             self.add_along(form, best, ends);
             if let Some(label) = self.pending.last_mut() {

@@ -68,9 +68,14 @@ pub(super) fn draw(
         return draw_thin_message(list, geometry, input, (serial, row), (from, to), (progress, color), batch);
     }
     let emphasis = input.message_emphasis(row);
+    // A message that is still in flight at the end of a counterexample has changed nothing either.
+    let is_idle = input.is_idle(row.ended)
+        || !ended
+            && input.incident().is_some_and(|incident| incident.end == input.event && incident.loop_start.is_none());
     let presence = match emphasis {
         _ if sent > moment => ArrowPresence::Future,
         None => ArrowPresence::Faded,
+        _ if is_idle && !selected && !hovered => ArrowPresence::Faded,
         _ => ArrowPresence::Full,
     };
     let spec = ArrowSpec {
@@ -98,7 +103,8 @@ pub(super) fn draw(
     labels.avoid(from, if ended { spec.end() } else { to });
     if sent <= moment {
         let is_current = row.sent == input.event || row.ended == input.event;
-        let shows_name = selected || hovered || is_current || level == DetailLevel::Words;
+        let is_named = (is_current || level == DetailLevel::Words) && !is_idle;
+        let shows_name = selected || hovered || is_named;
         add_labels(geometry, input, (serial, row), &spec, shows_name, labels);
     }
     let visible_end = match arrow_state {
@@ -158,9 +164,10 @@ fn add_labels(
                 format!("{name} {loss_text}"),
                 if is_lost_on_arrival { to } else { at },
             ),
-            None => match recorded_text {
-                Some(text) => labels.add_shortened_along(text, at, (from, to)),
-                None => labels.add_along(name, at, (from, to)),
+            None => match (recorded_text, input.incident()) {
+                (Some(text), _) => labels.add_shortened_along(text, at, (from, to)),
+                (None, Some(incident)) => labels.add_first_along(&incident.labels(serial, name), at, (from, to)),
+                (None, None) => labels.add_along(name, at, (from, to)),
             },
         }
     }

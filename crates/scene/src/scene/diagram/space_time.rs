@@ -55,6 +55,7 @@ pub(super) fn space_time_in(input: &SceneInput<'_>, geometry: DiagramGeometry) -
         density::draw(&mut list, &geometry, input, from, to);
         fog::draw_fog(&mut list, &geometry, input);
     } else {
+        spans::draw_calls(&mut list, &geometry, input);
         lane_labels = lanes::draw(&mut list, &geometry, input, (from, to), &mut labels);
         folded::draw(&mut list, &geometry, input, from, to);
         fog::draw_fog(&mut list, &geometry, input);
@@ -175,7 +176,9 @@ fn draw_event(
 ) {
     let position = input.time_scale().position_of_event(event as f32);
     let along = geometry.along(position);
-    if row.has(flags::VIOLATION) && event as f32 <= input.moment {
+    let incident = input.incident().filter(|_| event as f32 <= input.moment);
+    let is_turning_point = incident.is_some_and(|incident| incident.turning_point() == Some(event));
+    if is_turning_point || row.has(flags::VIOLATION) && event as f32 <= input.moment {
         draw_violation(list, geometry, along);
     }
     let glyph_scale = geometry.glyph_scale();
@@ -183,6 +186,11 @@ fn draw_event(
     let Some(process) = row.at_process().filter(on_a_lane) else {
         if matches!(row.kind, EventKind::Cut | EventKind::Heal) && event > 0 {
             draw_network_event(list, geometry, input, event, row, labels);
+        } else if let Some(caption) = incident.and_then(|incident| incident.caption(event)) {
+            let (start, end) = geometry.extent();
+            let (top, bottom) = (geometry.screen_point(along, start), geometry.screen_point(along, end));
+            list.line(top, bottom, Stroke::new(Tone::Ink1, 1.0).dash(Dash::Dots));
+            labels.add_beside(labels::LabelKind::Act, caption.to_owned(), top);
         }
         return;
     };
@@ -222,13 +230,13 @@ fn draw_event(
         let cross = at + geometry.time_direction() * (8.0 * glyph_scale);
         list.glyph(Glyph::new(GlyphKind::Crash, cross, Tone::Hue(Hue::Red)).size(16.0 * glyph_scale));
     }
-    if row.has(flags::USER) {
+    if input.is_by_user(row) {
         let tab = at - pt(5.0, 5.0) * glyph_scale;
         list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(16.0 * glyph_scale));
     }
-    if let Some(text) =
-        recorded::short_label(input.recording, row).filter(|text| !text.is_empty() && geometry.pitch > 24.0)
-    {
+    let caption = incident.and_then(|incident| incident.caption(event)).map(str::to_owned);
+    let caption = caption.or_else(|| recorded::short_label(input.recording, row));
+    if let Some(text) = caption.filter(|text| !text.is_empty() && geometry.pitch > 24.0) {
         if geometry.view.vertical {
             labels.add_beside(labels::LabelKind::Act, text, at);
         } else {
@@ -324,7 +332,7 @@ fn draw_link_fault(
     let glyph =
         Glyph::new(kind, at - geometry.screen_point(0.0, 12.0 * glyph_scale), Tone::Ink0).size(14.0 * glyph_scale);
     mark(list, glyph, mark_state(input, event), glyph_scale, geometry.time_direction());
-    if row.has(flags::USER) {
+    if input.is_by_user(row) {
         let tab = glyph.centre - pt(6.0, 6.0) * glyph_scale;
         list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(14.0 * glyph_scale));
     }
@@ -364,7 +372,7 @@ fn draw_network_event(
         let kind = if row.kind == EventKind::Cut { GlyphKind::IconKnife } else { GlyphKind::IconTick };
         let state = mark_state(input, event);
         mark(list, Glyph::new(kind, at, Tone::Ink0).size(14.0 * s), state, s, geometry.time_direction());
-        if row.has(flags::USER) {
+        if input.is_by_user(row) {
             list.glyph(Glyph::new(GlyphKind::UserTab, at - pt(6.0, 6.0) * s, Tone::Ink0).size(14.0 * s));
         }
     });

@@ -1,10 +1,11 @@
-//! Lasting conditions beside the lanes: a process that catches up, links that go down and come back, changes by hand.
+//! Lasting conditions beside the lanes: a process that catches up, links that go down and come back, changes by hand,
+//! and client operations.
 
 use super::labels::{LabelKind, LabelLayout};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Path, pt};
-use crate::scene::draw::theme::Tone;
+use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, World};
@@ -66,6 +67,17 @@ pub fn link_state_changes(
     changes
 }
 
+/// Draws a bar under the lane for each client operation of a counterexample, from its request to its answer.
+pub(super) fn draw_calls(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    let thickness = (14.0 * geometry.scale).min(0.5 * geometry.pitch);
+    for (process, start, end) in input.call_spans() {
+        let position = |moment: f32| input.time_scale().position_on_lane(moment, process);
+        let (from, to) = (position(start as f32), position(end.map_or(input.moment + 0.7, |end| end as f32)));
+        let bar = geometry.span(from, to, geometry.across(process.0) - 0.5 * thickness, thickness);
+        list.rect(bar, 3.0, Some(Fill::Solid(Tone::Wash(Hue::Blue))), Some(Stroke::new(Tone::Ink2, 1.0)));
+    }
+}
+
 /// A thin bracket along the lanes' edge over what was changed by hand.
 pub fn draw_edit_bracket(
     list: &mut DisplayList,
@@ -73,7 +85,7 @@ pub fn draw_edit_bracket(
     input: &SceneInput<'_>,
     labels: &mut LabelLayout<'_>,
 ) {
-    if input.viewpoint().is_some() {
+    if input.viewpoint().is_some() || input.incident().is_some() {
         return;
     }
     let decisions = input.recording.decisions();

@@ -11,4 +11,5 @@ pub mod arrangement;
 pub mod groups;
 pub mod scene_input;
 pub mod delivery;
+pub(crate) mod incident;
 pub(crate) mod palette;

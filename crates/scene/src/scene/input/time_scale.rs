@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use super::folded_stretches::FoldedStretches;
 use super::geometry::DiagramGeometry;
+use super::incident::Incident;
 use super::moved_event::MovedEvent;
 use crate::causality::{CausalOrder, ProcessEvent};
 use crate::model::{ProcessId, Time};
@@ -83,6 +84,8 @@ pub struct TimeScale<'a> {
     pub columns: Option<(u32, &'a [u32])>,
     /// On the axis of steps: an event that is drawn elsewhere on its lane.
     pub shift: Option<MovedEvent>,
+    /// The run as a counterexample. It belongs to `SceneInput`, which is released and can't grow.
+    pub(super) incident: Option<Rc<Incident>>,
 }
 
 impl<'a> TimeScale<'a> {
@@ -103,6 +106,7 @@ impl<'a> TimeScale<'a> {
             base,
             columns: None,
             shift: None,
+            incident: None,
         }
     }
 

@@ -22,6 +22,10 @@ const OLD_HOP_SHARE: f32 = 0.5;
 const MAX_STRETCH: f32 = 2.5;
 /// The least number of events that a fold stands for.
 const MIN_FOLDED: u32 = 3;
+/// The least distance between two steps of a counterexample that is shown whole.
+const MIN_SEQUENCE_GAP: f32 = 9.0;
+/// In a counterexample, a delivery that changes nothing gets this share of the room that other steps get.
+const IDLE_SHARE: f32 = 0.35;
 
 /// Which events are left out to make room.
 #[derive(Clone, Copy, PartialEq)]
@@ -128,6 +132,9 @@ impl AxisPlanner<'_> {
         if !self.options.figure_steps.is_empty() {
             return self.stretched(&events, now);
         }
+        if let Some(axis) = self.in_sequence(&events, now) {
+            return axis;
+        }
         // A cut may be moved to any event, so none is left out.
         if self.options.first_event.is_some() || !self.options.cuts.is_empty() {
             return showing(oldest, &events, &FACTORS_FOR_A_FIGURE).unwrap_or_else(|| self.squeezed(&events, now));
@@ -199,13 +206,30 @@ impl AxisPlanner<'_> {
             let shares_lane =
                 column.iter().any(|(_, other)| other.process == row.process || other.at_process().is_none());
             let is_adjacent = events[index - 1].0 + MIN_FOLDED >= *event;
-            if row.at != first_row.at || row.at_process().is_none() || shares_lane || is_caused_within || !is_adjacent {
+            let is_later = row.at != first_row.at || self.input.incident().is_some();
+            if is_later || row.at_process().is_none() || shares_lane || is_caused_within || !is_adjacent {
                 columns.push(column);
                 start = index;
             }
         }
         columns.extend(events.get(start..).filter(|rest| !rest.is_empty()));
         columns
+    }
+
+    /// Spreads the steps of a counterexample evenly, because their order matters even where no message connects them.
+    /// Returns `None` for any other run, and if the steps don't fit.
+    fn in_sequence(&self, events: &[(u32, &EventRow)], now: u32) -> Option<TimeAxis> {
+        self.input.incident().filter(|_| now < LOOKBACK)?;
+        let share = |event: u32| if self.input.is_idle(event) { IDLE_SHARE } else { 1.0 };
+        let mut distance = self.sizes.disc_radius + 0.3 * self.sizes.hop;
+        let shares: f32 = events.iter().skip(1).map(|(event, _)| share(*event)).sum();
+        let gap = ((self.room - distance) / shares.max(1.0)).min(0.7 * self.sizes.hop);
+        let mut axis = TimeAxis { hop: (2.0 * gap).min(self.sizes.hop), ..TimeAxis::default() };
+        for (event, _) in events.iter().rev() {
+            axis.events.insert(0, (*event, distance));
+            distance += gap * share(*event);
+        }
+        (gap >= MIN_SEQUENCE_GAP * self.sizes.scale).then_some(axis)
     }
 
     /// Fits all of these events into the room, however crowded they get.
@@ -260,6 +284,7 @@ impl AxisPlanner<'_> {
             let mut distance = match later {
                 None => self.sizes.disc_radius + (0.2 * hop).max(22.0 * scale),
                 Some((_, _, distance)) if omitted >= MIN_FOLDED => distance + fold_gap,
+                Some((_, _, distance)) if self.input.incident().is_some() => distance + lane_gap,
                 Some((_, next, distance)) if next.at == last_row.at && next.at_process().is_some() => distance,
                 Some((next, next_row, distance)) if arriving(recording, next, next_row).is_some() => {
                     distance + 0.35 * lane_gap

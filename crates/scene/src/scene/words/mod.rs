@@ -13,3 +13,4 @@ pub mod forged;
 pub(crate) mod generic;
 pub(crate) mod narration;
 pub(crate) mod symbols;
+pub(crate) mod incident;

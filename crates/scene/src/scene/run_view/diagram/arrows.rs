@@ -155,7 +155,7 @@ fn relevance(
     fate: Fate,
 ) -> Relevance {
     let (recording, target) = (input.recording, HitTarget::Message(serial));
-    let current = recording.row(input.event).map(|row| row.message);
+    let current = input.focus().and_then(|event| recording.row(event)).map(|row| row.message);
     // The last reply of an earlier exchange may have caused the current message, but it doesn't explain it.
     let led_to_current = current.and_then(|current| recording.message(current)).is_some_and(|current| {
         let is_cause =
@@ -177,12 +177,14 @@ fn relevance(
         {
             Relevance::Current
         }
-        _ if row.sent == input.event => Relevance::New,
+        _ if input.is_idle(row.ended) => Relevance::Idle,
+        _ if Some(row.sent) == input.focus() => Relevance::New,
         _ if options.figure_steps.contains(&row.sent) && !palette.is_idle_reply(row) => Relevance::Related,
         Fate::Arrived(event) if options.figure_steps.contains(&event) => Relevance::Related,
         _ if is_asked_about || options.choices().iter().any(|(choice, _)| *choice == target) => Relevance::Related,
         Fate::Arrived(event) if options.highlighted.contains(&event) => Relevance::Related,
         Fate::Arrived(_) if led_to_current => Relevance::Related,
+        _ if input.incident().is_some() => Relevance::Recent,
         _ if palette.is_heartbeat(row) => Relevance::Idle,
         Fate::Arrived(_) if row.fate != DeliveryStatus::Delivered => Relevance::Idle,
         _ if options.first_event.is_some() || age < 1.7 * geometry.axis.hop => Relevance::Recent,

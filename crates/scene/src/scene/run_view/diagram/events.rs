@@ -38,10 +38,11 @@ pub struct Mark {
     pub is_highlighted: bool,
 }
 
-fn shape_of(row: &EventRow) -> (Shape, Option<Tone>) {
+fn shape_of(input: &SceneInput<'_>, event: u32, row: &EventRow) -> (Shape, Option<Tone>) {
+    let is_turning_point = input.incident().is_some_and(|incident| incident.turning_point() == Some(event));
     let glyph = |kind: GlyphKind, meaning: &'static str, hue: Hue| (Shape::Glyph(kind, meaning), Some(Tone::Hue(hue)));
     match (row.kind, row.mark) {
-        _ if row.has(flags::VIOLATION) => glyph(GlyphKind::Violation, "violation", Hue::Red),
+        _ if row.has(flags::VIOLATION) || is_turning_point => glyph(GlyphKind::Violation, "violation", Hue::Red),
         (kind, _) if kind == EventKind::Crash || row.has(flags::CRASHED) => glyph(GlyphKind::Crash, "crash", Hue::Red),
         (EventKind::Recover, _) => glyph(GlyphKind::Recover, "recovery", Hue::Green),
         (EventKind::Pause, _) => glyph(GlyphKind::Pause, "pause", Hue::Amber),
@@ -56,16 +57,17 @@ fn shape_of(row: &EventRow) -> (Shape, Option<Tone>) {
         (_, Some(IndicationKind::Decide)) => glyph(GlyphKind::Star, "decision", Hue::Green),
         (_, Some(IndicationKind::Learn)) => glyph(GlyphKind::Star, "result", Hue::Green),
         (EventKind::Fire, _) => (Shape::Glyph(GlyphKind::TimerFires, "timer"), None),
-        _ if row.has(flags::IGNORED) => (Shape::HollowDot, None),
+        _ if row.has(flags::IGNORED) || input.is_idle(event) => (Shape::HollowDot, None),
         _ => (Shape::Dot, None),
     }
 }
 
 /// The distance that an arrow keeps from the center of the event at which it arrives.
 pub fn clearance(input: &SceneInput<'_>, event: u32, scale: f32) -> f32 {
-    let has_glyph = input.recording.row(event).is_some_and(|row| matches!(shape_of(row).0, Shape::Glyph(..)));
+    let has_glyph =
+        input.recording.row(event).is_some_and(|row| matches!(shape_of(input, event, row).0, Shape::Glyph(..)));
     scale
-        * if event == input.event {
+        * if Some(event) == input.focus() {
             HALO_RADIUS
         } else if has_glyph {
             GLYPH_RADIUS
@@ -86,9 +88,9 @@ pub fn lay_out(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry
         let across = if is_on_lane { lane } else { lane + toward * (0.5 * geometry.pitch).min(20.0 * scale) };
         let message =
             recording.message(row.message).or_else(|| recording.message(row.first_sent).filter(|_| row.sent > 0));
-        let (shape, tone) = shape_of(row);
+        let (shape, tone) = shape_of(input, event, row);
         let tone = tone.unwrap_or(message.map_or(Tone::Ink1, |message| Tone::Hue(palette.hue(message))));
-        let is_highlighted = event == input.event
+        let is_highlighted = Some(event) == input.focus()
             || options.highlighted.contains(&event)
             || input.hover == Some(HitTarget::Event(event));
         let at = geometry.point(geometry.now - distance, across);
@@ -108,13 +110,16 @@ impl Mark {
     }
 
     /// The entry that explains this symbol in the legend.
-    pub fn symbol(&self) -> Option<Symbol> {
+    pub fn symbol(&self, input: &SceneInput<'_>) -> Option<Symbol> {
         match self.shape {
             Shape::Glyph(GlyphKind::TimerFires, meaning) => {
                 Some(Symbol::Event(GlyphKind::TimerFires, Tone::Ink1, meaning))
             }
             Shape::Glyph(kind, meaning) => Some(Symbol::Event(kind, self.tone, meaning)),
-            Shape::HollowDot => Some(Symbol::Event(GlyphKind::PipNot, Tone::Ink1, "ignored")),
+            Shape::HollowDot => {
+                let meaning = if input.incident().is_some() { "changes nothing" } else { "ignored" };
+                Some(Symbol::Event(GlyphKind::PipNot, Tone::Ink1, meaning))
+            }
             Shape::Dot | Shape::Nothing => None,
         }
     }

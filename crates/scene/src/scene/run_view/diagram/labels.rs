@@ -123,11 +123,15 @@ impl<'a> Labeler<'a> {
             labels.extend(self.label_message(arrow, arrows, &mut labeled, (full_count < MAX_FULL_LABELS, false)));
         }
         labels.extend(others.into_iter().filter_map(|mark| self.caption(mark, if is_crowded { 0.9 } else { 2.4 })));
+        // A counterexample labels every message that changes something.
+        let (least, count) = match self.input.incident() {
+            Some(_) => (Relevance::Old, usize::MAX),
+            None => (Relevance::Idle, MAX_NAMES),
+        };
         let named =
-            by_importance().filter(|arrow| arrow.relevance < Relevance::Related && !is_crowded).take(6 * MAX_NAMES);
-        labels.extend(
-            named.filter_map(|arrow| self.label_message(arrow, arrows, &mut labeled, (false, false))).take(MAX_NAMES),
-        );
+            by_importance().filter(|arrow| (least..Relevance::Related).contains(&arrow.relevance) && !is_crowded);
+        let label = |arrow| self.label_message(arrow, arrows, &mut labeled, (false, false));
+        labels.extend(named.take(6 * MAX_NAMES).filter_map(label).take(count));
         labels
     }
 
@@ -136,14 +140,23 @@ impl<'a> Labeler<'a> {
         let is_timestamp = self.outline.step(mark.event).is_some_and(|step| step.is_timestamp);
         let is_explained =
             self.options.notes.contains_key(&mark.event) || self.options.figure_steps.contains(&mark.event);
-        mark.is_highlighted || is_timestamp || is_explained
+        let is_call = self.input.call_spans().any(|(_, start, end)| start == mark.event || end == Some(mark.event));
+        mark.is_highlighted || is_timestamp || is_explained || is_call
     }
 
     fn caption(&mut self, mark: &Mark, max_cost: f32) -> Option<Label> {
         let sizes = self.geometry.sizes;
         let step = self.outline.step(mark.event);
-        let words =
-            self.options.notes.get(&mark.event).or(step.map(|step| &step.caption)).filter(|words| !words.is_empty())?;
+        let of_incident = self.input.incident().and_then(|incident| {
+            let is_blameless_end = incident.focus(mark.event) != Some(mark.event);
+            incident.caption(mark.event).or(is_blameless_end.then_some(""))
+        });
+        let words = self.options.notes.get(&mark.event).map(String::as_str).or(of_incident);
+        let words = words.or(step.map(|step| step.caption.as_str())).filter(|words| !words.is_empty())?;
+        // The turning point has the symbol of a violation, so its words also say what kind of step it is.
+        let is_turn = self.input.incident().is_some_and(|incident| incident.turning_point() == Some(mark.event));
+        let kind = step.filter(|step| is_turn && !step.caption.is_empty() && step.key.is_empty());
+        let words = &kind.map_or(words.to_owned(), |step| format!("{}: {words}", step.caption));
         let span = match (mark.is_highlighted, self.is_urgent(mark)) {
             (true, _) => Span::new(words, sizes.heading(), Tone::Ink0),
             (false, is_urgent) => Span::new(words, sizes.label(), if is_urgent { Tone::Ink0 } else { Tone::Ink1 }),
@@ -189,15 +202,16 @@ impl<'a> Labeler<'a> {
         let recording = self.input.recording;
         let row = recording.message(arrow.serial)?;
         let fields = |serial: u32| key_fields(recording, self.outline, serial, self.input.event);
+        let has_values = is_full || self.input.incident().is_some();
         let is_alike = |(serial, other): &(u32, &MessageRow)| {
             let is_near = (self.geometry.position(other.sent) - self.geometry.position(row.sent)).abs()
                 < 1.2 * self.geometry.axis.hop;
-            let is_same_wave = if is_full && self.options.figure_steps.is_empty() {
+            let is_same_wave = if has_values && self.options.figure_steps.is_empty() {
                 other.sent == row.sent
             } else {
                 is_near || arrow.relevance == Relevance::Idle
             };
-            let has_same_fields = || !is_full || fields(*serial) == fields(arrow.serial);
+            let has_same_fields = || !has_values || fields(*serial) == fields(arrow.serial);
             (other.kind, other.sign) == (row.kind, row.sign) && is_same_wave && has_same_fields()
         };
         if arrow.relevance < Relevance::Current && labeled.iter().any(is_alike) {
@@ -221,7 +235,10 @@ impl<'a> Labeler<'a> {
             None => name_of(row).to_owned(),
         };
         let label = if is_full { self.full_label(arrow, &name, must_stay) } else { None };
-        let label = label.or_else(|| self.name_label(arrow, &name))?;
+        let label = label.or_else(|| match self.input.incident().filter(|_| companion.is_none()) {
+            Some(incident) => incident.labels(arrow.serial, &name).iter().find_map(|text| self.name_label(arrow, text)),
+            None => self.name_label(arrow, &name),
+        })?;
         self.placer.block(label.area.inflate(if label.frame == Frame::None { 0.0 } else { 2.0 }));
         labeled.extend([(arrow.serial, row)].into_iter().chain(companion));
         Some(label)

@@ -25,6 +25,12 @@ pub fn draw(
     let first = geometry.axis.events().first().map_or(input.event, |(event, _)| event.saturating_sub(1));
     let worlds = worlds_at_changes(input, first, input.event);
     draw_folds(list, geometry, placer);
+    for (process, start, end) in input.call_spans() {
+        let Some(across) = geometry.lane(process) else { continue };
+        let ends = (geometry.position(start), end.map_or(geometry.now, |end| geometry.position(end)));
+        let bar = geometry.band(ends, across, 14.0 * geometry.sizes.scale);
+        list.rect(bar, 3.0, Some(Fill::Solid(Tone::Wash(Hue::Blue))), Some(Stroke::new(Tone::Ink2, 1.0)));
+    }
     for &(process, across) in &geometry.lanes {
         placer.avoid_at_cost(geometry.point(geometry.start(), across), geometry.point(geometry.now, across), 1.0);
         let until = match input.viewpoint() {

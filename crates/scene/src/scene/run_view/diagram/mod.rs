@@ -100,7 +100,7 @@ pub fn draw_noting_labels(
     let uncaptioned =
         marks.iter().filter(|mark| !placed.iter().any(|label| label.target == HitTarget::Event(mark.event)));
     let holder = holder_symbol(input, &geometry, &marks);
-    (symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(events::Mark::symbol))), starts)
+    (symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(|mark| mark.symbol(input)))), starts)
 }
 
 /// The legend's entry for a thick lane, if there is one.

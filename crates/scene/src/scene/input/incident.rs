@@ -1,0 +1,258 @@
+//! What the pictures and the text of a counterexample point out: the violation, the step that matters, the values of
+//! the messages, the client operations, and the deliveries that change nothing.
+
+use std::rc::Rc;
+
+use orrery_core::internal::{Directive, with_process_names};
+
+use super::scene_input::SceneInput;
+use crate::model::{ProcessId, Time};
+use crate::sim::{
+    Action, ClientResponse, Effect, EventKind, EventRow, LivenessProgress, PendingEvent, PropertyKind, PropertyStatus,
+    World, flags,
+};
+use crate::trace::{Recording, ReplayedEvent};
+
+/// Only this many events at the end of a counterexample are examined.
+const MAX_EXAMINED_EVENTS: u32 = 400;
+/// The values on the label of a message take at most this many characters.
+const MAX_VALUE_CHARS: usize = 34;
+
+/// How a property fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Failure {
+    /// The last event violates a safety property.
+    Unsafe,
+    NeverTrue,
+    /// A liveness property was true until this event, and isn't true again.
+    TurnsFalse(u32),
+    /// A liveness property turns false at this event of an endless loop.
+    KeepsTurningFalse(u32),
+    /// A liveness property is false in all the events that were examined, but the run has earlier ones.
+    StaysFalse,
+}
+
+/// A client's operation, from its request to its answer.
+pub struct ClientCall {
+    pub process: ProcessId,
+    pub start: u32,
+    /// The event at which it returns, if it does.
+    pub end: Option<u32>,
+    /// "returns 0", once it has returned.
+    pub outcome: String,
+    /// Tells apart several operations that are under way at one process.
+    number: Option<u64>,
+}
+
+/// A run that ends in a violation.
+pub struct Incident {
+    /// The name of the violated property.
+    pub name: String,
+    /// What is wrong at the end.
+    pub sentence: String,
+    pub failure: Failure,
+    pub end: u32,
+    /// The event at which an endless loop starts.
+    pub loop_start: Option<u32>,
+    pub calls: Vec<ClientCall>,
+    /// The deliveries that leave their process as it was, and only send messages of which the same is true.
+    pub idle: Vec<u32>,
+    /// The events that let time pass or mark a loop, each with its caption.
+    directives: Vec<(u32, String)>,
+    /// The fields of each message as "name=value", with its serial.
+    fields: Vec<(u32, Vec<String>)>,
+}
+
+impl Incident {
+    /// Examines the run up to the event `end`. Returns `None` unless a property is violated there.
+    pub fn ending_at(recording: &Recording, end: u32) -> Option<Incident> {
+        with_process_names(recording.process_names(), || {
+            let world = recording.world_at(end);
+            let violated_here = |(property, status): (u8, PropertyStatus)| match status {
+                PropertyStatus::Broken { event, violation } if event == end => Some((property, violation.sentence)),
+                _ => None,
+            };
+            let safety = world.violations().iter().find(|violated| violated.event == end);
+            let safety = safety.map(|violated| (violated.property, violated.violation.sentence.clone()));
+            let (property, sentence) =
+                safety.or_else(|| (0..=u8::MAX).zip(world.property_statuses()).find_map(violated_here))?;
+            let info = recording.algorithm().properties().get(usize::from(property))?;
+            let mut incident = Incident {
+                name: info.name.to_owned(),
+                sentence,
+                failure: Failure::Unsafe,
+                end,
+                loop_start: None,
+                calls: Vec::new(),
+                idle: Vec::new(),
+                directives: Vec::new(),
+                fields: Vec::new(),
+            };
+            incident.examine(recording, (info.kind != PropertyKind::Always).then_some(property));
+            Some(incident)
+        })
+    }
+
+    fn examine(&mut self, recording: &Recording, liveness: Option<u8>) {
+        let first = self.end.saturating_sub(MAX_EXAMINED_EVENTS).max(recording.first());
+        let (mut quiet, mut was_true) = (Vec::new(), false);
+        if liveness.is_some() {
+            self.failure = if first == 0 { Failure::NeverTrue } else { Failure::StaysFalse };
+        }
+        for (event, row) in recording.rows(first, self.end) {
+            let replayed = recording.replayed(event);
+            let directive = recording.act(event).and_then(|act| Directive::of(&**recording.algorithm(), act));
+            if directive == Some(Directive::LoopStarts) {
+                self.loop_start = Some(event);
+            }
+            self.directives.extend(directive.and_then(|directive| match directive {
+                Directive::Wait { micros } => Some((event, format!("{} later", Time(micros.into())))),
+                Directive::LoopStarts | Directive::LoopRepeats => Some((event, directive.caption().to_owned())),
+                Directive::Draw(..) | Directive::InitialDraw(..) => None,
+            }));
+            match liveness.and_then(|property| replayed.after.progress(property)) {
+                Some(LivenessProgress::Reached) => was_true = true,
+                Some(LivenessProgress::NotYet(_)) if std::mem::take(&mut was_true) => {
+                    let repeats = self.loop_start.is_some() && event < self.end;
+                    self.failure = if repeats { Failure::KeepsTurningFalse(event) } else { Failure::TurnsFalse(event) };
+                }
+                _ => {}
+            }
+            self.note_fields(&replayed.after, if event == first { 0 } else { row.first_sent });
+            self.note_calls(recording, (event, row), &replayed);
+            quiet.extend(is_quiet(row, &replayed).then_some(event));
+        }
+        for event in quiet.into_iter().rev() {
+            let is_idle = |serial: u32| recording.message(serial).is_some_and(|sent| self.idle.contains(&sent.ended));
+            if self.turning_point() != Some(event) && recording.sent_between(event, event).all(is_idle) {
+                self.idle.insert(0, event);
+            }
+        }
+    }
+
+    /// Notes the fields of the messages in flight, from this serial on.
+    fn note_fields(&mut self, world: &World, first_serial: u32) {
+        for pending in world.pending() {
+            if let PendingEvent::Message(message) = &pending.what
+                && message.serial >= first_serial
+            {
+                let fields = world.algorithm().shown_fields(&*message.payload);
+                let fields = fields.iter().map(|(name, value)| format!("{name}={value}"));
+                self.fields.push((message.serial, fields.collect()));
+            }
+        }
+    }
+
+    fn note_calls(&mut self, recording: &Recording, (event, row): (u32, &EventRow), replayed: &ReplayedEvent) {
+        let (algorithm, process, step) = (recording.algorithm(), row.process, &replayed.step);
+        let indications = step.effects.list.iter().take(step.done).filter_map(|entry| match &entry.effect {
+            Effect::Indicate { indication, .. } => Some(&**indication),
+            _ => None,
+        });
+        if let Some(Action::Request { offer, argument, .. }) = recording.act(event)
+            && row.kind == EventKind::Request
+            && !row.has(flags::IGNORED)
+            && algorithm.call(*offer, *argument).is_some()
+        {
+            let number = indications.clone().find_map(|indication| algorithm.operation(indication));
+            self.calls.push(ClientCall { process, start: event, end: None, outcome: String::new(), number });
+        }
+        for indication in indications {
+            let caller = (process, algorithm.operation(indication), None);
+            if let Some(ClientResponse::Ends(result)) = algorithm.answer(indication)
+                && let Some(call) = self.calls.iter_mut().find(|call| (call.process, call.number, call.end) == caller)
+            {
+                call.end = Some(event);
+                call.outcome = result.map_or("returns".to_owned(), |value| format!("returns {value}"));
+            }
+        }
+        if row.kind == EventKind::Crash || row.has(flags::CRASHED) {
+            // These operations never return, so a later answer must not be taken for theirs.
+            let open = self.calls.iter_mut().filter(|call| call.process == process && call.end.is_none());
+            open.for_each(|call| call.end = Some(event));
+        }
+    }
+
+    /// The event at which a liveness property last turned false.
+    pub fn turning_point(&self) -> Option<u32> {
+        match self.failure {
+            Failure::TurnsFalse(event) | Failure::KeepsTurningFalse(event) => Some(event),
+            Failure::Unsafe | Failure::NeverTrue | Failure::StaysFalse => None,
+        }
+    }
+
+    /// The event to highlight while `current` is shown. The last step isn't to blame for a liveness violation.
+    pub fn focus(&self, current: u32) -> Option<u32> {
+        if current == self.end && self.failure != Failure::Unsafe { self.turning_point() } else { Some(current) }
+    }
+
+    /// The operation that returns at this event.
+    pub fn returning_at(&self, event: u32) -> Option<&ClientCall> {
+        self.calls.iter().find(|call| call.end == Some(event) && !call.outcome.is_empty())
+    }
+
+    /// The words that stand at an event, if it is one that the incident points out.
+    pub(in crate::scene) fn caption(&self, event: u32) -> Option<&str> {
+        if self.turning_point() == Some(event) {
+            return Some("property turns false");
+        }
+        let directive = self.directives.iter().find(|(at, _)| *at == event).map(|(_, caption)| caption);
+        directive.or(self.returning_at(event).map(|call| &call.outcome)).map(String::as_str)
+    }
+
+    /// The labels for a message with this name, from the one with the most values down to the name alone.
+    pub(in crate::scene) fn labels(&self, serial: u32, name: &str) -> Vec<String> {
+        let fields = self.fields.iter().find(|(known, _)| *known == serial).map_or(&[][..], |(_, fields)| fields);
+        let mut labels = Vec::new();
+        for count in (1..=fields.len()).rev() {
+            let values = fields[..count].join(", ");
+            if values.chars().count() <= MAX_VALUE_CHARS {
+                labels.push(format!("{name}({values}{})", if count < fields.len() { ", …" } else { "" }));
+            }
+        }
+        labels.push(name.to_owned());
+        labels
+    }
+
+    /// Makes the pictures of this input show their run as a counterexample.
+    pub fn show_in(self: Rc<Incident>, input: &mut SceneInput<'_>) {
+        input.ruler.incident = Some(self);
+    }
+}
+
+/// Whether the event is a delivery that does nothing but send messages.
+fn is_quiet(row: &EventRow, replayed: &ReplayedEvent) -> bool {
+    let state = |world: &World| Some(world.host(row.process)?.state.as_ref()?.digest());
+    row.kind == EventKind::Deliver
+        && !row.has(flags::VIOLATION | flags::CRASHED)
+        && replayed.step.effects.list.iter().all(|entry| matches!(entry.effect, Effect::Send { .. }))
+        && state(&replayed.before) == state(&replayed.after)
+}
+
+impl SceneInput<'_> {
+    pub(in crate::scene) fn incident(&self) -> Option<&Incident> {
+        self.ruler.incident.as_deref()
+    }
+
+    /// The event that is highlighted as the current one.
+    pub(in crate::scene) fn focus(&self) -> Option<u32> {
+        self.incident().map_or(Some(self.event), |incident| incident.focus(self.event))
+    }
+
+    /// Whether this event is a delivery of a counterexample that has happened and has changed nothing.
+    pub(in crate::scene) fn is_idle(&self, event: u32) -> bool {
+        event <= self.event && self.incident().is_some_and(|incident| incident.idle.contains(&event))
+    }
+
+    /// Whether the event gets the mark of something that the user did. A counterexample's steps are the checker's.
+    pub(in crate::scene) fn is_by_user(&self, row: &EventRow) -> bool {
+        row.has(flags::USER) && self.incident().is_none()
+    }
+
+    /// The client operations of a counterexample that have begun, each with its process and its first and last event.
+    pub(in crate::scene) fn call_spans(&self) -> impl Iterator<Item = (ProcessId, u32, Option<u32>)> + '_ {
+        let calls = self.incident().map_or(&[][..], |incident| &incident.calls).iter();
+        let begun = calls.filter(|call| call.start <= self.event && !self.is_hidden(call.process));
+        begun.map(|call| (call.process, call.start, call.end.filter(|end| *end <= self.event)))
+    }
+}

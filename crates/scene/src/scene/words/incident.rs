@@ -1,0 +1,38 @@
+//! The headline and the second line of a violation.
+
+use super::sentence::{self, capital, with_full_stop};
+use super::telling::MAX_SENTENCE_CHARS;
+use crate::scene::input::incident::{Failure, Incident};
+use crate::trace::Recording;
+
+/// The headline for a violated safety property, and the rest of the violation's sentence.
+pub fn violation_heading(property: &str, what: &str) -> (String, String) {
+    let (first, rest) = what.split_once(". ").unwrap_or((what, ""));
+    let property = capital(property);
+    let (headline, rest) = match first.chars().count() <= MAX_SENTENCE_CHARS {
+        true => (with_full_stop(format!("“{property}” is violated: {first}")), rest),
+        false => (format!("“{property}” is violated."), what),
+    };
+    (headline, if rest.is_empty() { String::new() } else { with_full_stop(rest.to_owned()) })
+}
+
+/// The headline and the second line at the end of a counterexample.
+pub fn incident_heading(recording: &Recording, incident: &Incident) -> (String, String) {
+    let step = |event: u32| format!("Step {event}: {}", sentence::event(recording, event));
+    let (course, cause) = match incident.failure {
+        Failure::Unsafe => {
+            let (headline, rest) = violation_heading(&incident.name, &incident.sentence);
+            return (headline, if rest.is_empty() { step(incident.end) } else { rest });
+        }
+        Failure::NeverTrue => ("never comes true".to_owned(), String::new()),
+        Failure::StaysFalse => ("stays false".to_owned(), String::new()),
+        Failure::TurnsFalse(event) => (format!("turns false at step {event} and stays false"), String::new()),
+        Failure::KeepsTurningFalse(event) => ("keeps turning false".to_owned(), step(event) + " "),
+    };
+    let ending = match incident.loop_start {
+        Some(start) => format!("The steps after step {start} repeat forever. "),
+        None => String::new(),
+    };
+    let what = with_full_stop(incident.sentence.clone());
+    (format!("“{}” {course}.", capital(&incident.name)), format!("{cause}{ending}At the end, {what}"))
+}

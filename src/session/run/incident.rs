@@ -1,0 +1,57 @@
+//! Tells a counterexample from a run that the user has changed.
+//!
+//! A file doesn't say who made a fork, so a counterexample is known by its shape: it leaves its parent at the start,
+//! and its last choice is followed by a violation.
+
+use std::rc::Rc;
+
+use orrery_scene::internal::Incident;
+
+use crate::session::cache::Cache;
+use crate::session::run::policy::Guide;
+use crate::session::shown::Shown;
+use crate::sim::{Action, flags};
+use crate::trace::Decision;
+
+/// The key is the branch, the address of its plan, its number of decisions, and the event of the violation.
+pub(in crate::session) type IncidentCache = Cache<(usize, usize, usize, u32), Option<Rc<Incident>>>;
+
+impl Shown {
+    /// What the shown fork points out, if it is a counterexample.
+    pub(crate) fn incident(&self) -> Option<Rc<Incident>> {
+        let (recording, (parent, last_shared)) = (self.recording(), self.run.branches.get(self.run.branch).parent?);
+        let (decisions, head) = (recording.decisions(), recording.head());
+        let is_from_start = recording.rows(1, last_shared).all(|(_, row)| row.has(flags::SCRIPT) && row.at.0 == 0);
+        // The user who adds faults, or adds requests to a scenario, wants to compare the outcome with the original run.
+        let script = &recording.plan().script;
+        let is_scenario = !script.is_empty() && *script == self.run.branches.get(parent).recording.plan().script;
+        let is_addition = |decision: &Decision| match decision.action {
+            Action::Fault(_) => true,
+            Action::Request { .. } => is_scenario,
+            Action::Deliver { .. } | Action::Fire { .. } => false,
+        };
+        let is_what_if =
+            decisions.first().is_some_and(|first| first.after == last_shared) && decisions.iter().all(is_addition);
+        let is_open_to_view = self.guide == Guide::Nobody
+            && self.questions.active.is_none()
+            && self.lens.process.is_none()
+            && !self.view.hides_future;
+        if !is_from_start || is_what_if || !is_open_to_view {
+            return None;
+        }
+        let last_choice = decisions.last().map_or(last_shared, |decision| decision.after);
+        let violations = head.violations().iter().map(|violated| violated.event).filter(|event| *event > last_choice);
+        let current = violations.clone().find(|event| *event == self.playback.event);
+        let end = current.or(violations.min()).or(head.is_over().then(|| recording.last()))?;
+        let key = (self.run.branch, Rc::as_ptr(recording.plan()).addr(), decisions.len(), end);
+        (*self.caches.incident.get_or_compute(key, || Incident::ending_at(recording, end).map(Rc::new))).clone()
+    }
+
+    /// The title of the run. A counterexample has nothing to do with the title of the run that was checked.
+    pub(crate) fn subject(&self) -> String {
+        match self.incident() {
+            Some(incident) => format!("Counterexample for “{}”", incident.name),
+            None => self.run.title.clone(),
+        }
+    }
+}
