@@ -71,8 +71,12 @@ test("a program with an error opens as a draft, and runs once its file is fixed"
   await edits(page, `${PROGRAM}nonsense\n`);
   await page.getByText(/Fix the error on line \d+/).waitFor();
   await page.waitForFunction(() => sessionStorage.getItem("orrery.followed"));
+  await page.locator("#program").fill(`${PROGRAM}typed in the page\n`);
+  await page.locator("#program").blur();
+  await until(async () => assert.match(await page.evaluate(() => localStorage.getItem("orrery.programs")), /typed in the page/));
   save("draft.orr", PROGRAM);
   await until(async () => assert.equal(await running(page), PROGRAM));
+  assert.match(await page.evaluate(() => localStorage.getItem("orrery.programs")), /typed in the page/);
   assert.deepEqual(await faults(), []);
 });
 

@@ -25,7 +25,7 @@ pub fn open(options: &OpenArguments, out: &mut impl Write) -> Result<(), Command
         Err(CommandError::Program(errors)) => {
             let Some(draft) = Opening::of_draft(&options.subject) else { return Err(CommandError::Program(errors)) };
             errors.iter().for_each(|line| print_stderr(line));
-            print_stderr("orrery: the program will open as a draft, and it will run once you fix it");
+            print_stderr("orrery: opening the program anyway, so that you can fix it");
             draft
         }
         opening => opening?,

@@ -2,7 +2,7 @@
 
 use orrery_core::internal::{FieldChoices, RecordInput};
 
-use crate::document::{DocumentError, Exercise, OpenedDocument, UNTITLED, open_inputs, open_native_input};
+use crate::document::{DocumentError, Exercise, OpenedDocument, UNTITLED, open_inputs, open_native, open_native_input};
 use crate::history::{self, counted};
 use crate::recorded::{FieldNames, RecordedForm, Source, field_names};
 use crate::session::message::{
@@ -209,7 +209,7 @@ fn open_without_preview(name: &str, text: &str) -> Option<Response> {
     match TextKind::of(text) {
         TextKind::Backup => Some(Response::send(WorkMessage::Import(text.to_owned()))),
         // An error in the first line hides that a text is a program, but the name of its file still shows it.
-        TextKind::Run if !name.ends_with(".orr") => None,
+        TextKind::Run if !name.ends_with(".orr") || matches!(open_native(text), Some(Ok(_))) => None,
         TextKind::Program | TextKind::Run => Some(close_panel().and(WriteContinuation::OpenFile(text.to_owned()))),
         TextKind::Submissions | TextKind::LectureLink | TextKind::Homework | TextKind::Worksheet
             if !is_only_a_link(text) =>

@@ -3,14 +3,14 @@
 use crate::session::message::WriteContinuation;
 use crate::session::response::Response;
 use crate::session::shown::Shown;
-use crate::session::write::act::{WritingPanel, program_text};
+use crate::session::write::act::{EMPTY_PROGRAM, WritingPanel, program_text};
 use crate::session::write::examples::{self, algorithm_name_in};
 use crate::session::write::kept::SavedProgram;
 use crate::store::is_replacement;
 
 impl WritingPanel {
     /// The text in the editor, whether it parses or not.
-    pub(in crate::session) fn editor_text<'a>(&'a self, shown: &'a Shown) -> &'a str {
+    pub(crate) fn editor_text<'a>(&'a self, shown: &'a Shown) -> &'a str {
         self.invalid_draft(shown).map_or(program_text(shown), |draft| &draft.text)
     }
 
@@ -92,6 +92,11 @@ impl WritingPanel {
 
     /// Goes back to the last text that parsed. A draft with several lines of its own stays in the list.
     pub(super) fn discard_draft(&mut self, shown: &Shown) -> Response {
+        if program_text(shown) == EMPTY_PROGRAM {
+            return Response::refuse(
+                "This draft has never run, so there's no earlier version to go back to.".to_owned(),
+            );
+        }
         let is_kept = is_replacement(self.editor_text(shown), program_text(shown), true);
         self.draft = None;
         let Some(name) = self.saved.open_name.take_if(|_| is_kept) else { return Response::default() };

@@ -78,7 +78,7 @@ struct Followed {
     key: String,
     name: String,
     revision: String,
-    /// The last text from the file that ran. If another program runs, the user has changed or left this one.
+    /// The last text from the file. If the editor has another text, the user has changed or left this program.
     running: Option<String>,
 }
 
@@ -119,7 +119,7 @@ impl Page {
         }
         if let Some(name) = follows {
             self.say(format!("Watching {name}. Save the file in your editor to update the run."));
-            let followed = Followed { key, name, revision: String::new(), running: self.running_program() };
+            let followed = Followed { key, name, revision: String::new(), running: self.program_in_editor() };
             self.follow(followed).await;
         }
     }
@@ -138,7 +138,7 @@ impl Page {
     }
 
     async fn apply(&self, change: Change, followed: &mut Followed) {
-        let is_unchanged_here = followed.running.is_some() && followed.running == self.running_program();
+        let is_unchanged_here = followed.running.is_some() && followed.running == self.program_in_editor();
         let runs_opened = self.session.borrow().run.opened;
         match change.text {
             Some(text) if is_unchanged_here => self.dispatch.emit(WriteMessage::SetText(text).into()),
@@ -149,7 +149,7 @@ impl Page {
         // The session handles messages as soon as this task yields.
         sleep(0).await;
         if is_unchanged_here || self.session.borrow().run.opened != runs_opened {
-            followed.running = self.running_program();
+            followed.running = self.program_in_editor();
         }
         followed.revision = change.revision;
         Followed::store(Some(followed));
@@ -167,8 +167,9 @@ impl Page {
         self.session.borrow().run.opening.is_some()
     }
 
-    fn running_program(&self) -> Option<String> {
-        self.session.borrow().recording().plan().program.as_ref().map(|program| program.text.clone())
+    fn program_in_editor(&self) -> Option<String> {
+        let session = self.session.borrow();
+        Some(session.workspace.writing.editor_text(&session).to_owned()).filter(|text| !text.is_empty())
     }
 
     fn say(&self, notice: String) {

@@ -1,7 +1,7 @@
 //! How long this browser keeps the user's work, and when they last made a backup.
 
-use js_sys::{Date, Function, Object, Reflect};
-use wasm_bindgen::{JsCast, JsValue};
+use js_sys::{Date, Reflect};
+use wasm_bindgen::JsValue;
 
 use crate::ui::browser::browser;
 
@@ -50,9 +50,7 @@ pub fn last_export() -> String {
     let Some(time) = browser::read_storage(EXPORTED_KEY).and_then(|time| time.parse::<u64>().ok()) else {
         return "You haven't exported your work from this browser yet.".to_owned();
     };
-    let options = Object::new();
-    // A new object accepts any field.
-    let _ = Reflect::set(&options, &"dateStyle".into(), &"long".into());
+    let options = browser::js_object(&[("dateStyle", "long".into())]);
     let day = Date::new(&(time as f64).into()).to_locale_date_string("en-US", &options);
     format!("You last exported your work on {}.", String::from(day))
 }
@@ -62,7 +60,5 @@ pub fn last_export() -> String {
 /// Firefox isn't asked, because it would interrupt the user with a prompt, and it has no time limit.
 pub fn ask_to_keep() -> Option<JsValue> {
     navigator_field("userAgent")?.as_string().filter(|agent| !agent.contains("Firefox/"))?;
-    // Pages that aren't served securely have no such object.
-    let storage = navigator_field("storage").filter(JsValue::is_object)?;
-    Reflect::get(&storage, &"persist".into()).ok()?.dyn_into::<Function>().ok()?.call0(&storage).ok()
+    browser::call_method(&navigator_field("storage")?, "persist", &[]).ok()
 }

@@ -191,6 +191,7 @@ fn a_downloaded_program_with_an_error_opens_as_a_draft_elsewhere() {
         school.send(ReadMessage::Files(vec![(name.clone(), format!("\u{feff}{}", text.replace('\n', "\r\n")))]));
         assert!(school.notice().contains("open as a draft"), "{}", school.notice());
         school.reload();
+        school.send(WriteMessage::Undo);
         let draft = school.session.workspace.writing.invalid_draft(&school.session).expect("a draft");
         assert_eq!((&draft.text, draft.errors.is_empty()), (&text, false));
         assert_eq!(school.titles(ItemKind::Program)[1..], ["Other"]);
