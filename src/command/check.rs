@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::time::Duration;
 
-use orrery_core::internal::{SearchThreads, script_so_far};
+use orrery_core::internal::{SearchThreads, position_of_words, script_so_far};
 
 use crate::check::{
     BudgetItem as Budgeted, CheckRequest, Counterexample, PropertyResult, SchedulingMode, SearchGoal, SearchLimits,
@@ -219,7 +219,7 @@ fn search_goals(
     goal: SearchGoal,
 ) -> Result<Vec<(u8, SearchGoal)>, CommandError> {
     let index = |name: &String| {
-        let found = property_infos.iter().position(|info| info.name == name);
+        let found = position_of_words(property_infos.iter().map(|info| info.name), name);
         let known = || property_infos.iter().map(|info| info.name).collect::<Vec<_>>().join(", ");
         found.ok_or_else(|| CommandError::UnknownProperty { name: name.clone(), known: known() })
     };

@@ -4,6 +4,8 @@ use std::io::Write;
 use std::path::Path;
 use std::rc::Rc;
 
+use orrery_core::internal::{arguments_of, arguments_text, with_process_names};
+
 use crate::catalog::{self, CatalogEntry};
 use crate::document::Document;
 use crate::session::equivalent_program;
@@ -69,6 +71,12 @@ struct Request {
     name: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     argument: Option<Argument>,
+    /// The arguments of a request that has several, or one that is a process. They share the number in `argument`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    arguments: Vec<Argument>,
+    /// The default arguments as a script writes them, and their ranges.
+    #[serde(skip)]
+    example: (String, String),
 }
 
 #[derive(Serialize)]
@@ -138,12 +146,26 @@ fn listing_of<'a>(Listed { algorithm, plan, scenarios }: &'a Listed) -> Algorith
         };
         Property { name: info.name.to_owned(), kind }
     };
-    let request = |kind: &RequestKind<&str>| {
+    let request = |(offer, kind): (u8, &RequestKind<&str>)| {
         let argument = |argument: RequestArgument<&str>| {
             let RequestArgument { name, min, max, default } = argument;
             Argument { name: name.to_owned(), default, min, max }
         };
-        Request { name: kind.name.to_owned(), argument: kind.argument.map(argument) }
+        let all = arguments_of(&**algorithm, offer);
+        let is_shared = all.len() > 1 || all.iter().any(|it| it.first_process.is_some());
+        let listed = all.iter().filter(|_| is_shared);
+        let listed = listed.map(|it| Argument { name: it.name.clone(), default: it.default, min: it.min, max: it.max });
+        let example = with_process_names(algorithm.process_names().unwrap_or_default(), || {
+            let ranges: Vec<String> =
+                all.iter().map(|it| format!("{} to {}", it.text(it.min), it.text(it.max))).collect();
+            (arguments_text(&**algorithm, offer, kind.argument.map_or(0, |it| it.default)), ranges.join(", "))
+        });
+        Request {
+            name: kind.name.to_owned(),
+            argument: kind.argument.map(argument),
+            arguments: listed.collect(),
+            example,
+        }
     };
     AlgorithmListing {
         id: card.id,
@@ -153,7 +175,7 @@ fn listing_of<'a>(Listed { algorithm, plan, scenarios }: &'a Listed) -> Algorith
         parameters: card.parameters.iter().map(parameter).collect(),
         variants: card.variants.iter().map(variant).collect(),
         properties: algorithm.properties().iter().map(property).collect(),
-        requests: algorithm.offers().iter().map(request).collect(),
+        requests: (0..).zip(algorithm.offers()).map(request).collect(),
         messages: algorithm.kinds().iter().map(|kind| kind.name.to_owned()).collect(),
         scenarios: scenarios.iter().map(|(id, _)| id.as_str()).collect(),
         program: equivalent_program(card.id).map(|program| program.file),
@@ -188,11 +210,8 @@ fn write_listing(listing: &AlgorithmListing<'_>, listed: &Listed, out: &mut impl
             if *kind == "always" { "must always hold" } else { "must eventually hold" }
         )?;
     }
-    for Request { name, argument } in &listing.requests {
-        let (argument, range) = match argument {
-            Some(Argument { name, default, min, max }) => (format!(" {name}={default}"), format!(" ({min} to {max})")),
-            None => Default::default(),
-        };
+    for Request { name, example: (argument, ranges), .. } in &listing.requests {
+        let range = if ranges.is_empty() { String::new() } else { format!(" ({ranges})") };
         writeln!(
             out,
             "  --script {:<21} send this request to {first} after one second{range}",

@@ -44,7 +44,7 @@ pub(crate) fn scenario_errors(text: &str) -> Vec<ScenarioError> {
 /// The scenarios of a program, unless there are errors in them or in its section `charts:`.
 pub(crate) fn checked_scenarios(definition: &Rc<Definition>) -> Result<Vec<ProgramScenario>, Vec<ScenarioError>> {
     let mut errors = Vec::new();
-    if definition.text.lines().any(|line| line.starts_with("charts:")) {
+    if definition.text.lines().any(|line| line.trim_start().starts_with("charts:")) {
         let algorithm = program_run::algorithm_of(&default_plan(definition));
         errors = ChartChoices::read(Some(definition.clone()), algorithm.declared_measures()).errors;
     }

@@ -1,5 +1,7 @@
 //! Carries the requests and faults of one run over to another, and says what doesn't fit.
 
+use orrery_core::internal::arguments_of;
+
 use super::setup::Setup;
 use crate::faults::{ByzantineStrategy, EventPattern, Fault, When};
 use crate::model::ProcessId;
@@ -91,19 +93,21 @@ impl Translator<'_> {
         let original = self.from.offers().get(usize::from(offer)).ok_or_else(|| self.lacks("that request"))?;
         let replacement = self.requests.iter().find(|(name, _)| name == original.name);
         let name = replacement.map_or(original.name, |(_, name)| name);
-        let (offer, kind) = (0..=u8::MAX)
+        let given = arguments_of(self.from, offer);
+        let (offer, _) = (0..=u8::MAX)
             .zip(self.to.offers())
             .find(|(_, kind)| kind.name == name)
             .ok_or_else(|| self.lacks(&format!("a “{name}” request")))?;
-        let argument = match (original.argument, kind.argument) {
-            (_, None) => 0,
-            (None, Some(range)) => range.default,
-            (Some(_), Some(range)) if (range.min..=range.max).contains(&argument) => argument,
-            (Some(_), Some(range)) => {
-                return Err(format!("“{name}” only takes values from {} to {}", range.min, range.max));
+        let mut number = 0;
+        for (index, range) in arguments_of(self.to, offer).iter().enumerate() {
+            let value = given.get(index).map_or(range.default, |given| given.value_in(argument));
+            if !(range.min..=range.max).contains(&value) {
+                let (min, max) = (range.text(range.min), range.text(range.max));
+                return Err(format!("“{name}” only takes values from {min} to {max}"));
             }
-        };
-        Ok(Action::Request { process, offer, argument })
+            number = range.set_in(number, value);
+        }
+        Ok(Action::Request { process, offer, argument: number })
     }
 
     fn fault(&self, mut fault: Fault) -> Result<Fault, String> {

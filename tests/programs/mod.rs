@@ -1,5 +1,7 @@
 //! Algorithms that are written as programs, in the real simulator.
 
+mod arguments;
+mod assertions;
 mod budget;
 mod characters;
 mod crashed;
@@ -16,6 +18,8 @@ mod nasty;
 mod overload;
 mod processes;
 mod same_run;
+mod role_failures;
+mod pasted;
 mod scenarios;
 mod searches;
 mod twins;
@@ -28,6 +32,7 @@ use orrery::session::{EXAMPLE_PROGRAMS, EXTRA_EQUIVALENT_PROGRAMS, ExampleProgra
 use orrery::sim::{Plan, PropertyStatus, Step, World};
 
 use crate::support::Run;
+use crate::support::shell::{file, orrery};
 
 /// Programs that come with Orrery, by the names of their files.
 fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
@@ -51,6 +56,22 @@ fn run((program, plan): &(Rc<Program>, Plan)) -> Run {
     let mut step = Step::default();
     let world = World::new(algorithm(program, plan), Rc::new(plan.clone()), &mut step);
     Run { world, step }
+}
+
+/// What the command prints about a program, on both of its outputs. It must exit with this status.
+#[track_caller]
+fn output_of(command: &str, text: &str, options: &[&str], status: i32) -> String {
+    let path = file(&format!("program-{:x}.orr", orrery::model::digest_of(&(command, text, options))), text);
+    let limits: &[&str] = if command == "check" { &["--max-states", "5000", "--threads", "1"] } else { &[] };
+    let output = orrery(&[&[command, &path], options, limits].concat());
+    let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    assert_eq!(output.status.code(), Some(status), "{printed}");
+    printed
+}
+
+#[track_caller]
+fn assert_says(printed: &str, phrase: &str) {
+    assert!(printed.contains(phrase), "“{phrase}” is missing from:\n{printed}");
 }
 
 /// Status of a property, by its name.

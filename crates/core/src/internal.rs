@@ -15,8 +15,11 @@ pub use crate::measures::{
     Reading, RunLimit, RunSummary, Series, Spread, Statistic, StopReason, SweepPoint, SweepValuesError, SweptSetting,
     Window, duration_text, read_values, round_step, round_values,
 };
+pub use crate::model::argument::Argument;
 pub use crate::model::id::with_process_names;
+pub use crate::program::characters::position_of_words;
 pub use crate::program::definition::Definition;
+pub use crate::program::margin::unindented_lines;
 pub use crate::program::output::timer_index;
 pub use crate::program::resolve::parse_definition;
 pub use crate::program::warning::{ProgramWarning, program_warnings};
@@ -30,9 +33,10 @@ pub use crate::program_run::tracing::trace_lines;
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
+pub use crate::sim::arguments::{arguments_of, arguments_text};
 pub use crate::sim::budget::{Limit, exceeds_property_work};
 pub use crate::sim::directive::Directive;
-pub use crate::sim::linearizable::{RETRY, with_linearizability};
+pub use crate::sim::linearizable::{RETRY, operands, with_linearizability};
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};
 pub use crate::trace::sent::sent_serials;

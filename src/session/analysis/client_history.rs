@@ -3,11 +3,11 @@
 //! An algorithm says which object its clients see, which of its requests is which operation, and which indication is
 //! the answer. An operation that is pending at a crash is never answered; later calls come from a new client.
 
-use orrery_core::internal::RETRY;
+use orrery_core::internal::{RETRY, operands};
 
 use crate::history::{Datum, History, HistoryBuilder, OperationKind, OperationOutcome};
 use crate::model::{Map, ProcessId};
-use crate::sim::{Action, ClientResponse, Effect, EventKind, flags};
+use crate::sim::{Action, ClientResponse, DynAlgorithm, Effect, EventKind, flags};
 use crate::trace::Recording;
 
 /// Most events that are replayed to find the answers to clients.
@@ -41,6 +41,24 @@ enum AwaitedAnswer {
     LostInCrash,
 }
 
+/// An operation with its key and its argument.
+type ClientCall = (OperationKind, Option<Datum>, Datum);
+
+/// The operation that a request begins. The values of a key-value store are texts, so a program's numbers become texts.
+fn client_call(algorithm: &dyn DynAlgorithm, offer: u8, number: u32) -> Option<ClientCall> {
+    let (function, argument) = algorithm.call(offer, number)?;
+    let argument = argument.map_or(Datum::Nil, Datum::Number);
+    Some(match (function, operands(algorithm, offer, number).as_deref()) {
+        (OperationKind::Get, Some(&[key])) => (function, Some(Datum::Number(key)), Datum::Nil),
+        (OperationKind::Put, Some(&[key, value])) => {
+            (function, Some(Datum::Number(key)), Datum::Text(value.to_string()))
+        }
+        (OperationKind::Cas, Some(&[old, new])) => (function, None, Datum::List([old, new].map(Datum::Number).into())),
+        (OperationKind::Cas, _) => (function, None, Datum::List(vec![Datum::Nil, argument])),
+        _ => (function, None, argument),
+    })
+}
+
 #[derive(Default)]
 struct HistoryCollector {
     builder: HistoryBuilder,
@@ -53,7 +71,7 @@ struct HistoryCollector {
 
 impl HistoryCollector {
     /// Records a call by an idle client of the process. Adds a client if none is idle.
-    fn record_call(&mut self, process: ProcessId, (function, argument): (OperationKind, Option<i64>), event: u32) {
+    fn record_call(&mut self, process: ProcessId, (function, key, argument): ClientCall, event: u32) {
         let clients = self.clients_at.get_or_insert_with(process, Vec::new);
         let idle_index = clients.iter().position(|client| client.awaited == AwaitedAnswer::Idle).unwrap_or_else(|| {
             let name = match clients.len() {
@@ -64,13 +82,8 @@ impl HistoryCollector {
             self.client_count += 1;
             clients.len() - 1
         });
-        let argument = argument.map_or(Datum::Nil, Datum::Number);
-        let argument = match function {
-            OperationKind::Cas => Datum::List(vec![Datum::Nil, argument]),
-            _ => argument,
-        };
         let client = &mut clients[idle_index];
-        if self.builder.call(&client.name, function, None, argument, None, 0).is_ok() {
+        if self.builder.call(&client.name, function, key, argument, None, 0).is_ok() {
             client.awaited = AwaitedAnswer::Unnumbered;
             self.call_events.push(event);
         }
@@ -93,7 +106,15 @@ impl HistoryCollector {
         // The client is waiting, so it has a pending operation.
         let Ok(pending) = self.builder.pending(&name, 0) else { return };
         // A read without a result would fit anywhere, but one that found nothing has returned nil.
-        let result = result.or((pending.function == OperationKind::Read).then_some(Datum::Nil));
+        let result = match (pending.function, &pending.argument, result) {
+            (OperationKind::Read | OperationKind::Get, _, None) => Some(Datum::Nil),
+            (OperationKind::Get, _, Some(Datum::Number(value))) => Some(Datum::Text(value.to_string())),
+            // A program's compare-and-set names the old value, and answers whether it found it.
+            (OperationKind::Cas, Datum::List(pair), Some(Datum::Number(found))) if !pair.contains(&Datum::Nil) => {
+                Some(Datum::Truth(found != 0))
+            }
+            (_, _, result) => result,
+        };
         let (OperationKind::Cas, &Some(Datum::Number(value))) = (pending.function, &result) else {
             let _ = self.builder.answer(&name, OperationOutcome::Ok(result), None, 0);
             return;
@@ -157,7 +178,7 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
         if is_request
             && !row.has(flags::IGNORED)
             && let Some(Action::Request { offer, argument, .. }) = recording.act(event)
-            && let Some(call) = algorithm.call(*offer, *argument)
+            && let Some(call) = client_call(&**algorithm, *offer, *argument)
             && !(row.mark.is_some() && is_retry(recording, event))
         {
             collector.record_call(row.process, call, event);
@@ -178,7 +199,7 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
                         collector.record_answer(row.process, operation, result, event);
                     }
                     Some(ClientResponse::Does(function)) => {
-                        collector.record_call(row.process, (function, None), event);
+                        collector.record_call(row.process, (function, None, Datum::Nil), event);
                         collector.record_answer(row.process, None, None, event);
                     }
                     None => {}

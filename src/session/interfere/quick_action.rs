@@ -1,5 +1,7 @@
 //! Quick actions, and what each means for the selection.
 
+use orrery_core::internal::arguments_of;
+
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, MessageId, ProcessId};
 use crate::scene::input::scene_input::Selection;
@@ -88,20 +90,19 @@ impl Shown {
         }
     }
 
-    /// Gives a request an argument above all used so far, so that two writes differ. Other actions are unchanged.
+    /// Gives the last number of a request a value above all used so far, so that two writes differ. Other actions are unchanged.
     pub fn with_fresh_argument(&self, action: Action) -> Action {
         let Action::Request { process, offer, argument } = action else { return action };
-        let offers = self.recording().algorithm().offers();
-        let Some(range) = offers.get(usize::from(offer)).and_then(|kind| kind.argument) else {
+        let arguments = arguments_of(&**self.recording().algorithm(), offer);
+        let Some(last) = arguments.iter().rfind(|argument| argument.first_process.is_none()) else {
             return Action::Request { process, offer, argument };
         };
         let used_arguments = self.recording().acts(0, self.playback.event).iter().filter_map(|(_, act)| match act {
-            Action::Request { offer: other, argument, .. } if *other == offer => Some(*argument),
+            Action::Request { offer: other, argument, .. } if *other == offer => Some(last.value_in(*argument)),
             _ => None,
         });
-        let argument =
-            used_arguments.max().map_or(argument, |highest| highest.saturating_add(1)).clamp(range.min, range.max);
-        Action::Request { process, offer, argument }
+        let value = used_arguments.max().map_or(last.value_in(argument), |highest| highest.saturating_add(1));
+        Action::Request { process, offer, argument: last.set_in(argument, value) }
     }
 
     fn process_status(&self, process: ProcessId) -> Option<ProcessStatus> {

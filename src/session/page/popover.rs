@@ -1,5 +1,6 @@
 //! The popover of the Simple view: the contents of the selected message or process, and then what can be done to it.
 
+use orrery_core::internal::{Argument, arguments_of};
 use orrery_scene::internal::{message_fields, message_name, state_table};
 
 use crate::faults::Fault;
@@ -15,7 +16,7 @@ use crate::session::shown::Shown;
 use crate::session::view::inspector::{abridged_text, inspector};
 use crate::session::watch::outline::outline;
 use crate::session::watch::touch::{last_event_in_flight, selection_menu};
-use crate::session::{ExerciseView, MenuChoice, VariableView};
+use crate::session::{ExerciseView, MenuChoice, RequestValue, VariableView};
 use crate::sim::{Action, ColumnStyle, StateCell};
 
 /// A run with more processes than this doesn't give each of them a lane.
@@ -180,4 +181,9 @@ fn process_contents(session: &Session, process: ProcessId) -> Popover {
         actions: Vec::new(),
         lane: may_lose_lane.then(|| (process, session.pins.lanes.contains(&process))),
     }
+}
+
+/// The arguments of the request whose number this is. Each of them gets a field.
+pub fn request_arguments(session: &Session, value: &RequestValue) -> Vec<Argument> {
+    arguments_of(&**session.visible().world().algorithm(), value.offer)
 }

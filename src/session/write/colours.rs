@@ -26,7 +26,7 @@ pub struct ColouredNames {
 }
 
 /// Keywords that begin a section or a statement. Elsewhere in a line they are not highlighted.
-const KEYWORDS: [&str; 48] = [
+const KEYWORDS: [&str; 49] = [
     "language",
     "role",
     "record",
@@ -66,6 +66,7 @@ const KEYWORDS: [&str; 48] = [
     "cancel",
     "indicate",
     "answer",
+    "assert",
     "if",
     "elif",
     "else",

@@ -23,11 +23,17 @@ impl IndexMapping<'_> {
         match action {
             directive if Directive::is_reserved(directive) => Some(directive.clone()),
             &Action::Request { process, offer, argument } => {
-                let name = &self.old.requests.get(usize::from(offer))?.name.name;
-                let index = self.new.requests.iter().position(|request| request.name.name == *name)?;
-                let range = self.new.requests.get(index)?.argument_range.as_ref();
-                let argument = range.map_or(0, |(_, min, max)| argument.clamp(*min, *max));
-                Some(Action::Request { process, offer: u8::try_from(index).ok()?, argument })
+                let old = self.old.requests.get(usize::from(offer))?;
+                let (offer, new) = (0..).zip(&self.new.requests).find(|(_, new)| new.name.name == old.name.name)?;
+                let mut number = 0;
+                for (index, wanted) in new.arguments.iter().enumerate() {
+                    // An argument keeps its value if it is moved or renamed.
+                    let renamed =
+                        old.arguments.get(index).filter(|it| new.arguments.iter().all(|new| new.name != it.name));
+                    let given = old.arguments.iter().find(|given| given.name == wanted.name).or(renamed);
+                    number = wanted.set_in(number, given.map_or(wanted.default, |given| given.value_in(argument)));
+                }
+                Some(Action::Request { process, offer, argument: number })
             }
             // This is the end of a `busy for`, which has no name.
             &Action::Fire { timer, .. } if usize::from(timer_index(timer)) >= self.old.timers.len() => {
@@ -133,6 +139,18 @@ mod tests {
         );
         let reverse = IndexMapping { old: &new, new: &old };
         assert_eq!(reverse.map_action(&Action::Request { process: A, offer: 0, argument: 0 }), None);
+    }
+
+    #[test]
+    fn arguments_keep_their_values_when_their_order_and_ranges_change() {
+        let old = parse_definition("on request put(key in 1..3, value in 1..9): pass").unwrap();
+        let new = parse_definition("on request put(value in 0..99, tries in 2..3, key in 1..5): pass").unwrap();
+        let argument =
+            old.requests[0].arguments.iter().zip([2, 7]).fold(0, |number, (it, value)| it.set_in(number, value));
+        let mapped =
+            IndexMapping { old: &old, new: &new }.map_action(&Action::Request { process: A, offer: 0, argument });
+        let Some(Action::Request { argument, .. }) = mapped else { panic!("{mapped:?}") };
+        assert_eq!(new.requests[0].arguments.iter().map(|it| it.value_in(argument)).collect::<Vec<_>>(), [7, 2, 2]);
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! The popover of a message or a process: its contents first, and then its actions.
 
+use orrery_core::internal::Argument;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -31,7 +32,7 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
             }
             if !view.actions.is_empty() || view.lane.is_some() {
                 <div class="popover-actions" role="group" aria-label="Actions">
-                    { for choices().map(|choice| action(choice, dispatch)) }
+                    { for choices().map(|choice| action(session, choice, dispatch)) }
                     if let Some((process, is_pinned)) = view.lane {
                         <button type="button" class="boxed" aria-pressed={is_pinned.to_string()}
                             onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
@@ -91,7 +92,7 @@ fn value(entry: &Entry) -> Html {
     }
 }
 
-fn action(choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
+fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
     // Going back in time leaves the popover open, because the message can be changed there.
     let onclick = match choice.message {
         SessionMessage::Playback(_) => on_click_send(dispatch, choice.message.clone()),
@@ -105,7 +106,9 @@ fn action(choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
                 { choice.name.clone() }
                 if let Some(key) = &choice.shortcut { <kbd class="kbd">{ key.clone() }</kbd> }
             </button>
-            if let Some(value) = &choice.request_value { { value_field(value, dispatch) } }
+            if let Some(value) = &choice.request_value {
+                { for popover::request_arguments(session, value).into_iter().map(|argument| value_field(value, argument, dispatch)) }
+            }
         </span>
     }
 }
@@ -114,15 +117,15 @@ fn send_on_event<Event: 'static>(dispatch: &Callback<Input>, message: SelectionM
     dispatch.reform(move |_| message.clone().into())
 }
 
-/// Field for the value of a request. The button beside it says what will be asked.
-fn value_field(value: &RequestValue, dispatch: &Callback<Input>) -> Html {
-    let request_index = value.offer;
+/// Field for one argument of a request. The button beside it says what will be asked.
+fn value_field(value: &RequestValue, argument: Argument, dispatch: &Callback<Input>) -> Html {
+    let (request_index, number, edited) = (value.offer, value.current, argument.clone());
     let typed = dispatch.filter_reform(move |event: InputEvent| {
         let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-        Some(SelectionMessage::RequestValue(request_index, typed).into())
+        Some(SelectionMessage::RequestValue(request_index, edited.set_in(number, typed)).into())
     });
     html! {
-        <input class="field" type="number" aria-label={value.name.clone()} min={value.range.start().to_string()} max={value.range.end().to_string()}
-            placeholder={value.current.to_string()} oninput={move |event| _ = typed.emit(event)} />
+        <input class="field" type="number" aria-label={argument.name.clone()} min={argument.min.to_string()} max={argument.max.to_string()}
+            placeholder={argument.value_in(number).to_string()} oninput={move |event| _ = typed.emit(event)} />
     }
 }

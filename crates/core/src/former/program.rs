@@ -5,12 +5,13 @@
 
 use std::ops::RangeInclusive;
 
+use crate::model::argument::Argument;
 use crate::program::datum::{RecordField, RecordShape};
 use crate::program::definition::FunctionDeclaration;
 use crate::program::definition::{
     Definition, Event, EventHandler, MessageSignature, ProcessVariable, RequestSignature,
 };
-use crate::program::keywords::RoleAppearance;
+use crate::program::keywords::{ObjectKind, RoleAppearance};
 use crate::program::resolve::parse_definition;
 use crate::program::syntax::{Assumptions, Name};
 use crate::program::{
@@ -44,7 +45,8 @@ pub struct Program {
     /// The `after every event` block.
     pub observer: Option<Handler>,
     pub properties: Vec<PropertyDeclaration>,
-    /// The object that `clients see`, its initial value, and the location of that line.
+    /// The object that `clients see`, its initial value, and the location of that line. It is `None` for `kv` and
+    /// `cas-register`.
     pub client_object: Option<(ClientObjectKind, Option<i64>, SourceLocation)>,
     /// The words that `show … as …` gives a style.
     pub role_styles: Vec<(Name, RoleAppearance)>,
@@ -60,7 +62,7 @@ pub struct Program {
 #[derive(Clone, Debug)]
 pub struct RequestHandler {
     pub name: Name,
-    /// The name, minimum, and maximum of the argument.
+    /// The name, minimum, and maximum of the argument. Several arguments share one number, with one range.
     pub argument_range: Option<(String, u32, u32)>,
     /// The condition as it is written, or an empty string.
     pub guard_text: String,
@@ -160,7 +162,10 @@ pub fn released_program(definition: &Definition) -> Program {
         functions: definition.functions.iter().map(|function| named(&function.name, function.code.clone())).collect(),
         observer: definition.observer.clone(),
         properties: definition.properties.clone(),
-        client_object: definition.client_object,
+        client_object: definition.client_object.and_then(|(object, initial, location)| match object {
+            ObjectKind::Released(kind) => Some((kind, initial, location)),
+            ObjectKind::CasRegister | ObjectKind::Kv => None,
+        }),
         role_styles: definition.role_styles.clone(),
         indications: definition.indications.clone(),
         reads_clock: definition.reads_clock,
@@ -177,6 +182,7 @@ pub fn program_definition(program: &Program) -> Definition {
     };
     let is_listed_in_full = parsed.roles.is_empty()
         && parsed.gauges.is_empty()
+        && parsed.requests.iter().all(RequestSignature::is_plain)
         && parsed.handlers.iter().enumerate().all(|handler| handler.1.key_count == 0 && is_first(handler));
     let definition = Definition {
         text: program.text.clone(),
@@ -189,7 +195,10 @@ pub fn program_definition(program: &Program) -> Definition {
         symbol_names: program.symbol_names.clone(),
         observer: program.observer.clone(),
         properties: program.properties.clone(),
-        client_object: program.client_object,
+        client_object: match program.client_object {
+            Some((kind, initial, location)) => Some((ObjectKind::Released(kind), initial, location)),
+            None => parsed.client_object.filter(|(object, ..)| !matches!(object, ObjectKind::Released(_))),
+        },
         role_styles: program.role_styles.clone(),
         indications: program.indications.clone(),
         reads_clock: program.reads_clock,
@@ -225,7 +234,12 @@ fn with_code_of(program: &Program, definition: Definition) -> Definition {
         is_gauge: false,
         declaration: declaration.clone(),
     });
-    let requests = program.requests.iter();
+    let requests = program.requests.iter().map(|RequestHandler { name, argument_range, .. }| RequestSignature {
+        name: name.clone(),
+        argument_range: argument_range.clone(),
+        arguments: argument_range.iter().map(|(name, min, max)| Argument::new(name, *min, *max, *min)).collect(),
+        groups: argument_range.iter().map(|_| None).collect(),
+    });
     let messages = (0..).zip(&program.messages).map(|(index, message)| {
         let fields = message.fields.iter().map(|name| RecordField { name: name.clone(), is_time: false }).collect();
         let shape = RecordShape { id: u16::MAX - index, name: message.name.name.clone(), fields }.into();
@@ -240,9 +254,7 @@ fn with_code_of(program: &Program, definition: Definition) -> Definition {
     Definition {
         variable_names: program.variables.iter().map(|variable| variable.name.name.clone()).collect(),
         variables: variables.collect(),
-        requests: requests
-            .map(|it| RequestSignature { name: it.name.clone(), argument_range: it.argument_range.clone() })
-            .collect(),
+        requests: requests.collect(),
         messages: messages.collect(),
         timers: program.timers.iter().map(|timer| timer.name.clone()).collect(),
         handlers: handlers.collect(),

@@ -4,6 +4,7 @@
 //! the pictures understand, the replicated log, and the card that introduces an algorithm.
 
 mod added;
+pub(crate) mod argument;
 mod card;
 mod digest;
 pub(crate) mod id;

@@ -42,3 +42,9 @@ pub fn code_point(character: char) -> String {
 pub fn plain_spelling(name: &str) -> String {
     name.nfkc().filter(|character| !is_invisible(*character)).collect()
 }
+
+/// The index of a name of several words. Unless one matches exactly, it doesn't matter which kind of space separates them.
+pub fn position_of_words<'a>(mut known: impl Iterator<Item = &'a str> + Clone, name: &str) -> Option<usize> {
+    let exact = known.clone().position(|known| known == name);
+    exact.or_else(|| known.position(|known| known.split(char::is_whitespace).eq(name.split(char::is_whitespace))))
+}

@@ -1,10 +1,11 @@
 //! Checks that a program's declarations fit together: no name has two meanings, and every reference has a target.
 
-use super::declarations::Declarations;
+use super::declarations::{Declarations, position_of};
 use super::definition::{Definition, Event, Owner, is_visible};
-use super::keywords::{BUILTIN_FUNCTIONS, look_up};
+use super::keywords::{BUILTIN_FUNCTIONS, ObjectKind, look_up};
 use super::limits::{MAX_PROCESSES, MIN_PROCESSES};
 use super::mistake::{ErrorKind, ProgramError, SourceLocation};
+use super::requests::ALL_PROCESSES;
 use super::suggestion::nearest_name;
 use super::syntax::Name;
 
@@ -20,6 +21,7 @@ pub fn declaration_errors(declared: &Declarations) -> Vec<ProgramError> {
     checker.check_unique(program.scenarios.iter().map(|scenario| &scenario.id));
     checker.check_words();
     checker.check_references();
+    checker.check_operations();
     checker.check_timer_keys();
     checker.check_process_count();
     checker.errors
@@ -102,11 +104,36 @@ impl Checker<'_> {
         for name in program.rules.iter().filter_map(|rule| rule.breaks.as_ref()) {
             self.check_known(name, "property", program.properties.iter().map(|it| &*it.name.name).chain(built_in));
         }
-        if let Some((object, _, location)) = program.client_object {
-            let is_missing = |name: &&str| !program.requests.iter().any(|request| request.name.name == **name);
-            if object.operations().iter().all(is_missing) {
-                self.report(location, ErrorKind::NoOperation { known: object.operations().join(" or ") });
+        for group in program.requests.iter().flat_map(|request| request.groups.iter().flatten()) {
+            if group.name != ALL_PROCESSES
+                && position_of(program.roles.iter().map(|it| &it.name), &group.name).is_none()
+            {
+                let wanted = "a range such as 1..9, a role, or “processes”".to_owned();
+                self.report(group.location, ErrorKind::Missing { wanted });
             }
+        }
+    }
+
+    /// The clients need an operation, and each operation needs the arguments that give it its meaning.
+    fn check_operations(&mut self) {
+        let program = self.program;
+        let Some((object, _, location)) = program.client_object else { return };
+        let mut has_operation = false;
+        for request in &program.requests {
+            let Some((name, formals)) = object.operation(&request.name.name) else { continue };
+            has_operation = true;
+            let fits = match object {
+                ObjectKind::Released(_) => request.is_plain(),
+                _ => request.groups.len() == formals.len() && request.groups.iter().all(Option::is_none),
+            };
+            if !fits {
+                let wanted =
+                    format!("“{name}({})”; the arguments of a client operation are numbers", formals.join(", "));
+                self.report(request.name.location, ErrorKind::Missing { wanted });
+            }
+        }
+        if !has_operation {
+            self.report(location, ErrorKind::NoOperation { known: object.operations().join(" or ") });
         }
     }
 

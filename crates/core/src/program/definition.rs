@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use super::datum::RecordShape;
-use super::keywords::{CellStyle, ClientObjectKind, RoleAppearance};
+use super::keywords::{CellStyle, ObjectKind, RoleAppearance};
 use super::mistake::{ProgramError, SourceLocation};
 use super::syntax::{Assumptions, Expr, Handler, Name, ParameterDeclaration, PropertyDeclaration, VariableDeclaration};
 use super::warning::ProgramWarning;
+use crate::model::FailureModel;
+use crate::model::argument::Argument;
 
 /// The index of the role that a declaration belongs to, or `None` if every process has it.
 pub type Owner = Option<u8>;
@@ -54,7 +56,7 @@ pub struct Definition {
     pub observer: Option<Handler>,
     pub properties: Vec<PropertyDeclaration>,
     /// The object that `clients see`, its initial value, and the location of that line.
-    pub client_object: Option<(ClientObjectKind, Option<i64>, SourceLocation)>,
+    pub client_object: Option<(ObjectKind, Option<i64>, SourceLocation)>,
     /// The words and roles that `show … as …` gives a style.
     pub role_styles: Vec<(Name, RoleAppearance)>,
     pub columns: Vec<Column>,
@@ -148,6 +150,8 @@ pub struct RoleDeclaration {
     /// The default number of processes. It is `None` for a role that is a single process.
     pub count: Option<u16>,
     pub count_range: Option<(u16, u16)>,
+    /// The failures that an `assumes` line in the role states.
+    pub failures: Option<FailureModel>,
 }
 
 #[derive(Clone, Debug)]
@@ -164,8 +168,12 @@ pub struct ProcessVariable {
 #[derive(Clone, Debug)]
 pub struct RequestSignature {
     pub name: Name,
-    /// The name, minimum, and maximum of the argument.
+    /// The name, minimum, and maximum of the number that holds all the arguments.
     pub argument_range: Option<(String, u32, u32)>,
+    /// An argument that is a process has room for the largest role, so that its number doesn't depend on the setup.
+    pub arguments: Vec<Argument>,
+    /// For each argument that is a process: the name of its role, or `processes`.
+    pub groups: Vec<Option<Name>>,
 }
 
 #[derive(Clone, Debug)]

@@ -72,14 +72,20 @@ impl<'p> Interpreter<'p, '_> {
                 (Input::Message { from, message }, _) => {
                     message.fields.iter().cloned().chain([Datum::Process(*from)]).collect()
                 }
-                (Input::Request { argument, .. }, _) => vec![Datum::Number(i64::from(*argument))],
+                (Input::Request { offer, argument }, _) => {
+                    let request = self.program.requests.get(usize::from(*offer));
+                    match request.and_then(|request| request.values(self.program, self.setup, *argument)) {
+                        Some(values) => values,
+                        None => return Ok(None),
+                    }
+                }
                 (Input::Timer(_), 0) => vec![value.clone()],
                 (Input::Timer(_), 1) => vec![key.clone(), value.clone()],
                 (Input::Timer(_), count) => {
                     [self.unpack(handler.code.location, usize::from(count), &key)?, vec![value.clone()]].concat()
                 }
             };
-            // A handler doesn't have to name the last one: the sender, the argument, or the timer's value.
+            // A handler doesn't have to name the last one: the sender, or the timer's value.
             arguments.truncate(handler.code.parameters.len());
             if self.guard_holds(&handler.code, &arguments)? {
                 return Ok(Some((handler, arguments)));

@@ -73,6 +73,7 @@ impl<'p> Interpreter<'p, '_> {
                 return Ok(Flow::Continue);
             }
             StatementKind::Pass => self.trace_line(location, |_| String::new()),
+            StatementKind::Assert(assertion) => self.exec_assertion(location, assertion)?,
             StatementKind::Call(value) => {
                 self.eval(value)?;
                 self.trace_line(location, |this| this.call_trace_text(value));
@@ -94,8 +95,8 @@ impl<'p> Interpreter<'p, '_> {
         Ok(Flow::Next)
     }
 
-    /// Evaluates the condition of an `if` or a `while`, and traces its result.
-    fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
+    /// Evaluates the condition of an `if`, a `while`, or an `assert`, and traces its result.
+    pub(super) fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
         let is_true = self.eval_bool(condition)?;
         self.trace_line(condition.location, |_| if is_true { "true" } else { "false" }.to_owned());
         Ok(is_true)

@@ -24,7 +24,7 @@ pub enum Factor {
     Behavior,
     /// The lengths of timeouts and of processing times.
     Delays,
-    /// The truth of the `always` properties, and whether a division or a lookup fails.
+    /// The truth of the `always` properties and the assertions, and whether a division or a lookup fails.
     Safety,
     /// The truth of the `eventually` properties.
     Liveness,
@@ -168,6 +168,7 @@ impl Builder<'_> {
                 self.add_flow(Factor::Delays, [duration], guard);
             }
             StatementKind::Answer(value) => self.add_effect(value, guard),
+            StatementKind::Assert(assertion) => self.add_flow(Factor::Safety, [&assertion.condition], guard),
             // No process can read what these report, but their expressions may call a function that changes something.
             StatementKind::Measure { value, .. } | StatementKind::Call(value) => _ = self.expression([value], guard),
             StatementKind::Say { values, .. } | StatementKind::Indicate { fields: values, .. } => {
@@ -384,6 +385,14 @@ mod tests {
             "on start: y = sum([same(n) for n in range(x)])\ndef same(n): return n",
         ] {
             assert!(x_matters(code), "{code}");
+        }
+    }
+
+    #[test]
+    fn an_assertion_is_read_like_a_safety_property() {
+        for code in ["on start: assert x < 3", "on start:\n    if x > 3: assert False"] {
+            let program = parse_definition(&format!("state: x = 0\n{code}\n")).unwrap();
+            assert!(Influence::of(&program).behind([Factor::Safety]).contains(&Factor::Variable(0)), "{code}");
         }
     }
 

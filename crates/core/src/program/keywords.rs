@@ -261,14 +261,6 @@ pub enum ClientObjectKind {
     Lock,
 }
 
-pub const CLIENT_OBJECTS: &[KeywordEntry<ClientObjectKind>] = &[
-    ("register", ClientObjectKind::Register),
-    ("counter", ClientObjectKind::Counter),
-    ("queue", ClientObjectKind::Queue),
-    ("stack", ClientObjectKind::Stack),
-    ("lock", ClientObjectKind::Lock),
-];
-
 impl ClientObjectKind {
     /// Names of the requests that are its operations.
     pub fn operations(self) -> [&'static str; 2] {
@@ -279,6 +271,48 @@ impl ClientObjectKind {
             ClientObjectKind::Stack => ["push", "pop"],
             ClientObjectKind::Lock => ["acquire", "release"],
         }
+    }
+}
+
+/// Any object that clients can see. [`ClientObjectKind`] was released, so it can't grow.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ObjectKind {
+    Released(ClientObjectKind),
+    CasRegister,
+    Kv,
+}
+
+pub const CLIENT_OBJECTS: &[KeywordEntry<ObjectKind>] = &[
+    ("register", ObjectKind::Released(ClientObjectKind::Register)),
+    ("cas-register", ObjectKind::CasRegister),
+    ("kv", ObjectKind::Kv),
+    ("counter", ObjectKind::Released(ClientObjectKind::Counter)),
+    ("queue", ObjectKind::Released(ClientObjectKind::Queue)),
+    ("stack", ObjectKind::Released(ClientObjectKind::Stack)),
+    ("lock", ObjectKind::Released(ClientObjectKind::Lock)),
+];
+
+impl ObjectKind {
+    /// The names of the requests that are its operations.
+    pub fn operations(self) -> Vec<&'static str> {
+        match self {
+            ObjectKind::Released(kind) => kind.operations().to_vec(),
+            ObjectKind::CasRegister => vec!["read", "write", "cas"],
+            ObjectKind::Kv => vec!["get", "put"],
+        }
+    }
+
+    /// The operation with this name, and the usual names of its arguments.
+    pub fn operation(self, name: &str) -> Option<(&'static str, &'static [&'static str])> {
+        let name = self.operations().into_iter().find(|known| *known == name)?;
+        let formals: &[&str] = match name {
+            "write" | "add" | "enqueue" | "push" => &["value"],
+            "cas" => &["old", "new"],
+            "get" => &["key"],
+            "put" => &["key", "value"],
+            _ => &[],
+        };
+        Some((name, formals))
     }
 }
 
@@ -314,8 +348,7 @@ pub const FOREIGN_WORDS: &[KeywordEntry<&'static str>] = &[
     ("nonlocal", "a function can assign to the variables under “state:” directly"),
     ("try", "check first, as in “if x in known:”"),
     ("except", "check first, as in “if x in known:”"),
-    ("raise", "write “always” followed by the condition that must hold"),
-    ("assert", "put the condition in a separate “always” section"),
+    ("raise", "write “assert” followed by the condition that must hold"),
     ("lambda", "a lambda can only follow “key=”; otherwise, define a function with “def”"),
     ("yield", "return a list"),
     ("await", "put the condition in a separate “when” section"),
@@ -358,6 +391,17 @@ pub const FOREIGN_WORDS: &[KeywordEntry<&'static str>] = &[
     ("has", "write “element in x”"),
     ("delete", "write x.remove(element)"),
     ("copy", "write “y = x”, which makes a copy"),
+];
+
+/// Functions of Python that aren't in this language, with what to write instead. A variable may have these names.
+pub const FOREIGN_FUNCTIONS: &[KeywordEntry<&'static str>] = &[
+    ("next", "write [x for x in … if …][0] for the first match, or min(…, default=None) if there may be none"),
+    ("iter", "write list(x)"),
+    ("filter", "write [x for x in … if …]"),
+    ("map", "write [f(x) for x in …]"),
+    ("frozenset", "write set(x)"),
+    ("deque", "use a list"),
+    ("defaultdict", "write {} and read it with x.get(key, default)"),
 ];
 
 /// What to write instead of a word of another language.

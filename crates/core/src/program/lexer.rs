@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::characters::continues_name;
 use super::limits::{MAX_LINE_CHARS, MAX_LINES, MAX_SOURCE_BYTES};
+use super::margin::unindented_lines;
 use super::mistake::{ErrorKind, ProgramError, SourceLocation};
 use super::scenario_text::{ScenarioHeader, continues_scenario, scenario_header};
 use crate::model::{MILLISECOND, SECOND};
@@ -87,6 +88,10 @@ const FOREIGN_PUNCTUATION: [(&str, &str); 40] = [
     ("!", "not"),
 ];
 
+/// Units of time that the language doesn't have.
+const FOREIGN_UNITS: [&str; 12] =
+    ["ns", "msec", "milliseconds", "sec", "second", "seconds", "m", "minute", "minutes", "h", "hour", "hours"];
+
 /// Keywords that begin a top-level section. In column 1 they end any bracket that is still open.
 pub const SECTION_KEYWORDS: [&str; 15] = [
     "algorithm",
@@ -128,9 +133,11 @@ pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenL
     let mut open_brackets: Vec<(&'static str, SourceLocation)> = Vec::new();
     let mut previous_indentation = "";
     let mut is_in_scenario = false;
-    for (line_number, line) in (1..).zip(text.lines()) {
-        let mut lexer = LineLexer { rest: line, line: line_number, column: 1, tokens: Vec::new() };
-        if line.chars().count() > MAX_LINE_CHARS {
+    for (line_number, (whole_line, line)) in (1..).zip(text.lines().zip(unindented_lines(text))) {
+        let margin = whole_line.strip_suffix(line).unwrap_or_default().chars().count();
+        let first_column = u16::try_from(margin + 1).unwrap_or(u16::MAX);
+        let mut lexer = LineLexer { rest: line, line: line_number, column: first_column, tokens: Vec::new() };
+        if whole_line.chars().count() > MAX_LINE_CHARS {
             let problem = ErrorKind::TooLong { most: MAX_LINE_CHARS, of: "characters in this line" };
             errors.push(ProgramError { location: lexer.location(1), problem });
             continue;
@@ -153,7 +160,7 @@ pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenL
         }
         let Some((token, location)) = lexer.tokens.first().copied() else { continue };
         let begins_section =
-            location.column == 1 && matches!(token, Token::Name(word) if SECTION_KEYWORDS.contains(&word));
+            location.column == first_column && matches!(token, Token::Name(word) if SECTION_KEYWORDS.contains(&word));
         // Without `every`, `after` is the name of a variable.
         let is_variable =
             token == Token::Name("after") && !matches!(lexer.tokens.get(1), Some((Token::Name("every"), _)));
@@ -195,6 +202,17 @@ pub fn lex_fragment(text: &str, start: SourceLocation) -> Result<Vec<(Token<'_>,
     let mut lexer = LineLexer { rest: text, line: start.line, column: start.column, tokens: Vec::new() };
     lexer.lex_line()?;
     Ok(lexer.tokens)
+}
+
+/// The source text from the first of two tokens to the second, joined into one line.
+pub fn source_between(text: &str, [first, last]: [SourceLocation; 2]) -> String {
+    let lines = (1..=last.line).zip(text.lines()).filter(|(line, _)| *line >= first.line).map(|(line, text)| {
+        let from = if line == first.line { usize::from(first.column - 1) } else { 0 };
+        let to = if line == last.line { last.column - 1 + last.length } else { u16::MAX };
+        let part: String = text.chars().take(usize::from(to)).skip(from).collect();
+        part.trim().to_owned()
+    });
+    lines.collect::<Vec<_>>().join(" ")
 }
 
 /// Whether two indentations have their tabs in the same places, as far as the shorter one goes. Only then is it clear
@@ -337,6 +355,11 @@ impl<'a> LineLexer<'a> {
             "us" | "µs" => Some(1),
             "ms" => Some(MILLISECOND),
             "s" => Some(SECOND),
+            "min" => Some(60 * SECOND),
+            word if FOREIGN_UNITS.contains(&word) => {
+                let instead = "the units of time are us, ms, s, and min";
+                return fail(ErrorKind::ForeignWord { word: word.to_owned(), instead });
+            }
             _ => None,
         };
         if unit.is_none() && self.rest.starts_with(char::is_alphabetic) {

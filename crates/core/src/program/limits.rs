@@ -16,6 +16,8 @@ pub const MAX_POSTFIX_CHAIN: u16 = 10;
 pub const MAX_BLOCK_DEPTH: u16 = 20;
 /// Declarations of one kind: variables, messages, requests, properties.
 pub const MAX_DECLARATIONS: usize = 100;
+/// Arguments of one request.
+pub const MAX_REQUEST_ARGUMENTS: usize = 4;
 /// Errors that are reported at once.
 pub const MAX_ERRORS: usize = 20;
 

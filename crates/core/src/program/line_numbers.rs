@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::definition::Definition;
+use super::margin::unindented_lines;
 use super::syntax::{Handler, Statement, StatementKind};
 
 impl Definition {
@@ -23,9 +24,9 @@ impl Definition {
     /// Lines of a property, by its index in [`Definition::properties`].
     pub fn lines_of_property(&self, property: usize) -> Option<RangeInclusive<u16>> {
         let first_line = self.properties.get(property)?.name.location.line;
-        let later_lines = self.text.lines().skip(usize::from(first_line));
+        let later_lines = unindented_lines(&self.text).skip(usize::from(first_line));
         let continuation_count =
-            later_lines.take_while(|line| line.starts_with(' ') && !line.trim().is_empty()).count();
+            later_lines.take_while(|line| line.starts_with(char::is_whitespace) && !line.trim().is_empty()).count();
         Some(first_line..=first_line.saturating_add(u16::try_from(continuation_count).unwrap_or(0)))
     }
 

@@ -27,6 +27,8 @@ mod parse_statements;
 mod resolve_bodies;
 mod methods;
 mod mistake;
+pub(crate) mod margin;
+mod assertion;
 pub(crate) mod resolve;
 mod parse_sections;
 pub(crate) mod keywords;
@@ -36,7 +38,7 @@ pub(crate) mod execute;
 mod suggestion;
 pub(crate) mod syntax;
 mod parse_expressions;
-mod characters;
+pub(crate) mod characters;
 mod check_declarations;
 mod datum_text;
 mod declarations;
@@ -45,13 +47,16 @@ mod dispatch;
 mod evaluate_run;
 mod execute_effects;
 mod failing_cases;
+mod failures;
 mod ordering;
 pub(crate) mod output;
+mod parse_assumptions;
 mod parse_calls;
 mod parse_declarations;
 mod parse_handlers;
 mod parse_say;
 mod pooling;
+mod requests;
 mod resolve_calls;
 mod resolve_effects;
 mod scenario_text;
@@ -74,8 +79,8 @@ pub use suggestion::nearest_name;
 pub use syntax::{Handler, ParameterDeclaration, PropertyDeclaration, TemporalOperator, VariableDeclaration};
 
 use definition::Definition;
-use detect::declared_version;
-use resolve::parse_definition;
+use detect::{declared_version, saved_version};
+use resolve::parse_in_version;
 use serde::{Deserialize, Serialize};
 
 /// Id that all algorithms defined by a program share.
@@ -99,12 +104,12 @@ impl ProgramText {
         ProgramText { language: declared_version(&text), text }
     }
 
-    /// Like [`parse_definition`], but it also refuses a document from a later release.
+    /// Like [`resolve::parse_definition`], but it also refuses a document from a later release.
     pub(crate) fn definition(&self) -> Result<Definition, Vec<ProgramError>> {
         if !(1..=LANGUAGE_VERSION).contains(&self.language) {
             let problem = ErrorKind::UnsupportedVersion { given: self.language };
             return Err(vec![ProgramError { location: SourceLocation::default(), problem }]);
         }
-        parse_definition(&self.text)
+        parse_in_version(&self.text, saved_version(&self.text, self.language))
     }
 }

@@ -128,12 +128,22 @@ impl Cursor<'_, '_> {
                 BracketContents::Items(items) => ExprKind::List(items),
             },
             Token::Punct("{") => return self.parse_set_or_map(),
+            Token::Punct(sign @ ("*" | "**")) if self.follows_separator() => {
+                let instead = "write each value, as in “pair[0], pair[1]”, or join lists with “+” and maps with “|”";
+                return fail(location, ErrorKind::ForeignWord { word: format!("{sign}…"), instead });
+            }
             Token::Punct(_) => {
                 self.next_index -= 1;
                 return self.fail_expected("a value");
             }
         };
         Ok(Expr { location, kind })
+    }
+
+    /// Whether the token that was just consumed follows a comma or an opening bracket.
+    fn follows_separator(&self) -> bool {
+        let before = self.next_index.checked_sub(2).and_then(|index| self.tokens.get(index));
+        matches!(before, Some((Token::Punct("(" | "[" | "{" | ","), _)))
     }
 
     /// Parses an expression that begins with a name: a process, a call, or a name that is resolved later.

@@ -4,17 +4,15 @@ use std::rc::Rc;
 
 use super::cursor::{Cursor, ParseResult};
 use super::datum::{RecordField, RecordShape};
-use super::definition::{Event, EventHandler, FunctionDeclaration, MessageSignature, RequestSignature};
+use super::definition::{Event, EventHandler, FunctionDeclaration, MessageSignature};
 use super::lexer::Token;
 use super::limits::{MAX_DECLARATIONS, MAX_LINES};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_calls::check_arity;
 use super::parse_sections::{SectionParser, push_bounded};
+use super::requests::parse_signature;
 use super::syntax::{Expr, Handler, Local, Name};
 use super::warning::{Concern, ProgramWarning};
-
-/// The upper bound of a request's argument if it declares no range.
-const DEFAULT_MAX_ARGUMENT: u32 = 99;
 
 /// A parameter of a function, or a field of a record or message: `name: annotation = default`.
 pub struct Formal {
@@ -139,25 +137,14 @@ impl SectionParser<'_, '_> {
 
     fn parse_request_handler(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         let name = cursor.expect_name("the name of a request")?;
-        let (mut parameters, mut argument_range) = (Vec::new(), None);
-        if cursor.eat("(") && !cursor.eat(")") {
-            let argument = cursor.expect_name("a name for the number")?;
-            let (min, max) = if cursor.eat("in") { parse_request_range(cursor)? } else { (0, DEFAULT_MAX_ARGUMENT) };
-            if cursor.peek() == Some(Token::Punct(",")) {
-                return cursor.fail_expected("“)”; a request takes at most one number");
-            }
-            cursor.expect(")")?;
-            argument_range = Some((argument.name.clone(), min, max));
-            parameters.push(Local::named(argument));
-        }
+        let (signature, parameters) = parse_signature(cursor, name)?;
         let requests = &mut self.program.requests;
-        let index = requests.iter().position(|request| request.name.name == name.name).unwrap_or(requests.len());
-        let bounds = |range: &Option<(String, u32, u32)>| range.as_ref().map(|(_, min, max)| (*min, *max));
+        let index = requests.iter().position(|known| known.name.name == signature.name.name).unwrap_or(requests.len());
         match requests.get(index) {
-            None => push_bounded(requests, RequestSignature { name, argument_range }, cursor.start_location())?,
-            Some(first) if bounds(&first.argument_range) != bounds(&argument_range) => {
+            None => push_bounded(requests, signature, cursor.start_location())?,
+            Some(first) if !first.has_same_ranges(&signature) => {
                 let wanted = format!("the same argument and range as on line {}", first.name.location.line);
-                return fail(name.location, ErrorKind::Missing { wanted });
+                return fail(signature.name.location, ErrorKind::Missing { wanted });
             }
             Some(_) => {}
         }
@@ -198,15 +185,5 @@ impl SectionParser<'_, '_> {
             FunctionDeclaration { owner: self.owner, name, defaults, code },
             location,
         )
-    }
-}
-
-fn parse_request_range(cursor: &mut Cursor<'_, '_>) -> ParseResult<(u32, u32)> {
-    let location = cursor.location();
-    let (from, to) = cursor.expect_range()?;
-    match (u32::try_from(from), u32::try_from(to)) {
-        (Ok(from), Ok(to)) if from <= to => Ok((from, to)),
-        (Ok(_), Ok(_)) => fail(location, ErrorKind::DescendingRange),
-        _ => fail(location, ErrorKind::InvalidRequestRange),
     }
 }

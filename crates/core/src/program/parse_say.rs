@@ -30,7 +30,7 @@ pub fn parse_say(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
 }
 
 /// Splits a string into text and placeholders, and appends the expressions of the placeholders to `values`.
-fn parse_template(quoted: &Name, values: &mut Vec<Expr>) -> ParseResult<Vec<TextPiece>> {
+pub fn parse_template(quoted: &Name, values: &mut Vec<Expr>) -> ParseResult<Vec<TextPiece>> {
     let (text, mut pieces) = (quoted.name.as_str(), Vec::new());
     let location_at = |offset: usize| {
         let skipped = u16::try_from(text[..offset].chars().count() + 1).unwrap_or(u16::MAX);

@@ -1,27 +1,26 @@
 //! Parser of the top-level sections of a program, such as `state:` and `on …:`. Names are resolved later.
 
+use super::LANGUAGE_VERSION;
 use super::cursor::{Cursor, ParseResult};
 use super::definition::{Definition, Event, Owner, RoleDeclaration};
-use super::keywords::{ASSUMPTIONS, Assumption, CLIENT_OBJECTS, foreign_word_hint, join_names, look_up};
-use super::lexer::{self, SECTION_KEYWORDS, Token, TokenLine};
+use super::keywords::{CLIENT_OBJECTS, ObjectKind, foreign_word_hint, join_names, look_up};
+use super::lexer::{self, SECTION_KEYWORDS, Token, TokenLine, source_between};
 use super::limits::{MAX_DECLARATIONS, MAX_ERRORS, MAX_PROCESSES, MIN_PROCESSES};
+use super::margin::unindented_lines;
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail, sort_and_dedup};
 use super::parse_declarations::VariableSection;
 use super::parse_statements::{BlockParser, start_location};
 use super::suggestion::nearest_name;
-use super::syntax::{Assumptions, Expr, PropertyDeclaration, TemporalOperator};
-use super::warning::{Concern, ProgramWarning};
-use super::{LANGUAGE_VERSION, declared_version};
+use super::syntax::{Expr, PropertyDeclaration, TemporalOperator};
 
 /// The keywords that begin a section, besides [`SECTION_KEYWORDS`]. Elsewhere they are ordinary names.
 const SOFT_KEYWORDS: [&str; 8] = ["language", "role", "record", "const", "rule", "scenario", "gauge", "phases"];
 
 /// The sections that are about the whole program, so that a role can't have them.
-const GLOBAL_SECTIONS: [&str; 13] = [
+const GLOBAL_SECTIONS: [&str; 12] = [
     "language",
     "algorithm",
     "run",
-    "assumes",
     "parameters",
     "observer",
     "after",
@@ -37,7 +36,7 @@ const GLOBAL_SECTIONS: [&str; 13] = [
 const SECTIONS_WITHOUT_CODE: [&str; 6] = ["language", "run", "assumes", "parameters", "role", "show"];
 
 /// Parses all sections of a program.
-pub fn parse(text: &str) -> Result<Definition, Vec<ProgramError>> {
+pub fn parse(text: &str, version: u8) -> Result<Definition, Vec<ProgramError>> {
     let mut errors = Vec::new();
     let lines = lexer::tokenise(text, &mut errors);
     if errors.iter().any(|error| matches!(error.problem, ErrorKind::TooLong { .. })) {
@@ -47,13 +46,9 @@ pub fn parse(text: &str) -> Result<Definition, Vec<ProgramError>> {
         return Err(errors);
     }
     let mut parser = SectionParser {
-        source_lines: text.lines().collect(),
+        source_lines: unindented_lines(text).collect(),
         block_parser: BlockParser::new(&lines, errors),
-        program: Definition {
-            text: text.to_owned(),
-            is_language_2: declared_version(text) >= 2,
-            ..Definition::default()
-        },
+        program: Definition { text: text.to_owned(), is_language_2: version >= 2, ..Definition::default() },
         owner: None,
         indent: 0,
     };
@@ -72,7 +67,7 @@ pub fn parse(text: &str) -> Result<Definition, Vec<ProgramError>> {
 }
 
 pub struct SectionParser<'l, 'a> {
-    /// Lines of the text, for conditions that are shown as they are written.
+    /// The lines of the text without their common margin, for the bodies of scenarios.
     pub source_lines: Vec<&'a str>,
     pub block_parser: BlockParser<'l, 'a>,
     pub program: Definition,
@@ -187,7 +182,8 @@ impl SectionParser<'_, '_> {
         cursor.eat("pass");
         cursor.expect_end()?;
         let owner = u8::try_from(self.program.roles.len()).ok();
-        push_bounded(&mut self.program.roles, RoleDeclaration { name, description, count, count_range }, location)?;
+        let role = RoleDeclaration { name, description, count, count_range, failures: None };
+        push_bounded(&mut self.program.roles, role, location)?;
         self.owner = owner;
         let mut block_indent = None;
         while let Some(line) = self.block_parser.next_in_block(0, &mut block_indent) {
@@ -212,8 +208,10 @@ impl SectionParser<'_, '_> {
 
     /// Fails with the likeliest reason why a top-level line begins no section.
     fn fail_unknown_section(&self, word: &str, cursor: &Cursor<'_, '_>) -> ParseResult<()> {
-        const STATEMENT_KEYWORDS: [&str; 12] =
-            ["send", "timer", "cancel", "indicate", "answer", "if", "for", "while", "return", "pass", "elif", "else"];
+        const STATEMENT_KEYWORDS: [&str; 13] = [
+            "assert", "send", "timer", "cancel", "indicate", "answer", "if", "for", "while", "return", "pass", "elif",
+            "else",
+        ];
         let (word, location) =
             (word.to_owned(), cursor.tokens.first().map(|(_, location)| *location).unwrap_or_default());
         let is_assignment = matches!(cursor.peek(), Some(Token::Punct("=" | "+=" | "-=" | "." | "[")));
@@ -236,76 +234,11 @@ impl SectionParser<'_, '_> {
         cursor.expect_end()
     }
 
-    fn parse_assumptions(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
-        loop {
-            let location = cursor.location();
-            let mut phrase = String::new();
-            while let Some(token) = cursor.peek() {
-                match token {
-                    Token::Name(word) if phrase.is_empty() || phrase.ends_with('-') => phrase += word,
-                    Token::Name(word) => phrase = format!("{phrase} {word}"),
-                    Token::Punct("-") => phrase.push('-'),
-                    _ => break,
-                }
-                cursor.next_index += 1;
-            }
-            let earlier = self.program.assumptions;
-            let assumptions = &mut self.program.assumptions;
-            match look_up(&phrase.to_lowercase(), ASSUMPTIONS) {
-                _ if phrase == "at most" => self.program.max_crashes = Some(parse_crash_limit(cursor)?),
-                Ok(Assumption::Timing(timing)) => assumptions.timing = Some(timing),
-                Ok(Assumption::Failures(failures)) => assumptions.failures = Some(failures),
-                Ok(Assumption::Links(links)) => assumptions.links = Some(links),
-                Err(_) => {
-                    let known = format!("{}, at most 1 crash", join_names(ASSUMPTIONS));
-                    return fail(location, ErrorKind::UnknownPhrase { phrase, of: "assumption", known });
-                }
-            }
-            self.check_not_replaced(earlier, location)?;
-            if !cursor.eat(",") {
-                return cursor.expect_end();
-            }
-        }
-    }
-
-    /// Reports an assumption that has replaced an earlier one of the same kind, which the checker would then ignore.
-    fn check_not_replaced(&mut self, earlier: Assumptions, location: SourceLocation) -> ParseResult<()> {
-        let now = self.program.assumptions;
-        let about = if earlier.links.is_some() && earlier.links != now.links {
-            "links"
-        } else if earlier.failures.is_some() && earlier.failures != now.failures {
-            "failures"
-        } else if earlier.timing.is_some() && earlier.timing != now.timing {
-            "timing"
-        } else {
-            return Ok(());
-        };
-        if self.program.is_language_2 {
-            return fail(
-                location,
-                ErrorKind::Missing {
-                    wanted: format!(
-                        "a different kind of assumption; a program can have only one assumption about {about}"
-                    ),
-                },
-            );
-        }
-        self.program.warnings.push(ProgramWarning::At(location, Concern::ReplacedAssumption { about }));
-        Ok(())
-    }
-
     /// Source text of the tokens from index `from` up to the cursor, joined into one line.
     pub fn source_since(&self, cursor: &Cursor<'_, '_>, from: usize) -> String {
         let tokens = cursor.tokens.get(from..cursor.next_index).unwrap_or_default();
         let (Some((_, first)), Some((_, last))) = (tokens.first(), tokens.last()) else { return String::new() };
-        let lines = (first.line..=last.line).filter_map(|line| {
-            let text = self.source_lines.get(usize::from(line).checked_sub(1)?)?;
-            let from = if line == first.line { usize::from(first.column - 1) } else { 0 };
-            let to = if line == last.line { last.column - 1 + last.length } else { u16::MAX };
-            let part: String = text.chars().take(usize::from(to)).skip(from).collect();
-            Some(part.trim().to_owned())
-        });
-        lines.collect::<Vec<_>>().join(" ")
+        source_between(&self.program.text, [*first, *last])
     }
 
     fn parse_property(&mut self, cursor: &mut Cursor<'_, '_>, kind: TemporalOperator) -> ParseResult<()> {
@@ -335,12 +268,19 @@ impl SectionParser<'_, '_> {
 
     fn parse_clients(&mut self, cursor: &mut Cursor<'_, '_>, location: SourceLocation) -> ParseResult<()> {
         cursor.expect("see")?;
-        let name = cursor.expect_name("an object, such as “register”")?;
+        let mut name = cursor.expect_name("an object, such as “register”")?;
+        if cursor.eat("-") {
+            name.name = format!("{}-{}", name.name, cursor.expect_name("the rest of the object's name")?.name);
+        }
         let Ok(object) = look_up(&name.name, CLIENT_OBJECTS) else {
             let known = join_names(CLIENT_OBJECTS);
             return fail(name.location, ErrorKind::UnknownPhrase { phrase: name.name, of: "client object", known });
         };
         let initial = if cursor.eat("=") { Some(cursor.expect_number()?.0) } else { None };
+        if initial.is_some() && object == ObjectKind::Kv {
+            let wanted = "no initial value; a key that was never written has the value None".to_owned();
+            return fail(name.location, ErrorKind::Missing { wanted });
+        }
         self.program.client_object = Some((object, initial, location));
         cursor.expect_end()
     }
@@ -353,18 +293,6 @@ fn parse_language(cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         1..=LANGUAGE_VERSION => cursor.expect_end(),
         given => fail(location, ErrorKind::UnsupportedVersion { given }),
     }
-}
-
-/// Parses `1 crash` or `2 crashes`.
-fn parse_crash_limit(cursor: &mut Cursor<'_, '_>) -> ParseResult<u8> {
-    let location = cursor.location();
-    let Ok(count) = u8::try_from(cursor.expect_number()?.0) else {
-        return fail(location, ErrorKind::Missing { wanted: "a number of crashes from 0 to 255".to_owned() });
-    };
-    if !cursor.eat("crashes") {
-        cursor.expect("crash")?;
-    }
-    Ok(count)
 }
 
 /// Adds a declaration, unless there are too many of its kind.

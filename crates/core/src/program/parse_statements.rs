@@ -1,5 +1,6 @@
 //! Parser of statements and their indented blocks.
 
+use super::assertion::parse_assertion;
 use super::cursor::{Cursor, ParseResult};
 use super::definition::MeasureKeyword;
 use super::keywords::{COMPOUND_ASSIGNMENTS, MutatingMethod, foreign_word_hint, look_up};
@@ -82,7 +83,7 @@ impl<'l, 'a> BlockParser<'l, 'a> {
                 self.report(cursor.location(), ErrorKind::EmptyBlock);
             }
         } else {
-            let parsed = parse_simple_statement(cursor);
+            let parsed = self.parse_simple_statement(cursor);
             block.extend(self.ok_or_recover(parsed, indent));
         }
         self.depth -= 1;
@@ -113,9 +114,31 @@ impl<'l, 'a> BlockParser<'l, 'a> {
             Some(Token::Name(word)) if !assigns && CODE_SECTION_KEYWORDS.contains(&word) => {
                 return fail(location, ErrorKind::IndentedSection { word: word.to_owned() });
             }
-            _ => return parse_simple_statement(cursor),
+            _ => return self.parse_simple_statement(cursor),
         };
         Ok(Statement { location, kind })
+    }
+
+    /// Parses a statement that begins no block.
+    fn parse_simple_statement(&self, cursor: &mut Cursor<'_, '_>) -> ParseResult<Statement> {
+        let location = cursor.location();
+        let kind = match cursor.peek() {
+            Some(Token::Name(word)) if !is_assignment(cursor) && !self.calls_own_assert(cursor) => {
+                parse_keyword_statement(word, cursor).unwrap_or_else(|| parse_assign_or_call(cursor))?
+            }
+            _ => parse_assign_or_call(cursor)?,
+        };
+        cursor.expect_end()?;
+        Ok(Statement { location, kind })
+    }
+
+    /// Whether the line calls a function or a record that the program has named `assert`.
+    fn calls_own_assert(&self, cursor: &Cursor<'_, '_>) -> bool {
+        let defines_it = |line: &TokenLine<'_>| {
+            matches!(line.tokens[..], [(Token::Name("def" | "record"), _), (Token::Name("assert"), _), ..])
+        };
+        (cursor.peek(), cursor.peek_at(1)) == (Some(Token::Name("assert")), Some(Token::Punct("(")))
+            && self.lines.iter().any(defines_it)
     }
 
     fn parse_if(&mut self, cursor: &mut Cursor<'_, '_>, indent: u16) -> ParseResult<StatementKind> {
@@ -168,20 +191,6 @@ fn is_assignment(cursor: &Cursor<'_, '_>) -> bool {
     matches!(after_indices, Some(Token::Punct(sign)) if AFTER_TARGET.contains(&sign))
 }
 
-/// Parses a statement that begins no block.
-fn parse_simple_statement(cursor: &mut Cursor<'_, '_>) -> ParseResult<Statement> {
-    let location = cursor.location();
-    let kind = match cursor.peek() {
-        Some(Token::Name(word)) if !is_assignment(cursor) => match parse_keyword_statement(word, cursor) {
-            Some(kind) => kind?,
-            None => parse_assign_or_call(cursor)?,
-        },
-        _ => parse_assign_or_call(cursor)?,
-    };
-    cursor.expect_end()?;
-    Ok(Statement { location, kind })
-}
-
 /// Parses a statement that begins with a keyword, such as `send`; `None` for any other.
 fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<ParseResult<StatementKind>> {
     let next_is_name = matches!(cursor.peek_at(1), Some(Token::Name(_)));
@@ -191,6 +200,7 @@ fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<Pa
         "continue" => |_| Ok(StatementKind::Continue),
         "return" => |cursor| Ok(StatementKind::Return(parse_optional_expr(cursor)?)),
         "answer" => |cursor| Ok(StatementKind::Answer(parse_optional_expr(cursor)?)),
+        "assert" => parse_assertion,
         "send" => parse_send,
         "timer" => parse_set_timer,
         "cancel" if next_is_name => |cursor| {

@@ -1,5 +1,6 @@
 //! Name resolution of a whole program: every name has one meaning, and effects occur only where they are allowed.
 
+use super::characters::position_of_words;
 use super::check_declarations::declaration_errors;
 use super::declarations::Declarations;
 use super::definition::{Definition, Event, Owner, is_visible};
@@ -12,13 +13,24 @@ use super::warning::{Concern, ProgramWarning};
 
 /// Parses a program and resolves its names. Returns at most twenty errors, in source order.
 pub fn parse_definition(text: &str) -> Result<Definition, Vec<ProgramError>> {
-    let mut program = super::parse_sections::parse(text)?;
+    parse_in_version(text, super::declared_version(text))
+}
+
+/// Like [`parse_definition`], for a program whose version of the language is already known.
+pub fn parse_in_version(text: &str, version: u8) -> Result<Definition, Vec<ProgramError>> {
+    let mut program = super::parse_sections::parse(text, version)?;
     resolve_names(&mut program)?;
     Ok(program)
 }
 
 /// Resolves the names of a program in place.
 fn resolve_names(program: &mut Definition) -> Result<(), Vec<ProgramError>> {
+    for name in program.rules.iter_mut().filter_map(|rule| rule.breaks.as_mut()) {
+        let names = program.properties.iter().map(|property| property.name.name.as_str());
+        if let Some(index) = position_of_words(names, &name.name) {
+            name.name.clone_from(&program.properties[index].name.name);
+        }
+    }
     let declared = Declarations::of(program);
     let found = Findings {
         errors: declaration_errors(&declared),

@@ -5,8 +5,8 @@ use std::mem::take;
 use super::cursor::ParseResult;
 use super::definition::is_visible;
 use super::keywords::{
-    BUILTIN_FUNCTIONS, BuiltinFunction, DRAW_FUNCTIONS, DrawFunction, METHODS, Method, REPLACEABLE_FUNCTIONS,
-    foreign_word_hint, look_up,
+    BUILTIN_FUNCTIONS, BuiltinFunction, DRAW_FUNCTIONS, DrawFunction, FOREIGN_FUNCTIONS, METHODS, Method,
+    REPLACEABLE_FUNCTIONS, foreign_word_hint, look_up,
 };
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_calls::{check_arity, drop_last_keyword, positional_count};
@@ -50,7 +50,7 @@ impl Scope<'_> {
     }
 
     fn fail_unknown_function<T>(&self, Name { name, location }: Name) -> ParseResult<T> {
-        if let Some(instead) = foreign_word_hint(&name) {
+        if let Some(instead) = foreign_word_hint(&name).or(look_up(&name, FOREIGN_FUNCTIONS).ok()) {
             return fail(location, ErrorKind::ForeignWord { word: name, instead });
         }
         let program = &self.declared.program;

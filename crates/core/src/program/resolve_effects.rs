@@ -1,7 +1,9 @@
 //! Name resolution in the statements that act on something other than a variable, such as `send`, `timer`, and `say`.
 
 use std::mem::take;
+use std::rc::Rc;
 
+use super::characters::position_of_words;
 use super::cursor::ParseResult;
 use super::declarations::{index_of, position_of};
 use super::definition::{Event, MeasureDeclaration, MeasureKeyword};
@@ -45,7 +47,7 @@ impl Scope<'_> {
                 self.resolve_as(CodeRegion::Display, values);
                 self.location = location;
                 self.check_effect_allowed("“say”")?;
-                self.check_phase(saying)?;
+                self.resolve_phase(saying)?;
             }
             StatementKind::Indicate { name, kind, fields } => {
                 self.resolve_exprs(fields.iter_mut());
@@ -55,6 +57,13 @@ impl Scope<'_> {
                     indications.push(name.name.clone());
                     index_as_u16(indications.len() - 1)
                 });
+            }
+            StatementKind::Assert(assertion) => {
+                self.resolve_condition(&mut assertion.condition);
+                self.resolve_as(CodeRegion::Display, &mut assertion.values);
+                self.location = location;
+                // It counts as an effect, because errors in a `say` placeholder or a column are never reported.
+                self.check_effect_allowed("“assert”")?;
             }
             StatementKind::Answer(value) => {
                 self.resolve_exprs(value);
@@ -166,14 +175,18 @@ impl Scope<'_> {
         }
     }
 
-    fn check_phase(&self, saying: &Saying) -> ParseResult<()> {
+    fn resolve_phase(&self, saying: &mut Rc<Saying>) -> ParseResult<()> {
         let phases = || self.declared.program.phases.iter().flatten().map(String::as_str);
-        match saying.phase.clone() {
-            Some(Name { name, location }) if !phases().any(|phase| phase == name) => {
-                let near = nearest_name(&name, phases());
-                fail(location, ErrorKind::UnknownName { of: "“phases” line with", name, near })
+        let Some(Name { name, location }) = &mut Rc::make_mut(saying).phase else { return Ok(()) };
+        match position_of_words(phases(), name).and_then(|index| phases().nth(index)) {
+            Some(declared) => {
+                declared.clone_into(name);
+                Ok(())
             }
-            _ => Ok(()),
+            None => {
+                let near = nearest_name(name, phases());
+                fail(*location, ErrorKind::UnknownName { of: "“phases” line with", name: name.clone(), near })
+            }
         }
     }
 }

@@ -14,7 +14,7 @@ pub struct ScenarioHeader<'a> {
 
 /// Splits a line such as `scenario id "title" without rule: script`. Returns `None` for any other line.
 pub fn scenario_header(line: &str) -> Option<ScenarioHeader<'_>> {
-    let after_keyword = line.strip_prefix("scenario").filter(|rest| rest.starts_with([' ', '\t']))?;
+    let after_keyword = line.strip_prefix("scenario").filter(|rest| rest.starts_with(char::is_whitespace))?;
     let id_start = line.len() - after_keyword.trim_start().len();
     let title_start = line.find('"')?;
     let title_end = title_start + 1 + line[title_start + 1..].find('"')?;
@@ -32,6 +32,16 @@ pub fn scenario_body(source_lines: &[&str], header_line: u16) -> Vec<(u16, Strin
     let mut lines = (1..).zip(source_lines.iter().copied()).skip_while(|(number, _)| *number < header_line);
     let inline = lines.next().and_then(|(number, line)| Some((number, &line[scenario_header(line)?.body_start..])));
     let body = inline.into_iter().chain(lines.take_while(|(_, line)| continues_scenario(line)));
-    let body = body.map(|(number, line)| (number, line.trim().to_owned()));
+    let body = body.map(|(number, line)| (number, with_plain_spaces(line.trim())));
     body.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).collect()
+}
+
+/// Turns non-breaking and other unusual spaces into plain ones, except in strings.
+fn with_plain_spaces(line: &str) -> String {
+    let mut is_quoted = false;
+    let plain = |character: char| {
+        is_quoted ^= character == '"';
+        if character.is_whitespace() && !character.is_ascii() && !is_quoted { ' ' } else { character }
+    };
+    line.chars().map(plain).collect()
 }

@@ -120,6 +120,7 @@ pub enum StatementKind {
     Say { saying: Rc<Saying>, values: Vec<Expr> },
     Indicate { name: Name, kind: u16, fields: Vec<Expr> },
     Answer(Option<Expr>),
+    Assert(Box<Assertion>),
     Call(Expr),
     If { arms: Vec<(Expr, Vec<Statement>)>, otherwise: Vec<Statement> },
     For { names: Vec<Local>, iterable: Expr, body: Vec<Statement> },
@@ -128,6 +129,18 @@ pub enum StatementKind {
     Break,
     Continue,
     Pass,
+}
+
+/// `assert condition, "message"`
+#[derive(Clone, Debug)]
+pub struct Assertion {
+    pub condition: Expr,
+    /// The locations of the first and the last token of the condition.
+    pub span: [SourceLocation; 2],
+    /// The message, which is empty if there is none.
+    pub message: Vec<TextPiece>,
+    /// The expressions of the message's placeholders.
+    pub values: Vec<Expr>,
 }
 
 /// A timer that a statement sets or cancels: `retry` or `expiry[id]`.

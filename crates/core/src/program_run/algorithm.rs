@@ -16,8 +16,10 @@ use super::settings::setup_of;
 use super::table::column_role;
 use super::words::{InternedNames, ProgramIndication};
 use crate::history::OperationKind;
+use crate::model::argument::Argument;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable};
 use crate::program::definition::{Definition, Owner, is_visible};
+use crate::program::keywords::ObjectKind;
 use crate::program::output::{Input, Output, Report, timer_index};
 use crate::program::setup::Setup;
 use crate::program::{Datum, TaggedValues};
@@ -61,6 +63,8 @@ pub struct ProgramAlgorithm {
     /// The role whose values get the columns of the state table.
     pub column_role: Owner,
     measures: Vec<Measure>,
+    /// The arguments of each request.
+    arguments: Vec<Vec<Argument>>,
     view_spec: &'static ViewSpec,
     pub names: InternedNames,
     /// Label of each line, from line 1 on.
@@ -81,6 +85,7 @@ impl ProgramAlgorithm {
             process_names: named.map(|process| setup.name_of(&program, process)).collect(),
             column_role: column_role(&program, &setup),
             measures: measures(&program),
+            arguments: program.requests.iter().map(|request| request.arguments_in(&program, &setup)).collect(),
             view_spec: view_of(&program),
             names: InternedNames::new(&program),
             line_labels: (1..).zip(program.text.lines()).map(|(number, text)| line_label(number, text)).collect(),
@@ -224,6 +229,9 @@ impl DynAlgorithm for ProgramAlgorithm {
         let role = self.setup.role_of(state.me);
         let mut handlers = program.handlers_for(role, input.event()).peekable();
         let has_handler = handlers.peek().is_some();
+        if has_handler && self.declared_arguments(offer)?.iter().any(|it| it.value_in(argument) > it.max) {
+            return Some("its argument is a process that this run doesn't have");
+        }
         if handlers.any(|handler| handler.code.condition.is_none()) {
             return None;
         }
@@ -299,18 +307,25 @@ impl DynAlgorithm for ProgramAlgorithm {
         }
     }
 
+    fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {
+        self.arguments.get(usize::from(offer)).map(Vec::as_slice)
+    }
+
     fn call(&self, offer: u8, argument: u32) -> Option<(OperationKind, Option<i64>)> {
         let (program, request) = (self.program(), self.program().requests.get(usize::from(offer))?);
         let (object, ..) = program.client_object?;
-        let name = request.name.name.as_str();
-        let is_operation = object.operations().contains(&name);
-        let kind = OperationKind::ALL.into_iter().find(|kind| is_operation && kind.name() == name)?;
+        let kind = OperationKind::named(object.operation(&request.name.name)?.0)?;
         Some((kind, request.argument_range.is_some().then_some(i64::from(argument))))
     }
 
     fn answer(&self, indication: &dyn DynValue) -> Option<ClientResponse> {
         match indication.as_any().downcast_ref()? {
             ProgramIndication::Answered(Datum::Number(number)) => Some(ClientResponse::Ends(Some(*number))),
+            ProgramIndication::Answered(Datum::Bool(has_set))
+                if matches!(self.program().client_object, Some((ObjectKind::CasRegister, ..))) =>
+            {
+                Some(ClientResponse::Ends(Some(i64::from(*has_set))))
+            }
             ProgramIndication::Answered(_) => Some(ClientResponse::Ends(None)),
             ProgramIndication::Indicated(_) => None,
         }

@@ -14,11 +14,14 @@ use crate::model::{
     CardOf, FailureModel, IndicationKind, LinkGuarantee, MessageFamily, MessageKind, Parameter, ProcessId,
     PseudocodeLine, RoleStyle, Set, Synchrony, Variant,
 };
-use crate::program::definition::{Definition, Event, MeasureKeyword};
+use crate::program::definition::{Definition, MeasureKeyword};
 use crate::program::influence::Factor;
+use crate::program::keywords::ObjectKind;
 use crate::program::setup::Setup;
+use crate::program::syntax::Assumptions;
 use crate::program::{ClientObjectKind, TemporalOperator};
 use crate::sim::prelude::{ClientObject, Hints};
+use crate::sim::search_hints::{RoleFailures, Stated};
 use crate::sim::{
     AlgorithmFacts, Measure, MeasureKind, PropertyInfo, PropertyKind, RequestArgument, RequestKind, SearchHints,
 };
@@ -162,19 +165,12 @@ fn card<'a>(
     program: &'a Definition,
     CardLists { pseudocode, parameters, variants, roles }: &'a CardLists<'a>,
 ) -> CardOf<'a> {
-    let can_recover = program.handlers.iter().any(|handler| handler.event == Event::Recover)
-        || program.variables.iter().any(|variable| variable.declaration.is_durable);
-    let default_failures = match (can_recover, program.max_crashes) {
-        (_, Some(0)) | (false, None) => FailureModel::None,
-        (true, _) => FailureModel::CrashRecovery,
-        (false, Some(_)) => FailureModel::CrashStop,
-    };
     CardOf {
         id: CARD.id,
         name: if program.name.is_empty() { CARD.name } else { &program.name },
         purpose: &program.purpose,
         timing: program.assumptions.timing.unwrap_or(Synchrony::Asynchronous),
-        failures: program.assumptions.failures.unwrap_or(default_failures),
+        failures: program.worst_failures(),
         links: program.assumptions.links.unwrap_or(LinkGuarantee::Perfect),
         pseudocode,
         parameters,
@@ -211,7 +207,17 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         Factor::Majority(None) => Some(ProcessId::all(setup.process_count).collect()),
         _ => None,
     };
+    let roles = (0..).zip(&program.roles).map(|(index, role)| RoleFailures {
+        name: role.name.name.clone(),
+        members: setup.members(index).collect(),
+        failures: program.failures_of(Some(index)),
+        is_stated: role.failures.is_some(),
+    });
+    let Assumptions { timing, failures, links } = program.assumptions;
     SearchHints {
+        roles: roles.collect(),
+        stated: Stated { timing: timing.is_some(), failures: failures.is_some(), links: links.is_some() },
+        recovery_line: program.recovery_line().filter(|_| failures.is_none()),
         numbers: with_unit(false).collect(),
         durations: with_unit(true).filter_map(|micros| u64::try_from(micros).ok()).collect(),
         max_crashes: program.max_crashes,
@@ -223,12 +229,14 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
     }
 }
 
-fn sequential_spec(object: ClientObjectKind) -> SequentialSpec {
+fn sequential_spec(object: ObjectKind) -> SequentialSpec {
     match object {
-        ClientObjectKind::Register => SequentialSpec::Register,
-        ClientObjectKind::Counter => SequentialSpec::Counter,
-        ClientObjectKind::Queue => SequentialSpec::Queue,
-        ClientObjectKind::Stack => SequentialSpec::Stack,
-        ClientObjectKind::Lock => SequentialSpec::Mutex,
+        ObjectKind::CasRegister => SequentialSpec::CasRegister,
+        ObjectKind::Kv => SequentialSpec::Kv,
+        ObjectKind::Released(ClientObjectKind::Register) => SequentialSpec::Register,
+        ObjectKind::Released(ClientObjectKind::Counter) => SequentialSpec::Counter,
+        ObjectKind::Released(ClientObjectKind::Queue) => SequentialSpec::Queue,
+        ObjectKind::Released(ClientObjectKind::Stack) => SequentialSpec::Stack,
+        ObjectKind::Released(ClientObjectKind::Lock) => SequentialSpec::Mutex,
     }
 }

@@ -197,12 +197,11 @@ impl ProgramAlgorithm {
         Some(progress)
     }
 
-    /// Process that is down although the program assumes that none is.
+    /// Process that is down although the program assumes that it doesn't fail.
     fn find_unexpected_crash(&self, global: &DynGlobalState<'_>) -> Option<ProcessId> {
-        if self.program_with_facts.borrow_dependent().card.failures != FailureModel::None {
-            return None;
-        }
-        (0..).map(ProcessId).zip(global.hosts()).find(|(_, host)| host.state.is_none()).map(|(process, _)| process)
+        let down = (0..).map(ProcessId).zip(global.hosts()).filter(|(_, host)| host.state.is_none());
+        down.map(|(process, _)| process)
+            .find(|process| self.program().failures_of(self.setup.role_of(*process)) == FailureModel::None)
     }
 
     /// The cases in which a false property fails, followed by the values of the processes that these cases read.

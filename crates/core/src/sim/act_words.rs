@@ -6,11 +6,12 @@
 use thiserror::Error;
 
 use super::action::Action;
-use super::contract::RequestKind;
+use super::arguments::{arguments_of, arguments_text};
 use super::erased::DynAlgorithm;
 use super::plan::{Plan, ScriptEntry};
 use crate::faults::{Fault, When};
 use crate::links::CutPolicy;
+use crate::model::argument::Argument;
 use crate::model::{MILLISECOND, MessageId, ProcessId, SECOND, Time};
 
 /// Reason why a text cannot be parsed as an action.
@@ -99,9 +100,14 @@ pub fn read_action(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Res
     let names = algorithm.process_names().unwrap_or_else(|| plan.process_names());
     let words = with_joined_names(text.trim(), &names);
     let reader = ActionReader { given: text.trim(), text: &words, algorithm, plan };
-    match reader.read_fault()? {
-        Some(fault) => Ok(Action::Fault(fault)),
-        None => reader.read_request(),
+    match reader.read_fault() {
+        Ok(Some(fault)) => Ok(Action::Fault(fault)),
+        Ok(None) => reader.read_request(),
+        // A request may have the name of a fault, such as “release”. Only a fault can name a message with “#”.
+        Err(error) => match reader.read_request() {
+            Err(other) if matches!(other, ParseActionError::Unknown { .. }) || text.contains('#') => Err(error),
+            request => request,
+        },
     }
 }
 
@@ -280,15 +286,19 @@ impl ActionReader<'_> {
                 .get(..name.len())
                 .filter(|start| start.eq_ignore_ascii_case(name))
                 .map(|_| &self.text[name.len()..]);
-            rest.filter(|rest| rest.is_empty() || rest.starts_with([' ', '=']))
+            rest.filter(|rest| rest.is_empty() || rest.starts_with([' ', '=', '(']))
         };
         let request_kinds = (0u8..).zip(self.algorithm.offers());
         let matching_kinds = request_kinds.filter_map(|(offer, kind)| Some((offer, kind, strip_name(kind.name)?)));
         let Some((offer, kind, rest)) = matching_kinds.max_by_key(|(_, kind, _)| kind.name.len()) else {
-            let requests: Vec<String> =
-                self.algorithm.offers().iter().map(|kind| format!(", {}", example_request(kind))).collect();
+            let offers = (0u8..).zip(self.algorithm.offers());
+            let requests: Vec<String> = offers.map(|(offer, _)| format!(", {}", self.example_request(offer))).collect();
             return Err(ParseActionError::Unknown { given: self.given_text(), requests: requests.concat() });
         };
+        let arguments = arguments_of(self.algorithm, offer);
+        if rest.starts_with('(') || arguments.len() > 1 || arguments.iter().any(|it| it.first_process.is_some()) {
+            return self.read_arguments(offer, &arguments, rest);
+        }
         // The name of the argument may have several words: “propose time in ms=300 at A”.
         let number = kind.argument.as_ref().and_then(|argument| rest.trim_start().strip_prefix(argument.name));
         let rest = number.map(str::trim_start).filter(|number| number.starts_with('=')).unwrap_or(rest);
@@ -297,18 +307,23 @@ impl ActionReader<'_> {
             [] => {
                 return Err(ParseActionError::MissingProcess {
                     given: self.given_text(),
-                    example: example_request(kind),
+                    example: self.example_request(offer),
                 });
             }
             [number] if number.contains('=') => {
                 return Err(ParseActionError::MissingProcess {
                     given: self.given_text(),
-                    example: example_request(kind),
+                    example: self.example_request(offer),
                 });
             }
             [process_name] => (None, process_name),
             [number, process_name] => (Some(number.rsplit('=').next().unwrap_or_default()), process_name),
-            _ => return Err(ParseActionError::ExtraWords { given: self.given_text(), example: example_request(kind) }),
+            _ => {
+                return Err(ParseActionError::ExtraWords {
+                    given: self.given_text(),
+                    example: self.example_request(offer),
+                });
+            }
         };
         let argument = match (kind.argument, number) {
             (None, None) => 0,
@@ -326,19 +341,49 @@ impl ActionReader<'_> {
                     given: self.given_text(),
                     min,
                     max,
-                    example: example_request(kind),
+                    example: self.example_request(offer),
                 })?
             }
         };
         Ok(Action::Request { process: self.read_process(process_name)?, offer, argument })
     }
-}
 
-/// A request as it may be written: `write x=1 at A`.
-fn example_request(kind: &RequestKind<&str>) -> String {
-    match kind.argument {
-        Some(argument) => format!("{} {}={} at A", kind.name, argument.name, argument.default),
-        None => format!("{} at A", kind.name),
+    /// Parses `key=1 value=2 at A`, `1 2 at A`, or `(1, 2) at A`. An argument that is left out has its default.
+    fn read_arguments(&self, offer: u8, arguments: &[Argument], text: &str) -> Result<Action, ParseActionError> {
+        let (given, example) = (self.given_text(), self.example_request(offer));
+        let text = text.replace(" =", "=").replace("= ", "=");
+        let mut words: Vec<&str> = text.split([' ', ',', '(', ')']).filter(|word| !["", "at"].contains(word)).collect();
+        let Some(process) = words.pop().filter(|word| !word.contains('=')) else {
+            return Err(ParseActionError::MissingProcess { given, example });
+        };
+        let mut unset: Vec<&Argument> = arguments.iter().collect();
+        let mut number = arguments.iter().fold(0, |number, argument| argument.set_in(number, argument.default));
+        for word in words {
+            let (name, value) = word.split_once('=').map_or((None, word), |(name, value)| (Some(name), value));
+            let Some(index) = unset.iter().position(|argument| name.is_none_or(|name| name == argument.name)) else {
+                return Err(ParseActionError::ExtraWords { given, example });
+            };
+            let argument @ &Argument { min, max, .. } = unset.remove(index);
+            let value = match (argument.process(min), argument.process(max)) {
+                (Some(first), Some(last)) => match self.read_process(value) {
+                    Ok(process) if (first..=last).contains(&process) => u32::from(process.0 - first.0) + min,
+                    _ => return Err(ParseActionError::NoProcess { given: value.to_owned(), first, last }),
+                },
+                _ => match value.parse() {
+                    Ok(value) if (min..=max).contains(&value) => value,
+                    _ => return Err(ParseActionError::InvalidArgument { given: word.to_owned(), min, max, example }),
+                },
+            };
+            number = argument.set_in(number, value);
+        }
+        Ok(Action::Request { process: self.read_process(process)?, offer, argument: number })
+    }
+
+    /// A request as it may be written: `write x=1 at A`.
+    fn example_request(&self, offer: u8) -> String {
+        let Some(kind) = self.algorithm.offers().get(usize::from(offer)) else { return String::new() };
+        let default = kind.argument.map_or(0, |argument| argument.default);
+        format!("{}{} at A", kind.name, arguments_text(self.algorithm, offer, default))
     }
 }
 

@@ -18,7 +18,7 @@ use super::plan::{MAX_TIME, Plan};
 use super::property::PropertyInfo;
 use crate::faults::Fault;
 use crate::links::{CutPolicy, DelayDistribution, LinkAbstraction, MAX_DELAY, Network, TimingModel};
-use crate::model::{CardOf, FailureModel, LinkGuarantee, ProcessId, Synchrony, Time, Variant};
+use crate::model::{CardOf, FailureModel, LinkGuarantee, ProcessId, Synchrony, Time, Variant, interned};
 
 /// Links that an error is about: one link, or with `None` all links without an override.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,7 +133,29 @@ impl Plan {
         let declared = algorithm.unmet_settings().iter().map(|assumption| assumption.clause);
         let settings = first.into_iter().chain(declared.filter(|clause| Some(*clause) != first));
         let of_card = self.unmet_by_card(algorithm.card(), &|process| algorithm.uses_storage(process));
-        settings.map(UnmetAssumption::Settings).chain(of_card).collect()
+        settings.chain(self.unmet_by_role(algorithm)).map(UnmetAssumption::Settings).chain(of_card).collect()
+    }
+
+    /// A clause about the first fault in the script that the card allows, but the role of its process doesn't.
+    fn unmet_by_role(&self, algorithm: &dyn DynAlgorithm) -> Option<&'static str> {
+        let mut hints = None;
+        self.script.iter().find_map(|entry| {
+            let Action::Fault(fault) = &entry.act else { return None };
+            let (given, process) = (fault.failure_model(), fault.process()?);
+            if given == FailureModel::None || given > algorithm.card().failures {
+                return None;
+            }
+            let role = hints.get_or_insert_with(|| algorithm.search_hints()).role_of(process)?;
+            let name = &role.name;
+            (given > role.failures).then(|| match role.failures {
+                FailureModel::None => {
+                    interned(&format!("assumes no failures in the role {name}, but the script has one"))
+                }
+                _ => interned(&format!(
+                    "assumes that the role {name} only crashes and stops, but the script goes beyond that"
+                )),
+            })
+        })
     }
 
     /// Reasons why the algorithm does not promise this property under the plan, each as a sentence without its full

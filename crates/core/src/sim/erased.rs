@@ -28,6 +28,7 @@ use super::telling::ProcessStep;
 use super::view_spec::ViewSpec;
 use crate::clocks::Timestamp;
 use crate::history::{Datum, OperationKind};
+use crate::model::argument::Argument;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Value, Variable};
 
 /// Message that a byzantine process sends instead of the right one.
@@ -200,6 +201,11 @@ pub trait DynAlgorithm {
     /// Name, kind and sentence of an indication.
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         self.wrapped().map_or(("event", IndicationKind::Note, String::new()), |inner| inner.indication(indication))
+    }
+    /// The arguments of a program's request, which share the one number that its kind has room for.
+    #[doc(hidden)]
+    fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {
+        self.wrapped()?.declared_arguments(offer)
     }
     /// Operation of a client that a request begins.
     fn call(&self, offer: u8, argument: u32) -> Option<(OperationKind, Option<i64>)> {

@@ -11,7 +11,7 @@ use super::effects::HandlerEffects;
 use super::erased::{DynAlgorithm, ForgedMessage};
 use super::facts::AlgorithmFacts;
 use super::held::{Evidence, Holdings, LocalEnv};
-use super::linearizations::{Call, Caller, Item, Linearizations, Rejection};
+use super::linearizations::{Call, Caller, Item, Key, Linearizations, Rejection};
 use super::measure::Sample;
 use super::narration::Narration;
 use super::parts::HandlerEnv;
@@ -41,10 +41,10 @@ pub fn with_linearizability(inner: Rc<dyn DynAlgorithm>) -> Rc<dyn DynAlgorithm>
     let (Some(object), Ok(property)) = (inner.clients_see(), u8::try_from(inner.properties().len())) else {
         return inner;
     };
-    let calls = (0..=u8::MAX)
-        .zip(inner.offers())
-        .filter_map(|(offer, kind)| inner.call(offer, kind.argument.map_or(0, |argument| argument.default)));
-    let knows_every_call = calls.into_iter().all(|(kind, argument)| call_of(object.spec, kind, argument).is_some());
+    let knows_every_call = (0..=u8::MAX).zip(inner.offers()).all(|(offer, kind)| {
+        let request = (offer, kind.argument.map_or(0, |argument| argument.default));
+        inner.call(offer, request.1).is_none() || requested_call(&*inner, object.spec, request).is_some()
+    });
     if !knows_every_call || inner.client_monitor().is_some() {
         return inner;
     }
@@ -59,6 +59,27 @@ pub fn with_linearizability(inner: Rc<dyn DynAlgorithm>) -> Rc<dyn DynAlgorithm>
         facts
     });
     Rc::new(Judged { inner_with_facts, object, property })
+}
+
+/// The values of the arguments of a program's request.
+pub fn operands(algorithm: &dyn DynAlgorithm, offer: u8, number: u32) -> Option<Vec<i64>> {
+    Some(algorithm.declared_arguments(offer)?.iter().map(|argument| i64::from(argument.value_in(number))).collect())
+}
+
+/// The operation that a request begins, with its key.
+fn requested_call(
+    algorithm: &dyn DynAlgorithm,
+    spec: SequentialSpec,
+    (offer, number): (u8, u32),
+) -> Option<(Key, Call)> {
+    let (kind, argument) = algorithm.call(offer, number)?;
+    Some(match (kind, operands(algorithm, offer, number).as_deref()) {
+        (OperationKind::Get, Some(&[key])) => (Some(key), Call::Read),
+        (OperationKind::Put, Some(&[key, value])) => (Some(key), Call::Write(value)),
+        (OperationKind::Cas, Some(&[old, new])) => (None, Call::CompareAndSet(old, new)),
+        (OperationKind::Write, Some(&[value])) => (None, Call::Write(value)),
+        _ => (None, call_of(spec, kind, argument)?),
+    })
 }
 
 fn call_of(spec: SequentialSpec, kind: OperationKind, argument: Option<i64>) -> Option<Call> {
@@ -94,11 +115,10 @@ impl Monitor {
         if event.is_byzantine {
             return Err(ClientVerdict::Unknown("client operations aren't judged once a process is Byzantine"));
         }
-        let requested = event.request.and_then(|(offer, argument)| algorithm.call(offer, argument));
-        if let Some(call) = requested.and_then(|(kind, argument)| call_of(self.spec, kind, argument)) {
+        if let Some((key, call)) = event.request.and_then(|request| requested_call(algorithm, self.spec, request)) {
             let number = event.indications.iter().find_map(|indication| algorithm.operation(&**indication));
             if number != Some(RETRY) {
-                self.orders.call((event.process, number), call);
+                self.orders.call((event.process, number), key, call);
             }
         }
         for indication in event.indications {
@@ -109,7 +129,7 @@ impl Monitor {
                     if let Some(call) = call_of(self.spec, kind, None) {
                         // The operation gets a number of its own, so that its answer can't complete another one.
                         let caller = (event.process, Some(u64::MAX));
-                        self.orders.call(caller, call);
+                        self.orders.call(caller, None, call);
                         self.answer(caller, None)?;
                     }
                 }
@@ -125,8 +145,8 @@ impl Monitor {
     fn answer(&mut self, caller: Caller, result: Item) -> Result<(), ClientVerdict> {
         self.orders.answer(caller, result).map_err(|rejection| match rejection {
             Rejection::TooManyOrders => ClientVerdict::Unknown("too many client operations overlap to judge them"),
-            Rejection::Impossible { call, possible, holder } => {
-                let sentence = describe(caller.0, call, result, &possible, holder);
+            Rejection::Impossible { key, call, possible, holder } => {
+                let sentence = describe(caller.0, (key, call), result, &possible, holder);
                 ClientVerdict::Violated(Violation { process: Some(caller.0), variable: "", sentence })
             }
         })
@@ -134,17 +154,30 @@ impl Monitor {
 }
 
 /// Says why an answer is impossible.
-fn describe(process: ProcessId, call: Call, result: Item, possible: &[Item], holder: Option<ProcessId>) -> String {
+fn describe(
+    process: ProcessId,
+    (key, call): (Key, Call),
+    result: Item,
+    possible: &[Item],
+    holder: Option<ProcessId>,
+) -> String {
     let name = match (call, holder) {
         (Call::Acquire, Some(holder)) => return format!("{process} acquires the lock while {holder} holds it"),
         (Call::Release, _) => return format!("{process} releases a lock that it doesn't hold"),
+        (Call::Read, _) if let Some(key) = key => &format!("get({key})"),
         (Call::Read, _) => "read",
+        (Call::CompareAndSet(old, new), _) => &format!("cas({old}, {new})"),
         (Call::Propose(_), _) => "proposal",
         (Call::Dequeue, _) => "dequeue",
         (Call::Pop, _) => "pop",
         _ => "operation",
     };
-    let show = |item: &Item| item.map_or_else(|| "None".to_owned(), |number| number.to_string());
+    let show = |item: &Item| match (item, call) {
+        (None, _) => "None".to_owned(),
+        (Some(0), Call::CompareAndSet(..)) => "False".to_owned(),
+        (Some(1), Call::CompareAndSet(..)) => "True".to_owned(),
+        (Some(number), _) => number.to_string(),
+    };
     let listed: Vec<String> = possible.iter().take(MAX_LISTED_RESULTS + 1).map(show).collect();
     let reason = match listed.len() {
         1..=MAX_LISTED_RESULTS => format!("a single copy could only have returned {}", listed.join(" or ")),

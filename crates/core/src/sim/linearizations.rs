@@ -25,6 +25,8 @@ pub enum Call {
     Write(i64),
     /// Sets an object that has no value yet, and returns the object's value. It is never mixed with `Write`.
     Propose(i64),
+    /// Changes the value from the first number to the second, and returns 1 if it did and 0 otherwise.
+    CompareAndSet(i64, i64),
     Add(i64),
     /// An enqueue or a push.
     Insert(i64),
@@ -36,9 +38,12 @@ pub enum Call {
 
 impl Call {
     fn returns_value(self) -> bool {
-        matches!(self, Call::Read | Call::Propose(_) | Call::Dequeue | Call::Pop)
+        matches!(self, Call::Read | Call::Propose(_) | Call::CompareAndSet(..) | Call::Dequeue | Call::Pop)
     }
 }
+
+/// The key of an operation on a key-value store, in which each key is a register. Other objects have no keys.
+pub type Key = Option<i64>;
 
 /// The client that waits for an answer: its process, and the operation's number if the algorithm numbers them.
 pub type Caller = (ProcessId, Option<u64>);
@@ -59,6 +64,7 @@ enum Progress {
 struct Pending {
     /// `None` if the process has crashed. The operation may still take effect, but it won't be answered.
     caller: Option<Caller>,
+    key: Key,
     call: Call,
     progress: Progress,
 }
@@ -78,6 +84,8 @@ impl Pending {
 struct Linearization {
     /// The value of a register or a counter, or the contents of a queue or a stack.
     items: Vec<i64>,
+    /// The keys that have been written, in ascending order, each with its value.
+    entries: Vec<(i64, i64)>,
     /// The process that holds the lock, and whether it has crashed since, in which case the lock may be taken from it.
     holder: Option<(ProcessId, bool)>,
     /// The operations that haven't been answered, sorted.
@@ -88,7 +96,7 @@ struct Linearization {
 #[derive(Debug, PartialEq, Eq)]
 pub enum Rejection {
     /// No order explains the answer to `call`, which could only have returned one of `possible`.
-    Impossible { call: Call, possible: Vec<Item>, holder: Option<ProcessId> },
+    Impossible { key: Key, call: Call, possible: Vec<Item>, holder: Option<ProcessId> },
     /// There are too many orders to try.
     TooManyOrders,
 }
@@ -103,10 +111,10 @@ impl Linearizations {
         Linearizations(vec![Linearization { items: initial.into_iter().collect(), ..Linearization::default() }])
     }
 
-    pub fn call(&mut self, caller: Caller, call: Call) {
+    pub fn call(&mut self, caller: Caller, key: Key, call: Call) {
         self.change_each(|order| {
-            let progress = if call == Call::Read { Progress::Seen(vec![order.value()]) } else { Progress::Waiting };
-            order.pending.push(Pending { caller: Some(caller), call, progress });
+            let progress = if call == Call::Read { Progress::Seen(vec![order.value(key)]) } else { Progress::Waiting };
+            order.pending.push(Pending { caller: Some(caller), key, call, progress });
         });
     }
 
@@ -177,7 +185,7 @@ impl Linearizations {
         }
         let of_order = |order: &Linearization| {
             let pending = order.pending.iter().map(|pending| hash(pending, renaming)).fold(0, u64::wrapping_add);
-            hash((&order.items, order.holder, pending), renaming)
+            hash((&order.items, &order.entries, order.holder, pending), renaming)
         };
         self.0.iter().map(of_order).fold(0, u64::wrapping_add)
     }
@@ -193,8 +201,11 @@ impl Linearizations {
 }
 
 impl Linearization {
-    fn value(&self) -> Item {
-        self.items.first().copied()
+    fn value(&self, key: Key) -> Item {
+        match key {
+            Some(key) => self.entries.iter().find(|entry| entry.0 == key).map(|entry| entry.1),
+            None => self.items.first().copied(),
+        }
     }
 
     fn awaited_by(&self, caller: Caller) -> impl Iterator<Item = (usize, &Pending)> {
@@ -217,9 +228,13 @@ impl Linearization {
 
     /// Whether it can make a difference that this operation takes effect before the answer, instead of later.
     fn can_matter(&self, pending: &Pending, caller: Caller, result: Item) -> bool {
-        let mut reads = self.pending.iter().filter(|other| other.call == Call::Read);
+        let mut reads = self.pending.iter().filter(|other| other.call == Call::Read && other.key == pending.key);
+        let compares =
+            |other: &Pending| matches!(other.call, Call::CompareAndSet(..)) && other.progress == Progress::Waiting;
         match pending.call {
             _ if pending.caller == Some(caller) => true,
+            _ if !self.awaited_by(caller).any(|(_, own)| own.key == pending.key) => false,
+            Call::Write(_) if self.pending.iter().any(compares) => true,
             Call::Write(value) => reads.any(|read| {
                 let is_being_answered = read.caller == Some(caller) && self.awaited_by(caller).count() == 1;
                 !read.results().contains(&Some(value)) && (!is_being_answered || result == Some(value))
@@ -235,25 +250,27 @@ impl Linearization {
 
     /// The linearization in which the update at this index takes effect next, if it can.
     fn after_effect(&self, index: usize) -> Option<Linearization> {
-        let Pending { caller, call, ref progress } = self.pending[index];
+        let Pending { caller, key, call, ref progress } = self.pending[index];
         if !matches!(progress, Progress::Waiting | Progress::MaybeOverwritten) {
             return None;
         }
         let mut next = self.clone();
-        let result = next.apply(call, caller.map(|(process, _)| process))?;
+        let result = next.apply(key, call, caller.map(|(process, _)| process))?;
         next.pending[index].progress = Progress::Done(result);
         if caller.is_none() {
             next.pending.remove(index);
         }
-        let value = next.value();
-        for other in &mut next.pending {
+        let value = next.value(key);
+        for other in next.pending.iter_mut().filter(|other| other.key == key) {
             match (&mut other.progress, other.call) {
                 (Progress::Seen(values), _) => {
                     if let Err(position) = values.binary_search(&value) {
                         values.insert(position, value);
                     }
                 }
-                (progress @ Progress::Waiting, Call::Write(_)) if other.caller.is_some() => {
+                (progress @ Progress::Waiting, Call::Write(_))
+                    if other.caller.is_some() && matches!(call, Call::Write(_)) =>
+                {
                     *progress = Progress::MaybeOverwritten;
                 }
                 _ => {}
@@ -264,12 +281,23 @@ impl Linearization {
     }
 
     /// Applies an operation to the object and returns its result, or `None` if the lock doesn't allow it.
-    fn apply(&mut self, call: Call, process: Option<ProcessId>) -> Option<Item> {
+    fn apply(&mut self, key: Key, call: Call, process: Option<ProcessId>) -> Option<Item> {
         match call {
             Call::Read => {}
+            Call::Write(value) if let Some(key) = key => {
+                self.entries.retain(|entry| entry.0 != key);
+                self.entries.insert(self.entries.partition_point(|entry| entry.0 < key), (key, value));
+            }
             Call::Write(value) => self.items = vec![value],
-            Call::Propose(value) => self.items = vec![self.value().unwrap_or(value)],
-            Call::Add(amount) => self.items = vec![self.value().unwrap_or(0).wrapping_add(amount)],
+            Call::CompareAndSet(old, new) => {
+                let is_match = self.value(key) == Some(old);
+                if is_match {
+                    self.items = vec![new];
+                }
+                return Some(Some(i64::from(is_match)));
+            }
+            Call::Propose(value) => self.items = vec![self.value(key).unwrap_or(value)],
+            Call::Add(amount) => self.items = vec![self.value(key).unwrap_or(0).wrapping_add(amount)],
             Call::Insert(value) => {
                 self.items.push(value);
                 return Some(Some(value));
@@ -282,24 +310,26 @@ impl Linearization {
             Call::Release if self.holder.map(|(holder, _)| holder) == process => self.holder = None,
             Call::Acquire | Call::Release => return None,
         }
-        Some(self.value())
+        Some(self.value(key))
     }
 }
 
 /// Describes an answer that none of the linearizations in `reached` explains.
 fn rejection(reached: &BTreeSet<Linearization>, caller: Caller) -> Rejection {
     let awaited = || reached.iter().flat_map(|order| order.awaited_by(caller).map(move |(_, it)| (order, it)));
-    let call = awaited().map(|(_, it)| it.call).max_by_key(|call| call.returns_value()).unwrap_or(Call::Read);
+    let calls = awaited().map(|(_, it)| (it.key, it.call));
+    let (key, call) = calls.max_by_key(|(_, call)| call.returns_value()).unwrap_or((None, Call::Read));
     let mut possible = BTreeSet::new();
-    for (order, pending) in awaited().filter(|(_, pending)| pending.call == call) {
+    for (order, pending) in awaited().filter(|(_, pending)| (pending.key, pending.call) == (key, call)) {
         possible.extend(pending.results());
-        possible.extend(order.pending.iter().filter_map(|other| match (other.call, &other.progress) {
+        let others = order.pending.iter().filter(|other| call == Call::Read && other.key == key);
+        possible.extend(others.filter_map(|other| match (other.call, &other.progress) {
             (Call::Write(value), Progress::Waiting | Progress::MaybeOverwritten) => Some(Some(value)),
             _ => None,
         }));
     }
     let holder = reached.iter().find_map(|order| order.holder).map(|(holder, _)| holder);
-    Rejection::Impossible { call, possible: possible.into_iter().collect(), holder }
+    Rejection::Impossible { key, call, possible: possible.into_iter().collect(), holder }
 }
 
 #[cfg(test)]
@@ -316,7 +346,7 @@ mod tests {
 
     /// Builds a random history with crashes, and returns whether each of the two checkers accepts it.
     fn both_verdicts(spec: SequentialSpec, seed: u32) -> (bool, bool) {
-        let initial = spec.has_initial().then_some(0);
+        let initial = (spec.has_initial() && spec != SequentialSpec::Kv).then_some(0);
         let (mut orders, mut builder, mut holds) = (Linearizations::new(initial), HistoryBuilder::default(), true);
         let (mut awaited, mut crashes) = ([None::<Call>; 4], [0; 4]);
         for step in 0..16u32 {
@@ -326,9 +356,15 @@ mod tests {
             let value = 1 + draw(1, 3) as i64;
             match awaited[index].take() {
                 None => {
-                    let kind = spec.functions()[draw(2, 2) as usize];
+                    let kind =
+                        spec.functions()[draw(2, if spec == SequentialSpec::CasRegister { 3 } else { 2 }) as usize];
+                    let (key, old) = ((spec == SequentialSpec::Kv).then(|| draw(5, 2) as i64), draw(6, 4) as i64);
                     let (call, argument) = match kind {
                         OperationKind::Write => (Call::Write(value), Datum::Number(value)),
+                        OperationKind::Put => (Call::Write(value), Datum::Text(value.to_string())),
+                        OperationKind::Cas => {
+                            (Call::CompareAndSet(old, value), Datum::List([old, value].map(Datum::Number).into()))
+                        }
                         OperationKind::Add => (Call::Add(value), Datum::Number(value)),
                         OperationKind::Enqueue | OperationKind::Push => (Call::Insert(value), Datum::Number(value)),
                         OperationKind::Dequeue => (Call::Dequeue, Datum::Nil),
@@ -337,8 +373,8 @@ mod tests {
                         OperationKind::Release => (Call::Release, Datum::Nil),
                         _ => (Call::Read, Datum::Nil),
                     };
-                    builder.call(&client, kind, None, argument, None, 0).unwrap();
-                    orders.call(caller, call);
+                    builder.call(&client, kind, key.map(Datum::Number), argument, None, 0).unwrap();
+                    orders.call(caller, key, call);
                     awaited[index] = Some(call);
                 }
                 // The history checker doesn't know that a crash frees a lock.
@@ -349,6 +385,8 @@ mod tests {
                 // Most answers are chosen to fit, so that the histories get long before they fail.
                 Some(call) => {
                     let results = (0..12).map(|offset| Some((value + offset) % 12).filter(|it| *it < 11));
+                    let is_cas = matches!(call, Call::CompareAndSet(..));
+                    let results = results.map(|result| if is_cas { Some(result.unwrap_or(0) % 2) } else { result });
                     let mut results = results.map(|result| result.or(initial).filter(|_| call.returns_value()));
                     let fitting =
                         results.find(|result| draw(4, 10) == 0 || orders.clone().answer(caller, *result).is_ok());
@@ -356,7 +394,12 @@ mod tests {
                         awaited[index] = Some(call);
                         continue;
                     };
-                    let datum = call.returns_value().then(|| result.map_or(Datum::Nil, Datum::Number));
+                    let to_datum = |number: i64| match spec {
+                        SequentialSpec::Kv => Datum::Text(number.to_string()),
+                        _ if is_cas => Datum::Truth(number == 1),
+                        _ => Datum::Number(number),
+                    };
+                    let datum = call.returns_value().then(|| result.map_or(Datum::Nil, to_datum));
                     builder.answer(&client, OperationOutcome::Ok(datum), None, 0).unwrap();
                     holds = orders.answer(caller, result).is_ok();
                     if !holds {
@@ -372,8 +415,8 @@ mod tests {
 
     #[test]
     fn verdicts_agree_with_the_history_checker() {
-        use SequentialSpec::{Counter, Mutex, Queue, Register, Stack};
-        for spec in [Register, Counter, Queue, Stack, Mutex] {
+        use SequentialSpec::{CasRegister, Counter, Kv, Mutex, Queue, Register, Stack};
+        for spec in [Register, CasRegister, Kv, Counter, Queue, Stack, Mutex] {
             let mut violations = 0;
             for seed in 0..600 {
                 let (incremental, whole) = both_verdicts(spec, seed);
@@ -387,12 +430,12 @@ mod tests {
     #[test]
     fn an_abandoned_write_may_take_effect_later_but_only_once() {
         let mut orders = Linearizations::new(Some(0));
-        orders.call(A, Call::Write(1));
+        orders.call(A, None, Call::Write(1));
         for value in [0, 1] {
-            orders.call(A, Call::Read);
+            orders.call(A, None, Call::Read);
             assert_eq!(orders.answer(A, Some(value)), Ok(()));
         }
-        orders.call(B, Call::Read);
+        orders.call(B, None, Call::Read);
         assert_eq!(orders.clone().answer(B, Some(1)), Ok(()));
         assert!(orders.answer(B, Some(2)).is_err());
     }
@@ -400,8 +443,8 @@ mod tests {
     #[test]
     fn a_lock_is_only_taken_from_a_holder_that_has_crashed() {
         let mut orders = Linearizations::new(None);
-        orders.call(A, Call::Acquire);
-        orders.call(B, Call::Acquire);
+        orders.call(A, None, Call::Acquire);
+        orders.call(B, None, Call::Acquire);
         assert_eq!(orders.answer(A, None), Ok(()));
         assert!(orders.clone().answer(B, None).is_err());
         orders.crash(A.0);
@@ -412,7 +455,7 @@ mod tests {
     fn a_burst_of_writes_needs_few_linearizations() {
         let mut orders = Linearizations::new(Some(0));
         let writer = |index: u16| (ProcessId(index), None);
-        (0..40).for_each(|index| orders.call(writer(index), Call::Write(index.into())));
+        (0..40).for_each(|index| orders.call(writer(index), None, Call::Write(index.into())));
         (0..40).for_each(|index| assert_eq!(orders.answer(writer(index), None), Ok(())));
         assert_eq!(orders.0.len(), 40);
     }

@@ -1,6 +1,6 @@
 //! What an algorithm tells the model checker beyond its card.
 
-use crate::model::ProcessId;
+use crate::model::{FailureModel, ProcessId};
 
 /// Facts that help the model checker choose the values, times, and faults that it tries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,4 +26,33 @@ pub struct SearchHints {
     /// Whether the time can influence a run or a property, if that is known. A program may read its clock only for
     /// latencies, or only in a property.
     pub(crate) clock_matters: Option<bool>,
+    /// The roles of a program. Its card only has the worst of their failures.
+    pub(crate) roles: Vec<RoleFailures>,
+    pub(crate) stated: Stated,
+    /// The line that makes Orrery infer `crash-recovery` for a program that states no failures outside its roles.
+    pub(crate) recovery_line: Option<u16>,
+}
+
+/// The failures that a program assumes for one role.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RoleFailures {
+    pub name: String,
+    pub members: Vec<ProcessId>,
+    pub failures: FailureModel,
+    /// Whether the role has an `assumes` line of its own.
+    pub is_stated: bool,
+}
+
+/// The kinds of assumptions that a program states outside its roles. The others on its card are defaults.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Stated {
+    pub timing: bool,
+    pub failures: bool,
+    pub links: bool,
+}
+
+impl SearchHints {
+    pub(crate) fn role_of(&self, process: ProcessId) -> Option<&RoleFailures> {
+        self.roles.iter().find(|role| role.members.contains(&process))
+    }
 }

@@ -135,14 +135,17 @@ impl Describer<'_> {
     /// The values that a search tried, such as "amount 1..99".
     fn values(&self, width: Width) -> Vec<String> {
         let mut phrases = Vec::new();
-        for (offer, kind) in (0..).zip(self.world.algorithm().offers()) {
-            let Some(range) = kind.argument else { continue };
-            let count = u64::from(range.max - range.min) + 1;
-            let phrase = match values::arguments(self.world, offer, width, self.rules).as_slice() {
-                [one] => format!("{}={one}", range.name),
-                all if all.len() as u64 == count => format!("{} {}..{}", range.name, range.min, range.max),
-                [one, other] => format!("{}={one} or {other}", range.name),
-                some => format!("{}: {} of {} values", range.name, some.len(), with_commas(count)),
+        let offers = (0..).zip(self.world.algorithm().offers());
+        for (argument, tried) in
+            offers.flat_map(|(offer, _)| values::argument_values(self.world, offer, width, self.rules))
+        {
+            let (name, count) = (&argument.name, argument.count());
+            let phrase = match *tried.as_slice() {
+                [one] => format!("{name}={}", argument.text(one)),
+                _ if tried.len() as u64 == count && argument.first_process.is_some() => format!("every {name}"),
+                _ if tried.len() as u64 == count => format!("{name} {}..{}", argument.min, argument.max),
+                [one, other] => format!("{name}={} or {}", argument.text(one), argument.text(other)),
+                _ => format!("{name}: {} of {} values", tried.len(), with_commas(count)),
             };
             phrases.extend((!phrases.contains(&phrase)).then_some(phrase));
         }

@@ -10,7 +10,7 @@ use super::settle::FEW_STEPS;
 use super::stages::Stage;
 use crate::check::SchedulingMode;
 use crate::faults::Fault;
-use crate::model::{FailureModel, Synchrony, Time};
+use crate::model::{FailureModel, ProcessId, Synchrony, Time};
 use crate::sim::{Action, Cause, LivenessProgress, Step, World};
 
 /// The phrases under "NOT explored".
@@ -46,7 +46,7 @@ pub(super) fn note_initial_skips(start: &World, rules: &Rules, remarks: &mut Rem
             remarks.skipped.insert((goal.property, format!("with these settings ({why})")));
         }
     }
-    for &process in rules.actors.iter().filter(|_| rules.max_crashes > 0) {
+    for &process in rules.actors.iter().filter(|process| rules.max_crashes > 0 && rules.can_crash(**process)) {
         let mut world = start.clone();
         if world.apply(&Action::Fault(Fault::Crash { process }), Cause::User, &mut Step::default()).is_ok() {
             remarks.note_skips(&world, rules.goals.iter().map(|goal| goal.property));
@@ -90,6 +90,13 @@ impl List<'_> {
             _ => self.add(rules.hints.max_crashes.is_some() || !rules.is_program, format!("more than {crashes}")),
         }
         let can_crash = rules.max_crashes > 0;
+        for role in rules.hints.roles.iter().filter(|role| can_crash && role.failures < rules.failures) {
+            let phrase = match role.failures {
+                FailureModel::None => format!("crashes of {} (it assumes no failures in that role)", role.name),
+                _ => format!("restarts of {} (it assumes crash-stop in that role)", role.name),
+            };
+            self.add(true, phrase);
+        }
         self.add(
             can_crash && rules.recovers() && all_rules.iter().any(|rules| rules.restarts_when_quiet),
             "restarts while other events are pending",
@@ -116,8 +123,11 @@ impl List<'_> {
             format!("liveness in runs without the requests that it waits for ({})", awaited.join(", ")),
         );
         self.add(rules.max_crashes > 0 && rules.recovers(), "liveness while a crashed process stays down");
-        let can_lose_majority = rules.majorities.iter().any(|group| 2 * usize::from(rules.max_crashes) >= group.len());
-        self.add(can_lose_majority && !rules.recovers(), "liveness without a majority");
+        let can_lose_majority = |group: &Vec<ProcessId>| {
+            let stopping = group.iter().filter(|it| rules.can_crash(**it) && !rules.can_restart(**it)).count();
+            2 * stopping.min(usize::from(rules.max_crashes)) >= group.len()
+        };
+        self.add(rules.majorities.iter().any(can_lose_majority), "liveness without a majority");
         if rules.pace == SchedulingMode::Clock {
             return;
         }

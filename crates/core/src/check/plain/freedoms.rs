@@ -7,6 +7,7 @@ use super::trace::messages;
 use crate::check::{ReplayStep, Schedule, SchedulingMode};
 use crate::faults::Fault;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
+use crate::sim::arguments::arguments_text;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawOutcome, watch_draws};
 use crate::sim::{Action, EventKind, InFlight, Step, World, flags};
@@ -24,19 +25,23 @@ pub struct Freedom {
     /// The words after `assumes` that would rule it out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ruled_out_by: Option<String>,
-    /// The program's current assumption, which that one would replace.
+    /// The assumption that the program states, and that this one would replace.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
+    /// The role in which to write the assumption, unless it belongs outside the roles.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub role: Option<String>,
 }
 
 impl Freedom {
     /// What happens and how to rule it out, in sentences.
     pub fn describe(&self) -> String {
+        let place = self.role.as_ref().map_or_else(String::new, |role| format!(" in the role {role}"));
         match (&self.ruled_out_by, &self.replaces) {
             (Some(new), Some(old)) => {
-                format!("{} If that can't happen, replace the assumption “{old}” with “{new}”.", self.what)
+                format!("{} If that can't happen, replace the assumption “{old}” with “{new}”{place}.", self.what)
             }
-            (Some(new), None) => format!("{} If that can't happen, add the assumption “{new}”.", self.what),
+            (Some(new), None) => format!("{} If that can't happen, add the assumption “{new}”{place}.", self.what),
             (None, _) => self.what.clone(),
         }
     }
@@ -140,10 +145,38 @@ impl Explanation<'_> {
         if self.freedoms.iter().all(|known| known.kind != kind) {
             let is_new = |new: &&str| self.current_assumption(new).as_deref() != Some(*new);
             let assumption = assumption.filter(|_| self.rules.is_program).filter(is_new);
-            let replaces = assumption.and_then(|new| self.current_assumption(new));
+            let replaces = assumption.filter(|new| self.is_stated(new)).and_then(|new| self.current_assumption(new));
             let ruled_out_by = assumption.map(str::to_owned);
-            self.freedoms.push(Freedom { kind: kind.to_owned(), what, ruled_out_by, replaces });
+            self.freedoms.push(Freedom { kind: kind.to_owned(), what, ruled_out_by, replaces, role: None });
         }
+    }
+
+    /// Whether the program states an assumption of the same kind as this one, instead of leaving it to the default.
+    fn is_stated(&self, new: &str) -> bool {
+        let stated = self.rules.hints.stated;
+        match new {
+            "fifo links" | "perfect links" => stated.links,
+            "synchronous" | "partially synchronous" => stated.timing,
+            "no failures" | "crash-stop" => stated.failures,
+            _ => true,
+        }
+    }
+
+    /// Adds a failure of this process. If the program has several roles, the advice only changes that of the process.
+    fn add_failure(&mut self, kind: &str, process: ProcessId, what: String, assumption: Option<&str>) {
+        let (rules, is_new) = (self.rules, self.freedoms.iter().all(|known| known.kind != kind));
+        let role = rules.hints.role_of(process).filter(|role| role.is_stated || rules.hints.roles.len() > 1);
+        let Some(role) = role.filter(|_| is_new && assumption.is_some() && rules.failures != FailureModel::Omission)
+        else {
+            return self.add(kind, what, assumption);
+        };
+        self.freedoms.push(Freedom {
+            kind: kind.to_owned(),
+            what,
+            ruled_out_by: assumption.map(str::to_owned),
+            replaces: role.is_stated.then(|| role.failures.label().to_owned()),
+            role: Some(role.name.clone()),
+        });
     }
 
     fn note_initial_draws(&mut self, start: &World) {
@@ -169,13 +202,22 @@ impl Explanation<'_> {
 
     fn note_crash(&mut self, process: ProcessId, is_in_handler: bool) {
         self.crashed.push(process);
-        let (what, assumption) = match self.crashed.len() {
-            1 if is_in_handler => (format!("{process} crashes in the middle of a handler."), "no failures".to_owned()),
-            1 => (format!("{process} crashes."), "no failures".to_owned()),
-            count => (format!("This run has {count} crashes."), crash_limit(count - 1)),
-        };
         self.freedoms.retain(|known| known.kind != "crash");
-        self.add("crash", what, Some(assumption.as_str()).filter(|_| self.rules.failures != FailureModel::None));
+        let (hints, can_crash) = (&self.rules.hints, self.rules.can_crash(process));
+        let is_inferred = |&crashed: &ProcessId| {
+            self.rules.can_restart(crashed) && hints.role_of(crashed).is_none_or(|role| !role.is_stated)
+        };
+        let source = match hints.recovery_line.filter(|_| self.crashed.iter().any(is_inferred)) {
+            Some(line) => format!(", which is possible because Orrery infers “crash-recovery” from line {line}"),
+            None => String::new(),
+        };
+        if let count @ 2.. = self.crashed.len() {
+            let limit = can_crash.then(|| crash_limit(count - 1));
+            return self.add("crash", format!("This run has {count} crashes{source}."), limit.as_deref());
+        }
+        let moment = if is_in_handler { " in the middle of a handler" } else { "" };
+        let what = format!("{process} crashes{moment}{source}.");
+        self.add_failure("crash", process, what, can_crash.then_some("no failures"));
     }
 
     fn note_action(&mut self, world: &World, action: &Action) {
@@ -216,12 +258,9 @@ impl Explanation<'_> {
             (Action::Fire { process, timer }, _) => self.note_timer(world, *process, *timer),
             (Action::Request { offer, argument, .. }, _) => {
                 let Some(kind) = world.algorithm().offers().get(usize::from(*offer)) else { return };
-                if let Some(range) = kind.argument.filter(|range| range.default != *argument) {
-                    self.add(
-                        "value",
-                        format!("The request {} is made with {}={argument}.", kind.name, range.name),
-                        None,
-                    );
+                if kind.argument.is_some_and(|range| range.default != *argument) {
+                    let arguments = arguments_text(&**world.algorithm(), *offer, *argument);
+                    self.add("value", format!("The request {} is made with{arguments}.", kind.name), None);
                 }
             }
             (Action::Fault(Fault::Drop { message }), _) => {
@@ -236,7 +275,7 @@ impl Explanation<'_> {
             }
             (Action::Fault(Fault::Recover { process }), _) => {
                 let what = format!("{process} restarts with only the data on its disk.");
-                self.add("recovery", what, self.rules.recovers().then_some("crash-stop"));
+                self.add_failure("recovery", *process, what, self.rules.can_restart(*process).then_some("crash-stop"));
             }
             (Action::Fault(_), _) => {}
         }

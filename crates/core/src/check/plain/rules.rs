@@ -105,7 +105,11 @@ impl Rules {
             _ if card.failures == FailureModel::None || has_byzantine => 0,
             Some(stated) => stated,
             None if is_program && card.failures == FailureModel::CrashRecovery => u8::MAX - 1,
-            None if is_program => u8::try_from(plan.processes - 1).unwrap_or(u8::MAX - 1),
+            None if is_program => {
+                let reliable = hints.roles.iter().filter(|role| role.failures == FailureModel::None);
+                let survivors = reliable.map(|role| role.members.len()).sum::<usize>().max(1);
+                u8::try_from(usize::from(plan.processes).saturating_sub(survivors)).unwrap_or(u8::MAX - 1)
+            }
             None => tolerated_crashes(subject, world.plan()),
         };
         let scripted_argument = |entry: &ScriptEntry| match entry.act {
@@ -143,6 +147,19 @@ impl Rules {
         self.failures == FailureModel::CrashRecovery
     }
 
+    /// The failures that this process may have, which its role can narrow down.
+    pub fn failures_of(&self, process: ProcessId) -> FailureModel {
+        self.hints.role_of(process).map_or(self.failures, |role| role.failures)
+    }
+
+    pub fn can_crash(&self, process: ProcessId) -> bool {
+        self.failures_of(process) != FailureModel::None
+    }
+
+    pub fn can_restart(&self, process: ProcessId) -> bool {
+        self.failures_of(process) == FailureModel::CrashRecovery
+    }
+
     /// The properties that are guaranteed in spite of the faults that these bounds allow.
     pub fn goals_within(&self, bounds: &Bounds) -> Vec<Goal> {
         let failures = match bounds.crashes {
@@ -166,7 +183,8 @@ impl Rules {
         let is_down = |process: &&ProcessId| world.host(**process).is_some_and(|host| host.state.is_none());
         let has_lost_majority = |group: &Vec<ProcessId>| 2 * group.iter().filter(is_down).count() >= group.len();
         let is_all_up = world.hosts().iter().all(|host| host.state.is_some());
-        is_all_up || !(self.recovers() || self.majorities.iter().any(has_lost_majority))
+        let awaits_restart = || ProcessId::all(world.plan().processes).any(|it| is_down(&&it) && self.can_restart(it));
+        is_all_up || !(awaits_restart() || self.majorities.iter().any(has_lost_majority))
     }
 
     /// Whether this much time can pass now. In a synchronous system, nothing may become overdue.
@@ -175,9 +193,9 @@ impl Rules {
         self.pace == SchedulingMode::Free || world.pending().back().is_none_or(|next| until <= next.due)
     }
 
-    /// Whether a crashed process can restart now.
-    pub fn allows_restart(&self, world: &World) -> bool {
-        self.recovers() && (!self.restarts_when_quiet || world.pending().is_empty())
+    /// Whether this process can restart now, if it has crashed.
+    pub fn allows_restart(&self, world: &World, process: ProcessId) -> bool {
+        self.can_restart(process) && (!self.restarts_when_quiet || world.pending().is_empty())
     }
 
     /// Whether this message can arrive now.

@@ -276,7 +276,7 @@ impl PlainSystem {
                 Some(_) => self.inner.count_effects(state, handler),
                 None => self.steps(state, next).and_then(|steps| count_effects(&state.world, &steps)),
             };
-            let Some((process, count)) = effects.filter(|(process, _)| self.spec.rules.actors.contains(process)) else {
+            let Some((process, count)) = effects.filter(|(process, _)| self.crashes(*process)) else {
                 continue;
             };
             let crash = |after| Move::Choice { choice: SearchChoice::CrashAmid { process, after, handler }, draws };
@@ -284,10 +284,15 @@ impl PlainSystem {
         }
     }
 
+    /// Whether the search tries crashes of this process.
+    fn crashes(&self, process: ProcessId) -> bool {
+        self.spec.rules.actors.contains(&process) && self.spec.rules.can_crash(process)
+    }
+
     fn is_allowed_fault(&self, state: &SearchState, choice: SearchChoice) -> bool {
         match choice {
-            SearchChoice::Crash(process) => self.spec.rules.actors.contains(&process),
-            SearchChoice::Recover(_) => self.spec.rules.allows_restart(&state.world),
+            SearchChoice::Crash(process) => self.crashes(process),
+            SearchChoice::Recover(process) => self.spec.rules.allows_restart(&state.world, process),
             SearchChoice::Forge { .. } => self.spec.rules.forges,
             // A message to oneself doesn't cross the network.
             SearchChoice::Drop(name) | SearchChoice::Duplicate(name) => {

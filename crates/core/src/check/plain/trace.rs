@@ -112,7 +112,8 @@ fn make_move(world: &mut World, wanted: &NamedMove, rules: &Rules, step: &mut St
     }
     if let ReplayStep::Act(action) = &event {
         let is_late = matches!(Directive::of(&**world.algorithm(), action), Some(Directive::Wait { micros }) if !rules.allows_wait(world, micros));
-        let is_early = matches!(action, Action::Fault(Fault::Recover { .. })) && !rules.allows_restart(world);
+        let is_early =
+            matches!(action, Action::Fault(Fault::Recover { process }) if !rules.allows_restart(world, *process));
         (world.refusal(action).is_none() && !is_late && !is_early).then_some(())?;
         let is_wait = |step: &ReplayStep| matches!(step, ReplayStep::Act(action) if matches!(Directive::of(&**world.algorithm(), action), Some(Directive::Wait { .. })));
         steps.retain(|step| !is_wait(step));

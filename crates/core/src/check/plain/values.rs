@@ -3,13 +3,17 @@
 use super::notes::Notes;
 use super::rules::Rules;
 use crate::model::ProcessId;
+use crate::model::argument::Argument;
 use crate::sim::World;
+use crate::sim::arguments::arguments_of;
 use crate::sim::draw::{Draw, DrawKind, DrawOutcome};
 
 /// A range with at most this many values can be tried in full.
 pub(super) const MAX_FULL_RANGE: u64 = 128;
 /// A range with at most this many values is tried in full by the searches with few requests.
 pub(super) const MAX_LARGE_RANGE: u64 = 10_000;
+/// The most combinations of a request's arguments that are tried, except by the searches with few requests.
+const MAX_ARGUMENT_COMBINATIONS: u64 = 256;
 /// The greatest number of draws in one step whose outcomes are chosen. Any further draws come from the seed.
 const MAX_DRAWS: usize = 24;
 
@@ -60,33 +64,56 @@ fn values(lowest: i64, highest: i64, width: Width, rules: &Rules) -> Vec<i64> {
     values
 }
 
-/// The arguments to try for this kind of request.
-pub(super) fn arguments(world: &World, offer: u8, width: Width, rules: &Rules) -> Vec<u32> {
-    let Some(range) = world.algorithm().offers().get(usize::from(offer)).and_then(|kind| kind.argument) else {
-        return vec![0];
+/// The values to try for each argument of this kind of request. If several arguments would have too many combinations,
+/// fewer values of each are tried.
+pub(super) fn argument_values(world: &World, offer: u8, width: Width, rules: &Rules) -> Vec<(Argument, Vec<u32>)> {
+    let of_one = |argument: &Argument, width: Width| {
+        let scripted = rules.scripted_arguments.iter().filter(|(kind, _)| *kind == offer).take(3);
+        let mut tried: Vec<u32> = scripted.map(|(_, number)| argument.value_in(*number)).collect();
+        tried.retain(|value| (argument.min..=argument.max).contains(value));
+        if tried.is_empty() {
+            tried.push(argument.default);
+        }
+        // Which process a request is about matters as much as which process gets it.
+        let is_actor = |value: &u32| argument.process(*value).is_some_and(|process| rules.actors.contains(&process));
+        if argument.first_process.is_some() {
+            tried.extend((argument.min..=argument.max).filter(is_actor));
+        }
+        if width >= Width::Ends {
+            let values = values(i64::from(argument.min), i64::from(argument.max), width, rules);
+            tried.extend(values.into_iter().filter_map(|value| u32::try_from(value).ok()));
+        }
+        tried.sort_unstable();
+        tried.dedup();
+        tried
     };
-    let scripted = rules.scripted_arguments.iter().filter(|(kind, _)| *kind == offer).map(|(_, argument)| *argument);
-    let mut arguments: Vec<u32> =
-        scripted.take(3).filter(|argument| (range.min..=range.max).contains(argument)).collect();
-    if arguments.is_empty() {
-        arguments.push(range.default);
-    }
-    if width >= Width::Ends {
-        let values = values(i64::from(range.min), i64::from(range.max), width, rules);
-        arguments.extend(values.into_iter().filter_map(|value| u32::try_from(value).ok()));
-    }
-    arguments.sort_unstable();
-    arguments.dedup();
-    arguments
+    let arguments = arguments_of(&**world.algorithm(), offer);
+    let limit = if width == Width::Every { MAX_LARGE_RANGE } else { MAX_ARGUMENT_COMBINATIONS };
+    let fits = |width: &Width| {
+        let counts = arguments.iter().map(|argument| of_one(argument, *width).len() as u64);
+        arguments.len() == 1 || counts.fold(1, u64::saturating_mul) <= limit
+    };
+    let wide = [Width::Every, Width::All, Width::Edges].into_iter().filter(|narrower| *narrower <= width).find(fits);
+    let width = wide.unwrap_or(width.min(Width::Ends));
+    arguments.iter().map(|argument| (argument.clone(), of_one(argument, width))).collect()
+}
+
+/// The numbers to try for this kind of request, each of which stands for one combination of its arguments.
+pub(super) fn arguments(world: &World, offer: u8, width: Width, rules: &Rules) -> Vec<u32> {
+    argument_values(world, offer, width, rules).iter().fold(vec![0], |numbers, (argument, values)| {
+        numbers.iter().flat_map(|number| values.iter().map(|value| argument.set_in(*number, *value))).collect()
+    })
 }
 
 /// The requests to try, each as a process, a kind, and an argument.
 pub(super) fn requests(world: &World, width: Width, rules: &Rules, notes: &Notes) -> Vec<(ProcessId, u8, u32)> {
     let mut requests = Vec::new();
     for &process in &rules.actors {
-        for (offer, kind) in world.offers_at(process) {
+        for (offer, _) in world.offers_at(process) {
             let arguments = arguments(world, offer, width, rules);
-            if kind.argument.is_some_and(|range| arguments.len() as u64 <= u64::from(range.max - range.min)) {
+            if (arguments.len() as u64)
+                < arguments_of(&**world.algorithm(), offer).iter().map(Argument::count).product()
+            {
                 notes.wants_values.set();
             }
             requests.extend(arguments.into_iter().map(|argument| (process, offer, argument)));

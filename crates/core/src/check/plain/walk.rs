@@ -15,6 +15,7 @@ use super::values::{self, Pick, Probe, Width};
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, digest_of, splitmix64};
+use crate::sim::arguments::arguments_of;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_draws};
 use crate::sim::{Action, PendingEvent, Plan, Refusal, Step, World};
@@ -216,6 +217,7 @@ impl Walk<'_> {
         if self.left.crashes > 0
             && self.dice.below(MESSAGE_WEIGHT) < self.fault_weight
             && let Some((process, effects @ 2..)) = count_effects(&self.world, &steps)
+            && self.rules.can_crash(process)
         {
             self.left.crashes -= 1;
             steps.insert(steps.len() - 1, crash_after(process, 1 + self.dice.below(effects as u64 - 1) as u32));
@@ -260,7 +262,7 @@ impl Walk<'_> {
             candidates.extend((weight > 0).then_some((Candidate::Pending(index), weight)));
         }
         let has_message_fault = left.drops > 0 || left.duplicates > 0 || left.forgeries > 0;
-        let can_recover = self.rules.allows_restart(world) && world.hosts().iter().any(|host| host.state.is_none());
+        let can_recover = self.restartable().next().is_some();
         let others = [
             (self.follows_clock && !world.pending().is_empty(), Candidate::Clock, 4 * MESSAGE_WEIGHT),
             (self.requests_left > 0 && !world.algorithm().offers().is_empty(), Candidate::Request, self.request_weight),
@@ -270,6 +272,12 @@ impl Walk<'_> {
             (has_message && has_message_fault, Candidate::MessageFault, 2 * self.fault_weight),
         ];
         candidates.extend(others.into_iter().filter(|other| other.0).map(|(_, candidate, weight)| (candidate, weight)));
+    }
+
+    /// The crashed processes that can restart now.
+    fn restartable(&self) -> impl Iterator<Item = ProcessId> {
+        let down = (0..).map(ProcessId).zip(self.world.hosts()).filter(|(_, host)| host.state.is_none());
+        down.map(|(process, _)| process).filter(|process| self.rules.allows_restart(&self.world, *process))
     }
 
     /// The steps of a candidate, which are deducted from the bounds. Returns `None` if it can't happen now.
@@ -289,14 +297,12 @@ impl Walk<'_> {
             }
             Candidate::Crash => {
                 self.left.crashes -= 1;
-                Action::Fault(Fault::Crash { process: ProcessId(self.dice.below(u64::from(count)) as u16) })
+                let fallible: Vec<ProcessId> = ProcessId::all(count).filter(|it| self.rules.can_crash(*it)).collect();
+                Action::Fault(Fault::Crash { process: self.dice.one_of(&fallible)? })
             }
             Candidate::Recover => {
-                let is_down = |process: &ProcessId| self.world.host(*process).is_some_and(|host| host.state.is_none());
-                let down: Vec<ProcessId> = ProcessId::all(count).filter(is_down).collect();
-                Action::Fault(Fault::Recover {
-                    process: self.dice.one_of(&down).filter(|_| self.rules.allows_restart(&self.world))?,
-                })
+                let down: Vec<ProcessId> = self.restartable().collect();
+                Action::Fault(Fault::Recover { process: self.dice.one_of(&down)? })
             }
             Candidate::MessageFault => Action::Fault(self.message_fault()?),
         };
@@ -329,7 +335,9 @@ impl Walk<'_> {
             let position = self.dice.below(self.world.offers_at(process).count() as u64) as usize;
             let Some((offer, kind)) = self.world.offers_at(process).nth(position) else { continue };
             let argument = match kind.argument.filter(|_| self.left.width == Width::All) {
-                Some(range) => range.min + self.dice.below(u64::from(range.max - range.min) + 1) as u32,
+                Some(_) => arguments_of(&**self.world.algorithm(), offer)
+                    .iter()
+                    .fold(0, |number, it| it.set_in(number, it.min + self.dice.below(it.count()) as u32)),
                 None => {
                     let list = || values::arguments(&self.world, offer, self.left.width, self.rules);
                     self.dice.one_of(self.arguments.get_or_insert_with(offer, list))?

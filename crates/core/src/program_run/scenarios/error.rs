@@ -2,6 +2,7 @@
 
 use thiserror::Error;
 
+use crate::program::characters::position_of_words;
 use crate::sim::budget::Limit;
 use crate::sim::verdict::Undecided;
 use crate::sim::{ParseActionError, PlanError};
@@ -72,7 +73,7 @@ pub(super) fn malformed(given: &str, wanted: &'static str) -> ScenarioProblem {
 /// The position of a name among the known ones.
 pub(super) fn position_of<'a>(of: &'static str, name: &str, known: impl Iterator<Item = &'a str>) -> Parsed<usize> {
     let known: Vec<&str> = known.collect();
-    known.iter().position(|known| *known == name).ok_or_else(|| ScenarioProblem::UnknownName {
+    position_of_words(known.iter().copied(), name).ok_or_else(|| ScenarioProblem::UnknownName {
         of,
         name: name.to_owned(),
         known: known.into_iter().map(str::to_owned).collect(),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, ScenarioError, ScenarioProblem, SweptSetting, read_values};
+use orrery_core::internal::{Definition, ScenarioError, ScenarioProblem, SweptSetting, read_values, unindented_lines};
 
 use super::choices::{BarChoice, ChartChoices, LoadChoice, SweepChoice, Theory};
 use super::formula::Formula;
@@ -28,7 +28,7 @@ fn unknown(of: &'static str, name: &str, known: Vec<String>) -> ScenarioProblem 
 /// The lines of the section with their numbers.
 fn section_lines(text: &str) -> impl Iterator<Item = (u16, &str)> {
     let mut is_inside = false;
-    (1..).zip(text.lines()).filter_map(move |(number, line)| {
+    (1..).zip(unindented_lines(text)).filter_map(move |(number, line)| {
         let inline = line.strip_prefix("charts:");
         let continues = line.is_empty() || line.starts_with(char::is_whitespace) || line.starts_with('#');
         is_inside = inline.is_some() || is_inside && continues;

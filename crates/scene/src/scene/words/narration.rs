@@ -1,6 +1,6 @@
 //! Chooses the narration of a step: the algorithm's own, that of a violation, or a generic one.
 
-use orrery_core::internal::with_process_names;
+use orrery_core::internal::{arguments_of, with_process_names};
 
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk, with_process_step};
 use super::{generic, recorded, sentence};
@@ -101,9 +101,12 @@ fn fits(headline: &str) -> bool {
 fn request_caption(recording: &Recording, event: u32) -> String {
     let Some(Action::Request { offer, argument, .. }) = recording.act(event) else { return String::new() };
     let Some(kind) = recording.algorithm().offers().get(usize::from(*offer)) else { return String::new() };
-    match kind.argument {
-        Some(named) if named.name.chars().count() == 1 => format!("{} {}={argument}", kind.name, named.name),
-        Some(_) => format!("{} {argument}", kind.name),
-        None => kind.name.to_owned(),
-    }
+    let arguments = arguments_of(&**recording.algorithm(), *offer);
+    arguments.iter().fold(kind.name.to_owned(), |caption, named| {
+        let value = named.text(named.value_in(*argument));
+        match named.name.chars().count() {
+            1 => format!("{caption} {}={value}", named.name),
+            _ => format!("{caption} {value}"),
+        }
+    })
 }

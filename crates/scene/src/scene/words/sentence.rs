@@ -1,6 +1,6 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{Directive, sent_serials};
+use orrery_core::internal::{Directive, arguments_text, sent_serials};
 
 use super::generic::{message_name, message_noun};
 use super::{knowledge, recorded};
@@ -268,10 +268,7 @@ pub fn action(algorithm: &dyn DynAlgorithm, action: &Action) -> String {
             let Some(kind) = algorithm.offers().get(usize::from(*offer)) else {
                 return format!("send a request to {process}");
             };
-            match kind.argument {
-                Some(named) => format!("{} {}={argument} at {process}", kind.name, named.name),
-                None => format!("{} at {process}", kind.name),
-            }
+            format!("{}{} at {process}", kind.name, arguments_text(algorithm, *offer, *argument))
         }
         Action::Fault(fault) => self::describe_fault(algorithm, fault),
     }
@@ -450,10 +447,7 @@ pub fn stack(input: &SceneInput<'_>, from: ProcessId, to: ProcessId) -> String {
 pub fn request(input: &SceneInput<'_>, number: u32) -> String {
     let Some(Action::Request { offer, argument, .. }) = input.recording.act(number) else { return String::new() };
     match input.recording.algorithm().offers().get(usize::from(*offer)) {
-        Some(kind) => match kind.argument {
-            Some(named) => format!("{} {}={argument}", kind.name, named.name),
-            None => kind.name.to_owned(),
-        },
+        Some(kind) => kind.name.to_owned() + &arguments_text(&**input.recording.algorithm(), *offer, *argument),
         None => String::new(),
     }
 }

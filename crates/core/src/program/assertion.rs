@@ -1,0 +1,57 @@
+//! The statement `assert`: how it is parsed, and the error with which it stops a process.
+
+use super::cursor::{Cursor, ParseResult};
+use super::interpreter::{EvalResult, Interpreter};
+use super::lexer::source_between;
+use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::parse_say::parse_template;
+use super::syntax::{Assertion, ExprKind, StatementKind, TextPiece};
+use crate::model::ProcessId;
+use crate::model::id::with_process_names;
+
+/// Parses what follows `assert`.
+pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
+    let first = cursor.location();
+    let condition = cursor.parse_expr()?;
+    // A list that isn't empty counts as true, so `assert (x > 0, "message")` could never fail.
+    if matches!(condition.kind, ExprKind::List(_)) {
+        let wanted = "a condition; write assert x > 0, \"message\" without parentheses".to_owned();
+        return fail(first, ErrorKind::Missing { wanted });
+    }
+    let last = cursor.tokens.get(cursor.next_index - 1).map_or(first, |(_, location)| *location);
+    let mut values = Vec::new();
+    let message = if cursor.eat(",") { parse_template(&cursor.expect_quoted()?, &mut values)? } else { Vec::new() };
+    Ok(StatementKind::Assert(Box::new(Assertion { condition, span: [first, last], message, values })))
+}
+
+impl<'p> Interpreter<'p, '_> {
+    pub(super) fn exec_assertion(&mut self, location: SourceLocation, assertion: &'p Assertion) -> EvalResult<()> {
+        if self.eval_traced_condition(&assertion.condition)? {
+            return Ok(());
+        }
+        let mut wanted = format!("“{}” to be true", source_between(&self.program.text, assertion.span));
+        if !assertion.message.is_empty() {
+            wanted += "; ";
+        }
+        // The error is part of the state, so its text must not depend on which run was shown last.
+        let names = ProcessId::all(self.setup.process_count).map(|process| self.process_name(process)).collect();
+        with_process_names(names, || {
+            for piece in &assertion.message {
+                wanted += &self.message_piece(assertion, piece);
+            }
+        });
+        fail(location, ErrorKind::Missing { wanted })
+    }
+
+    fn message_piece(&mut self, assertion: &'p Assertion, piece: &TextPiece) -> String {
+        match *piece {
+            TextPiece::Literal(ref text) => text.clone(),
+            TextPiece::Value { index, is_time } => match assertion.values.get(index).map(|value| self.eval(value)) {
+                Some(Ok(value)) => {
+                    value.as_time().filter(|_| is_time).map_or_else(|| self.source_text(&value), |it| it.to_string())
+                }
+                _ => "?".to_owned(),
+            },
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Parser of `assumes` lines, for the whole program and for one role.
+
+use super::cursor::{Cursor, ParseResult};
+use super::keywords::{ASSUMPTIONS, Assumption, join_names, look_up};
+use super::lexer::Token;
+use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::parse_sections::SectionParser;
+use super::warning::{Concern, ProgramWarning};
+use crate::model::FailureModel;
+
+impl SectionParser<'_, '_> {
+    pub fn parse_assumptions(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
+        loop {
+            let (location, phrase) = (cursor.location(), parse_phrase(cursor));
+            match (look_up(&phrase.to_lowercase(), ASSUMPTIONS), self.owner) {
+                (Ok(Assumption::Failures(failures)), Some(role)) if failures != FailureModel::Omission => {
+                    let role = self.program.roles.get_mut(usize::from(role));
+                    if role.is_some_and(|role| is_replaced(&mut role.failures, failures)) {
+                        return fail_missing(location, "only one assumption about the failures of this role");
+                    }
+                }
+                (_, Some(_)) => {
+                    let wanted =
+                        "“no failures”, “crash-stop”, or “crash-recovery”; put other assumptions outside the roles";
+                    return fail_missing(location, wanted);
+                }
+                _ if phrase == "at most" => self.program.max_crashes = Some(parse_crash_limit(cursor)?),
+                (Ok(assumption), None) => self.add_assumption(assumption, location)?,
+                (Err(_), None) => {
+                    let known = format!("{}, at most 1 crash", join_names(ASSUMPTIONS));
+                    return fail(location, ErrorKind::UnknownPhrase { phrase, of: "assumption", known });
+                }
+            }
+            // The checker would lose the messages of every role, whatever the role says about its failures.
+            let omits = self.program.assumptions.failures == Some(FailureModel::Omission);
+            if omits && self.program.roles.iter().any(|role| role.failures.is_some()) {
+                let wanted = "either “omission” or assumptions in roles; to lose messages, assume “fair-loss links”";
+                return fail_missing(location, wanted);
+            }
+            if !cursor.eat(",") {
+                return cursor.expect_end();
+            }
+        }
+    }
+
+    /// Adds an assumption about the whole program, and reports it if it replaces an earlier one of the same kind.
+    fn add_assumption(&mut self, assumption: Assumption, location: SourceLocation) -> ParseResult<()> {
+        let assumptions = &mut self.program.assumptions;
+        let (about, replaces) = match assumption {
+            Assumption::Timing(timing) => ("timing", is_replaced(&mut assumptions.timing, timing)),
+            Assumption::Failures(failures) => ("failures", is_replaced(&mut assumptions.failures, failures)),
+            Assumption::Links(links) => ("links", is_replaced(&mut assumptions.links, links)),
+        };
+        if replaces && self.program.is_language_2 {
+            let wanted =
+                format!("a different kind of assumption; a program can have only one assumption about {about}");
+            return fail_missing(location, &wanted);
+        }
+        if replaces {
+            self.program.warnings.push(ProgramWarning::At(location, Concern::ReplacedAssumption { about }));
+        }
+        Ok(())
+    }
+}
+
+fn fail_missing(location: SourceLocation, wanted: &str) -> ParseResult<()> {
+    fail(location, ErrorKind::Missing { wanted: wanted.to_owned() })
+}
+
+/// Sets an assumption, and returns whether it had a different value before.
+fn is_replaced<T: Copy + PartialEq>(assumption: &mut Option<T>, new: T) -> bool {
+    assumption.replace(new).is_some_and(|old| old != new)
+}
+
+/// Parses words that may have hyphens, such as `fair-loss links`.
+fn parse_phrase(cursor: &mut Cursor<'_, '_>) -> String {
+    let mut phrase = String::new();
+    while let Some(token) = cursor.peek() {
+        match token {
+            Token::Name(word) if phrase.is_empty() || phrase.ends_with('-') => phrase += word,
+            Token::Name(word) => phrase = format!("{phrase} {word}"),
+            Token::Punct("-") => phrase.push('-'),
+            _ => break,
+        }
+        cursor.next_index += 1;
+    }
+    phrase
+}
+
+/// Parses `1 crash` or `2 crashes`.
+fn parse_crash_limit(cursor: &mut Cursor<'_, '_>) -> ParseResult<u8> {
+    let location = cursor.location();
+    let Ok(count) = u8::try_from(cursor.expect_number()?.0) else {
+        return fail(location, ErrorKind::Missing { wanted: "a number of crashes from 0 to 255".to_owned() });
+    };
+    if !cursor.eat("crashes") {
+        cursor.expect("crash")?;
+    }
+    Ok(count)
+}

@@ -1,0 +1,101 @@
+//! Requests with several arguments or with a process as an argument, and the client objects that need them.
+
+use super::{assert_says, output_of};
+
+const MEMBERS: &str = "\
+language 2
+role Admin:
+    on request put(key in 1..3, value in 5..99): assert (key, value) != (2, 42)
+role Member * 3:
+    on request suspect(peer in Member) when peer != me: indicate suspected(peer)
+    on request release: indicate released
+";
+
+#[test]
+fn a_script_gives_arguments_by_name_or_by_position() {
+    for request in ["put key=3 value=7", "put value = 7, key = 3", "put 3 7", "put(3, 7)"] {
+        let printed = output_of("run", MEMBERS, &["--script", &format!("5ms {request} at Admin")], 0);
+        assert_says(&printed, "key=3 value=7 at Admin");
+    }
+    for request in ["suspect peer=Member 3", "suspect Member 3", "suspect(Member 3)"] {
+        let printed = output_of("run", MEMBERS, &["--script", &format!("5ms {request} at Member 1")], 0);
+        assert_says(&printed, "peer=Member 3 at Member 1");
+        assert_says(&printed, "“suspected” Member 3");
+    }
+    let scenario = "scenario bad \"Bad\":\n    1 ms put key=2 value=42 at Admin\n    expect violates \"no mistake in the program\"\n";
+    output_of("test", &format!("{MEMBERS}{scenario}"), &[], 0);
+}
+
+#[test]
+fn a_wrong_argument_is_refused() {
+    for (request, error) in [
+        ("put key=4 at Admin", "“key=4” needs a number from 1 to 3"),
+        ("put kye=1 at Admin", "write “put key=1 value=5 at A”"),
+        ("put key=1 key=2 at Admin", "has extra words"),
+        ("suspect peer=Admin at Member 1", "expected Member 1 to Member 3"),
+    ] {
+        assert_says(&output_of("run", MEMBERS, &["--script", &format!("5ms {request}")], 2), error);
+    }
+    for (signature, error) in [("peer in Membr", "a role, or “processes”"), ("a, b, c, d, peer", "smaller ranges")]
+    {
+        assert_says(&output_of("run", &MEMBERS.replace("peer in Member", signature), &[], 2), error);
+    }
+}
+
+#[test]
+fn a_request_may_have_the_name_of_a_fault() {
+    assert_says(&output_of("run", MEMBERS, &["--script", "5ms release at Member 2"], 0), "“released”");
+    assert_says(&output_of("run", MEMBERS, &["--script", "5ms release A->B #x"], 2), "doesn't identify a message");
+}
+
+#[test]
+fn the_checker_tries_combinations_of_arguments() {
+    assert_says(&output_of("check", MEMBERS, &[], 1), "The request put is made with key=2 value=42.");
+    let harmless = MEMBERS.replace("5..99", "5..6");
+    assert_says(&output_of("check", &harmless, &[], 0), "key 1..3, value 5..6, every peer");
+    let picky = harmless.replace("indicate suspected(peer)", "assert (number(me), number(peer)) != (3, 2)");
+    assert_says(&output_of("check", &picky, &[], 1), "peer=Member 2 at Member 3");
+}
+
+#[test]
+fn clients_can_see_a_key_value_store() {
+    let text = "\
+language 2
+clients see kv
+role Store:
+    state: data = {}
+    on request put(key in 1..2, value in 1..2):
+        data[key] = value
+        answer
+    on request get(key in 1..2): answer data.get(key)
+role Idle: pass
+";
+    output_of("check", text, &[], 0);
+    let script = ["--script", "5ms put(1, 2) at Store; 6ms get key=2 at Store"];
+    let printed = output_of("run", &text.replace("data.get(key)", "data.get(1)"), &script, 1);
+    assert_says(&printed, "Store's get(2) returns 2, but a single copy could only have returned None");
+    output_of("check", &text.replace("data[key] =", "data[1] ="), &[], 1);
+    assert_says(&output_of("run", &text.replace("get(key in 1..2)", "get(key, at)"), &[], 2), "expected “get(key)”");
+}
+
+#[test]
+fn clients_can_see_a_register_with_compare_and_set() {
+    let text = "\
+language 2
+clients see cas-register = 0
+role Store:
+    state: held = 0
+    on request read: answer held
+    on request write(x in 0..1):
+        held = x
+        answer
+    on request cas(old in 0..1, new in 0..1):
+        found = held == old
+        if found: held = new
+        answer found
+role Idle: pass
+";
+    output_of("check", text, &[], 0);
+    let report = output_of("check", &text.replace("held == old", "held >= old"), &[], 1);
+    assert_says(&report, "returns True, but a single copy could only have returned False");
+}
