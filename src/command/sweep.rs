@@ -158,10 +158,10 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
     let (mut totals, mut measured) = (SweepSummary::default(), SweepPoint::default());
     let run = |seed: u64| sweep_plan.run_measured(seed, from);
     let (mut counts, mut remarks) = (VerdictCounts::default(), Remarks::default());
-    run_in_parallel(seeds, run, |MeasuredSeed { outcome, open, summary: run }| {
+    run_in_parallel(seeds, run, |MeasuredSeed { outcome, open, summary: run, mistake }| {
         totals.add(&outcome);
         counts.add(&outcome);
-        remarks.print(&format!("seed {}", outcome.seed), &open);
+        remarks.print(&format!("seed {}", outcome.seed), &open, mistake);
         if options.json {
             serde_json::to_writer(
                 &mut *out,
@@ -186,15 +186,20 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
     Ok(remarks.outcome(&counts))
 }
 
-/// Says on standard error what the runs leave open. Each kind of remark is only made for the first run that needs it.
+/// Says on standard error what the runs leave open, and which line of a program fails. Each kind of remark is only made for the first run that needs it.
 #[derive(Default)]
 pub struct Remarks {
     made: Set<String>,
     is_cut_short: bool,
+    has_mistake: bool,
 }
 
 impl Remarks {
-    pub fn print(&mut self, run: &str, open: &OpenQuestions) {
+    pub fn print(&mut self, run: &str, open: &OpenQuestions, mistake: Option<String>) {
+        if let Some(mistake) = mistake.filter(|_| !self.has_mistake) {
+            self.has_mistake = true;
+            print_stderr(&format!("orrery: {run}: {mistake}"));
+        }
         if let Some(cut) = &open.cut_short {
             self.is_cut_short = true;
             if self.made.insert(cut.why.clone()) {

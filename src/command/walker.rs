@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::Collector;
+use orrery_core::internal::{Collector, timer_key};
 use orrery_scene::internal::message_name;
 
 use crate::causality::{EventTimestamps, TimestampScan};
 use crate::model::{ProcessId, Time};
 use crate::scene::words::sentence;
-use crate::sim::{Cause, DynValue, Effect, EventRow, NO_MESSAGE, PendingEvent, Step, World};
+use crate::sim::{Cause, DynValue, Effect, EventKind, EventRow, NO_MESSAGE, PendingEvent, Step, World};
 use crate::trace::Recording;
 
 use super::contents::{Fields, SentMessage, with_contents};
@@ -23,6 +23,8 @@ pub struct RunWalker {
     event: u32,
     /// The content of the message that the current event is about.
     payload: Option<Rc<dyn DynValue>>,
+    /// The key of the timer that fires in the current event.
+    timer_key: Option<String>,
 }
 
 /// The current event of a [`RunWalker`].
@@ -34,6 +36,7 @@ pub struct WalkedEvent<'a> {
     /// Logical timestamps of the event; `None` if it happens at no process.
     pub stamps: Option<&'a EventTimestamps>,
     payload: Option<&'a dyn DynValue>,
+    timer_key: Option<&'a str>,
 }
 
 impl RunWalker {
@@ -42,18 +45,26 @@ impl RunWalker {
         let mut step = Step::default();
         let world = World::new(recording.algorithm().clone(), recording.plan().clone(), &mut step);
         let scan = TimestampScan::new(recording.plan().processes, false);
-        RunWalker { recording, world, step, scan, event: 0, payload: None }
+        RunWalker { recording, world, step, scan, event: 0, payload: None, timer_key: None }
     }
 
     /// The current event. Call it once for each event: it advances the scan of timestamps.
     pub fn current_event(&mut self) -> WalkedEvent<'_> {
-        let RunWalker { recording, step, scan, event, payload, .. } = self;
+        let RunWalker { recording, step, scan, event, payload, timer_key, .. } = self;
         let stamps = scan.next(
             &step.row,
             |process| recording.clock(*event, process).0,
             |serial| recording.sent_message_info(serial),
         );
-        WalkedEvent { event: *event, row: &step.row, step, recording, stamps, payload: payload.as_deref() }
+        WalkedEvent {
+            event: *event,
+            row: &step.row,
+            step,
+            recording,
+            stamps,
+            payload: payload.as_deref(),
+            timer_key: timer_key.as_deref(),
+        }
     }
 
     /// Advances by one event. Returns `false` if there is none, or if it is later than `until`.
@@ -70,6 +81,8 @@ impl RunWalker {
                 _ => None,
             })
         });
+        let fired = self.recording.row(next).filter(|row| row.kind == EventKind::Fire);
+        self.timer_key = fired.and_then(|row| timer_key(&self.world, row.process, row.timer));
         let decisions = self.recording.decisions();
         let decision = decisions.binary_search_by_key(&self.event, |decision| decision.after).ok();
         let has_happened = match decision.map(|index| &decisions[index].action) {
@@ -147,9 +160,18 @@ impl WalkedEvent<'_> {
         SentMessage::all(algorithm, self.step)
     }
 
+    /// The sentence about the event. A recording doesn't keep the keys of timers, so the walker adds them.
+    fn sentence(&self) -> String {
+        let sentence = sentence::event(self.recording, self.event);
+        match self.timer_key {
+            Some(key) => sentence.replacen(" timer fires", &format!("[{key}] timer fires"), 1),
+            None => sentence,
+        }
+    }
+
     /// Description of the event, in words.
     pub fn description(&self) -> String {
-        self.with_remarks(sentence::event(self.recording, self.event))
+        self.with_remarks(self.sentence())
     }
 
     /// Like [`WalkedEvent::description`], with the contents of the messages that it names.
@@ -161,13 +183,13 @@ impl WalkedEvent<'_> {
     pub fn sentence_with_contents(&self) -> String {
         // The sentences of a recorded run have the whole text of each message already.
         if self.recording.algorithm().recorded().is_some() {
-            return sentence::event(self.recording, self.event);
+            return self.sentence();
         }
         let message = self.recording.row(self.event).and_then(|row| self.recording.message(row.message));
         let (name, fields) =
             (message.map(|message| message_name(&**self.recording.algorithm(), message.kind)), self.fields());
         let received = name.zip(fields.as_ref());
-        with_contents(&sentence::event(self.recording, self.event), received, &self.sent())
+        with_contents(&self.sentence(), received, &self.sent())
     }
 
     /// Adds why the event was ignored, and what the process reported.

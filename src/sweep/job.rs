@@ -47,6 +47,8 @@ pub(crate) struct MeasuredSeed {
     pub outcome: RunOutcome,
     pub open: orrery_core::internal::OpenQuestions,
     pub summary: orrery_core::internal::RunSummary,
+    /// The runtime error or the failed assertion of a program, with its line.
+    pub mistake: Option<String>,
 }
 
 /// Greatest number of processes for which the properties are evaluated after every event, so that
@@ -110,7 +112,10 @@ impl SweepPlan {
         while !run.advance(u32::MAX) {}
         let collector = run.collector.take().unwrap_or_else(|| Collector::new(&run.world));
         let summary = orrery_core::internal::RunSummary::of(seed, collector.measurements(), from);
-        MeasuredSeed { open: run.world.open_questions(run.cutoff), outcome: run.outcome(), summary }
+        // A program's first property is the built-in one that no line fails.
+        let mistake = run.world.violations().iter().find(|first| self.plan.program.is_some() && first.property == 0);
+        let mistake = mistake.map(|first| first.violation.sentence.clone());
+        MeasuredSeed { open: run.world.open_questions(run.cutoff), outcome: run.outcome(), summary, mistake }
     }
 }
 

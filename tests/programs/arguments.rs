@@ -1,6 +1,12 @@
 //! Requests with several arguments or with a process as an argument, and the client objects that need them.
 
-use super::{assert_says, output_of};
+use orrery::document::Document;
+use orrery::model::ProcessId;
+use orrery::scene::input::scene_input::Selection;
+use orrery::session::{HistoryMessage, JudgementStatus, PlaybackMessage, RunMessage, SelectionMessage, Session};
+use orrery::sim::read_script_entry;
+
+use super::{assert_says, output_of, program, run};
 
 const MEMBERS: &str = "\
 language 2
@@ -9,6 +15,34 @@ role Admin:
 role Member * 3:
     on request suspect(peer in Member) when peer != me: indicate suspected(peer)
     on request release: indicate released
+";
+
+const STORE: &str = "\
+language 2
+clients see kv
+role Store:
+    state: data = {}
+    on request put(key in 1..2, value in 1..2):
+        data[key] = value
+        answer
+    on request get(key in 1..2): answer data.get(key)
+role Idle: pass
+";
+
+const REGISTER: &str = "\
+language 2
+clients see cas-register = 0
+role Store:
+    state: held = 0
+    on request read: answer held
+    on request write(x in 0..1):
+        held = x
+        answer
+    on request cas(old in 0..1, new in 0..1):
+        found = held == old
+        if found: held = new
+        answer found
+role Idle: pass
 ";
 
 #[test]
@@ -59,17 +93,7 @@ fn the_checker_tries_combinations_of_arguments() {
 
 #[test]
 fn clients_can_see_a_key_value_store() {
-    let text = "\
-language 2
-clients see kv
-role Store:
-    state: data = {}
-    on request put(key in 1..2, value in 1..2):
-        data[key] = value
-        answer
-    on request get(key in 1..2): answer data.get(key)
-role Idle: pass
-";
+    let text = STORE;
     output_of("check", text, &[], 0);
     let script = ["--script", "5ms put(1, 2) at Store; 6ms get key=2 at Store"];
     let printed = output_of("run", &text.replace("data.get(key)", "data.get(1)"), &script, 1);
@@ -80,22 +104,42 @@ role Idle: pass
 
 #[test]
 fn clients_can_see_a_register_with_compare_and_set() {
-    let text = "\
-language 2
-clients see cas-register = 0
-role Store:
-    state: held = 0
-    on request read: answer held
-    on request write(x in 0..1):
-        held = x
-        answer
-    on request cas(old in 0..1, new in 0..1):
-        found = held == old
-        if found: held = new
-        answer found
-role Idle: pass
-";
+    let text = REGISTER;
     output_of("check", text, &[], 0);
     let report = output_of("check", &text.replace("held == old", "held >= old"), &[], 1);
     assert_says(&report, "returns True, but a single copy could only have returned False");
+}
+
+/// The app at the end of a run with this script.
+fn opened(text: &str, script: &[&str]) -> Session {
+    let (mut document, world) = (Document::of_program(text).unwrap(), run(&program(text)).world);
+    let entry = |entry: &&str| read_script_entry(entry, &**world.algorithm(), world.plan()).unwrap();
+    document.plan.script = script.iter().map(entry).collect();
+    let mut session = Session::landing();
+    session.update(RunMessage::Open(document.to_json().unwrap()));
+    session.update(PlaybackMessage::Seek(script.len() as u32));
+    session
+}
+
+#[test]
+fn the_app_offers_a_new_value_for_the_last_argument() {
+    let mut session = opened(MEMBERS, &["5ms put(3, 7) at Admin"]);
+    session.update(SelectionMessage::Select(Selection::Process(ProcessId(0))));
+    assert_eq!(session.selection_menu().unwrap().groups[0][0].name, "Put key=1 value=8");
+}
+
+#[test]
+fn the_app_judges_the_history_of_both_objects() {
+    let puts = ["1ms get(2) at Store", "2ms put(1, 2) at Store", "3ms get(1) at Store", "4ms get(2) at Store"];
+    let swaps = ["1ms cas(0, 1) at Store", "2ms cas(0, 0) at Store", "3ms read at Store"];
+    for (text, script, bug) in
+        [(STORE, &puts[..], ("data.get(key)", "data.get(1)")), (REGISTER, &swaps[..], ("held == old", "held >= old"))]
+    {
+        for (text, expected) in [(text, JudgementStatus::Fits), (&text.replace(bug.0, bug.1), JudgementStatus::Fails)] {
+            let mut session = opened(text, script);
+            session.update(orrery::session::SessionMessage::History(HistoryMessage::Show));
+            let (status, said) = session.workspace.histories.judged().unwrap().verdict();
+            assert_eq!(status, expected, "{said}");
+        }
+    }
 }

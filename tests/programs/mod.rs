@@ -22,6 +22,7 @@ mod role_failures;
 mod pasted;
 mod scenarios;
 mod searches;
+mod shown_values;
 mod twins;
 
 use std::rc::Rc;

@@ -42,7 +42,7 @@ fn the_report_names_the_roles_that_are_spared() {
     ] {
         let report = output_of("check", &assuming(NUMBERS, role, failures), &[], 0);
         assert_says(&report, exemption);
-        assert_says(&report, "crash and restart");
+        assert_says(&report, "crashes and restarts");
     }
 }
 

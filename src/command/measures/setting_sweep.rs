@@ -113,10 +113,10 @@ impl<'a> SettingSweep<'a> {
             |job: u64| self.plans[(job / per_point) as usize].1.run_measured(self.seeds.0 + job % per_point, self.from);
         let mut results: Vec<(RunOutcome, OpenQuestions, RunSummary)> = Vec::new();
         let mut remarks = Remarks::default();
-        run_in_parallel((0, all - 1), run, |MeasuredSeed { outcome, open, summary }| {
+        run_in_parallel((0, all - 1), run, |MeasuredSeed { outcome, open, summary, mistake }| {
             let values = self.settings.iter().zip(&self.plans[(done / per_point) as usize].0);
             let set: Vec<String> = values.map(|(setting, value)| format!("{}={value}", setting.name)).collect();
-            remarks.print(&format!("{}, seed {}", set.join(", "), outcome.seed), &open);
+            remarks.print(&format!("{}, seed {}", set.join(", "), outcome.seed), &open, mistake);
             results.push((outcome, open, summary));
             done += 1;
             progress.report_if_due(|| format!("finished {done} of {all} runs"));

@@ -133,6 +133,10 @@ impl<'p> Interpreter<'p, '_> {
                 let options = self.eval_elements(first)?;
                 let range = (!options.is_empty()).then_some(DrawRange::Elements { count: options.len() as u64 });
                 let drawn = range.map(|range| self.surroundings.draw(draw, range));
+                if let Some(drawn) = drawn.filter(|_| options.len() > 1 && !draw.is_only_a_delay) {
+                    let text = || options.get(drawn as usize).map(|it| self.source_text(it)).unwrap_or_default();
+                    self.surroundings.note_choice(drawn as u32, &text);
+                }
                 let chosen = drawn.and_then(|drawn| options.into_iter().nth(usize::try_from(drawn).ok()?));
                 chosen.map_or_else(|| fail(location, ErrorKind::EmptyCollection { what: "chosen element" }), Ok)
             }

@@ -23,6 +23,8 @@ pub trait Surroundings {
     fn now(&self) -> i64;
     /// Draws a number from 0 up: an offset into the range, or the exponentially distributed value itself.
     fn draw(&mut self, call: &DrawCall, range: DrawRange) -> u64;
+    /// Learns which element the last draw has picked, so that a counterexample can name it.
+    fn note_choice(&self, _position: u32, _text: &dyn Fn() -> String) {}
     /// The variables of a process, for properties. Returns `None` while it is down.
     fn variables(&self, process: ProcessId) -> Option<&[Datum]>;
     /// Whether the code is judged with the state that survives a crash. Only properties are.

@@ -78,6 +78,13 @@ impl Agenda {
         self.timers.is_empty() && self.waiting.is_empty()
     }
 
+    /// The key of the running timer with this id, as it is written between the brackets.
+    pub fn key_text(&self, timer: u32, symbol_names: &[String]) -> Option<String> {
+        let mut keyed = self.timers.iter().filter(|((_, key), _)| *key != Datum::Nothing);
+        let text = keyed.find(|(_, (id, _))| *id == timer)?.0.1.to_short_source(symbol_names);
+        Some(text.strip_prefix('[').and_then(|inner| inner.strip_suffix(']')).unwrap_or(&text).to_owned())
+    }
+
     pub fn waiting(&self) -> &VecDeque<Input> {
         &self.waiting
     }

@@ -14,6 +14,7 @@ use crate::program::output::{Agenda, Output, Report};
 use crate::program::setup::Setup;
 use crate::program::syntax::DrawCall;
 use crate::program::{Datum, ProgramError};
+use crate::sim::draw::note_choice;
 use crate::sim::{DynGlobalState, DynValue, HandlerEnv, Host};
 
 /// State of one process.
@@ -121,6 +122,10 @@ impl Surroundings for ProcessSurroundings<'_> {
         let sequence = self.site_counts.as_mut().map_or(shared, |counts| counts.next(self.env.seed, call));
         self.draw_count = self.draw_count.wrapping_add(1);
         draw(self.env, sequence, call, range)
+    }
+
+    fn note_choice(&self, position: u32, text: &dyn Fn() -> String) {
+        note_choice(position, text);
     }
 
     fn variables(&self, _: ProcessId) -> Option<&[Datum]> {

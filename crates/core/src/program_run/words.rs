@@ -220,7 +220,9 @@ impl InternedNames {
                     if is_role {
                         format!("is now {}", after.to_source(&program.symbol_names))
                     } else {
-                        describe_change(program, name, before, after)
+                        let is_time = program.variable(role, index as u16).is_some_and(|it| it.is_time);
+                        let time = after.as_time().filter(|_| is_time).map(|time| format!("sets “{name}” to {time}"));
+                        time.unwrap_or_else(|| describe_change(program, name, before, after))
                     },
                 )
             })
@@ -268,9 +270,7 @@ fn describe_cause(program: &Definition, step: &ProcessStep<'_>, before: &Process
         }
         ProcessStepCause::Timer { timer, .. } => {
             let name = &program.timers.get(usize::from(timer_index(timer)))?.name;
-            let mut keyed = before.agenda.timers.iter().filter(|((_, key), _)| *key != Datum::Nothing);
-            let key = keyed.find(|(_, (id, _))| *id == timer).map(|((_, key), _)| key);
-            let key = key.map(|key| format!("[{}]", key.to_short_source(&program.symbol_names)));
+            let key = before.agenda.key_text(timer, &program.symbol_names).map(|key| format!("[{key}]"));
             format!("The timer “{name}{}” expires at {me}.", key.unwrap_or_default())
         }
         ProcessStepCause::Request { offer, .. } => {

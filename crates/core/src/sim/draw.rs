@@ -51,7 +51,12 @@ thread_local! {
     static PRESCRIBED: RefCell<Vec<DrawOutcome>> = const { RefCell::new(Vec::new()) };
     /// The draws that were made while [`watch_draws`] is active.
     static WATCHED: RefCell<Option<Vec<(ProcessId, Draw)>>> = const { RefCell::new(None) };
+    /// The elements that were chosen while [`watch_choices`] is active.
+    static CHOSEN: RefCell<Option<Vec<Chosen>>> = const { RefCell::new(None) };
 }
+
+/// An element that a process chose: the outcome that prescribes it, and the element as text.
+type Chosen = (ProcessId, DrawOutcome, String);
 
 impl Draw {
     /// The option that the handler gets.
@@ -105,4 +110,18 @@ pub(crate) fn watch_draws(run: impl FnOnce()) -> Vec<(ProcessId, Draw)> {
     WATCHED.set(Some(Vec::new()));
     run();
     WATCHED.take().unwrap_or_default()
+}
+
+/// Notes which element a handler has chosen. `text` is only called while [`watch_choices`] is active.
+pub(crate) fn note_choice(position: u32, text: &dyn Fn() -> String) {
+    CHOSEN.with_borrow_mut(|chosen| {
+        chosen.iter_mut().for_each(|chosen| chosen.push((PROCESS.get(), DrawOutcome::Element(position), text())));
+    });
+}
+
+/// Calls `run`, and returns the elements that its handlers chose.
+pub(crate) fn watch_choices(run: &mut dyn FnMut()) -> Vec<Chosen> {
+    CHOSEN.set(Some(Vec::new()));
+    run();
+    CHOSEN.take().unwrap_or_default()
 }

@@ -1,6 +1,7 @@
 //! Recordings of runs: every event, any moment by replay, and forks.
 
 mod branches;
+pub(crate) mod chosen;
 mod chunks;
 mod compare;
 pub mod density;

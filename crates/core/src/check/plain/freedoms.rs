@@ -9,7 +9,7 @@ use crate::faults::Fault;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
 use crate::sim::arguments::arguments_text;
 use crate::sim::directive::Directive;
-use crate::sim::draw::{DrawOutcome, watch_draws};
+use crate::sim::draw::{DrawOutcome, watch_choices, watch_draws};
 use crate::sim::{Action, EventKind, InFlight, Step, World, flags};
 
 const MAX_LISTED_DRAWS: usize = 6;
@@ -180,19 +180,21 @@ impl Explanation<'_> {
     }
 
     fn note_initial_draws(&mut self, start: &World) {
+        let restart = || drop(World::new(start.algorithm().clone(), start.plan().clone(), &mut Step::default()));
+        let mut chosen = watch_choices(&mut { restart });
         let prescribed =
             start.plan().script.iter().filter_map(|entry| match Directive::of(&**start.algorithm(), &entry.act)? {
                 Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
                     Some(format!("{process} draws {number}"))
                 }
-                Directive::InitialDraw(process, DrawOutcome::Element(position)) => {
-                    Some(format!("{process} chooses option {}", u64::from(position) + 1))
+                Directive::InitialDraw(process, outcome) => {
+                    let index = chosen.iter().position(|it| (it.0, it.1) == (process, outcome))?;
+                    Some(format!("{process} chooses {}", chosen.remove(index).2))
                 }
                 _ => None,
             });
         let prescribed: Vec<String> = prescribed.collect();
-        let draws =
-            watch_draws(|| drop(World::new(start.algorithm().clone(), start.plan().clone(), &mut Step::default())));
+        let draws = watch_draws(restart);
         if (1..=MAX_LISTED_DRAWS).contains(&prescribed.len()) {
             self.add("draw", format!("At the start, {}.", prescribed.join(", ")), None);
         } else if !draws.is_empty() && self.rules.is_program {

@@ -1,6 +1,6 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{Directive, arguments_text, sent_serials};
+use orrery_core::internal::{Directive, arguments_text, chosen_element, sent_serials};
 
 use super::generic::{message_name, message_noun};
 use super::{knowledge, recorded};
@@ -75,6 +75,9 @@ pub fn event(recording: &Recording, number: u32) -> String {
                 _ => "is duplicated",
             };
             format!("{} {outcome}", sent.map_or(String::new(), name_and_ends))
+        }
+        EventKind::Local if let Some(element) = chosen_element(recording, number) => {
+            format!("{who} is about to choose {element}")
         }
         _ => recording
             .act(number)
