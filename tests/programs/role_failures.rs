@@ -1,6 +1,6 @@
 //! Failures that a program assumes for one role, and those that Orrery infers.
 
-use super::{assert_says, output_of};
+use super::{assert_says, output_of, program, run};
 
 /// The broker only hands out a number twice if it restarts.
 const NUMBERS: &str = "\
@@ -44,6 +44,13 @@ fn the_report_names_the_roles_that_are_spared() {
         assert_says(&report, exemption);
         assert_says(&report, "crashes and restarts");
     }
+}
+
+#[test]
+fn the_card_names_the_roles_that_are_spared() {
+    let assumes = |text: &str| run(&program(text)).world.algorithm().card().assumes.to_owned();
+    assert_eq!(assumes(&assuming(NUMBERS, "Ledger", "crash-recovery")), "No process in the role Broker fails.");
+    assert_eq!(assumes(NUMBERS), "");
 }
 
 #[test]

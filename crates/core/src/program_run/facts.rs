@@ -44,6 +44,8 @@ pub struct CardLists<'a> {
     parameters: Vec<Parameter<&'a str>>,
     variants: Vec<Variant<&'a str>>,
     roles: Vec<(&'a str, &'a str)>,
+    /// A sentence about each role that has milder failures than the card says.
+    assumes: String,
 }
 
 self_cell! {
@@ -105,10 +107,16 @@ fn card_lists(program: &Definition) -> CardLists<'_> {
         Variant { id: rule.id.as_str(), rule: rule.reason.as_str(), instead, breaks }
     });
     let lines = (1..).zip(program.text.lines());
+    let spared = (0..).zip(&program.roles).filter_map(|(index, role)| match program.failures_of(Some(index)) {
+        failures if failures == program.worst_failures() => None,
+        FailureModel::None => Some(format!("No process in the role {} fails.", role.name.name)),
+        _ => Some(format!("No process in the role {} recovers from a crash.", role.name.name)),
+    });
     CardLists {
         pseudocode: lines.map(|(number, text)| PseudocodeLine { label: line_label(number, text), text }).collect(),
         parameters: parameters.collect(),
         variants: variants.collect(),
+        assumes: spared.collect::<Vec<_>>().join(" "),
         roles: program.roles.iter().map(|role| (role.name.name.as_str(), role.description.as_str())).collect(),
     }
 }
@@ -163,7 +171,7 @@ fn facts(program_with_lists: &ProgramWithLists, clients_see: Option<ClientObject
 
 fn card<'a>(
     program: &'a Definition,
-    CardLists { pseudocode, parameters, variants, roles }: &'a CardLists<'a>,
+    CardLists { pseudocode, parameters, variants, roles, assumes }: &'a CardLists<'a>,
 ) -> CardOf<'a> {
     CardOf {
         id: CARD.id,
@@ -176,6 +184,7 @@ fn card<'a>(
         parameters,
         variants,
         roles,
+        assumes,
         processes: program.process_range(),
         ..CardOf::BLANK
     }
