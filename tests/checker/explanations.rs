@@ -95,6 +95,13 @@ fn one_crash_is_preferred_to_two() {
 }
 
 #[test]
+fn the_causes_call_processes_by_their_names() {
+    let check = checked(ID_BLOCKS, 100_000);
+    let causes: String = check.finding().expect("a violation").freedoms.iter().map(Freedom::describe).collect();
+    assert!(causes.contains("Issuer crashes"), "{causes}");
+}
+
+#[test]
 fn the_advice_names_the_assumption_to_replace() {
     let check = checked(TWO_MESSAGES, 100_000);
     let advice: String = check.finding().expect("a violation").freedoms.iter().map(Freedom::describe).collect();

@@ -54,6 +54,8 @@ fn a_found_bug_names_its_processes_and_counts_the_start_as_run() {
     let sentence = found.heading.and_then(|heading| heading.sentence).unwrap_or_default();
     assert!(sentence.contains("is violated: it fails when l is Node 2 and p is Node 1. "), "{sentence}");
     assert_eq!(found.hint, "2 lines never ran: 27, 29.");
+    let is_lettered = |line: u16| found.lines.iter().any(|view| view.line == line && !view.event_numbers.is_empty());
+    assert!(is_lettered(31), "the handler that accepts the stale APPEND: {:?}", found.lines);
 }
 
 #[test]
@@ -66,6 +68,8 @@ fn a_found_liveness_bug_stops_where_the_property_turns_false() {
     let headline = format!("“Nobody is thought dead who is up” turns false at step {turn} and stays false.");
     assert_eq!((watched.sentence, turn < session.playback.event), (headline, true));
     assert_eq!(watched.context_line, "Counterexample for “nobody is thought dead who is up”");
+    let explained = session.explained_events();
+    assert!(explained.contains(&turn) && !explained.contains(&session.playback.event), "{explained:?}");
 }
 
 /// Presses *Find a bug*, and waits for the end.

@@ -400,7 +400,15 @@ impl Shown {
         });
         let Some((event, property)) = violation else { return Rc::default() };
         let key = (self.run.branch, self.recording().len(), event, property);
-        self.caches.evidence.get_or_compute(key, || self.recording().evidence(event, property))
+        self.caches.evidence.get_or_compute(key, || {
+            let mut evidence = self.recording().evidence(event, property);
+            if let Some(incident) = self.incident() {
+                // The last step of a loop only says that the loop repeats.
+                let loop_end = incident.loop_start.map(|_| incident.end);
+                evidence.retain(|event| !incident.idle.contains(event) && Some(*event) != loop_end);
+            }
+            evidence
+        })
     }
 }
 

@@ -49,6 +49,11 @@ impl Recording {
         if chosen.len() < 2 {
             chosen.extend((1..event).rev().find(|other| self.row(*other).is_some_and(EventRow::is_interesting)));
         }
+        // In a program, the faulty line is often in the handler that sent the last message.
+        if chosen.len() < 3 && self.plan().program.is_some() && self.head().has_violated(property) {
+            let message = self.row(event).and_then(|row| self.message(row.message));
+            chosen.extend(message.map(|message| message.sent).filter(|sent| *sent > 0));
+        }
         chosen.sort_unstable();
         chosen.dedup();
         chosen

@@ -180,6 +180,10 @@ fn draw_event(
     let is_turning_point = incident.is_some_and(|incident| incident.turning_point() == Some(event));
     if is_turning_point || row.has(flags::VIOLATION) && event as f32 <= input.moment {
         draw_violation(list, geometry, along);
+        if incident.is_some() {
+            labels
+                .block(geometry.screen_point(along, geometry.extent().0 - 4.0 * geometry.scale), 18.0 * geometry.scale);
+        }
     }
     let glyph_scale = geometry.glyph_scale();
     let on_a_lane = |process: &ProcessId| process.0 < input.process_count() && !input.is_hidden(*process);
