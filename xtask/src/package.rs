@@ -5,6 +5,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::time::SystemTime;
 
 use orrery_site::{NamedFile, SINGLE_FILE};
 
@@ -53,7 +54,7 @@ pub fn read_page(folder: &Path) -> TaskResult<Vec<NamedFile>> {
 /// after linking would keep macOS from signing it.
 fn build_command(page: &[NamedFile], is_debug: bool) -> TaskResult<PathBuf> {
     let zip = target_folder().join("packed-page.zip");
-    write_zip(&zip, page)?;
+    orrery_site::zip(page).and_then(|bytes| fs::write(&zip, bytes)).map_err(at(&zip))?;
     let mut cargo = cargo_command("build --locked --bin orrery-release");
     // With `--workspace`, it shares every compiled crate with the tests.
     cargo.args(if is_debug { &["--workspace"][..] } else { &["--package", "orrery-release", "--release"] });
@@ -123,7 +124,7 @@ fn version() -> TaskResult<String> {
 }
 
 fn write_zip(file: &Path, files: &[NamedFile]) -> TaskResult {
-    orrery_site::zip(files).and_then(|zip| fs::write(file, zip)).map_err(at(file))
+    orrery_site::dated_zip(files, SystemTime::now()).and_then(|zip| fs::write(file, zip)).map_err(at(file))
 }
 
 pub fn copy(from: &Path, to: &Path) -> TaskResult {

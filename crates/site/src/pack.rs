@@ -1,10 +1,12 @@
-//! Writes zip files. The same files always give the same bytes.
+//! Writes zip files.
 
 use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
+use std::time::{SystemTime, UNIX_EPOCH};
 
 use miniz_oxide::deflate::compress_to_vec;
+use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 
 /// Higher levels take twice as long and save less than one percent.
@@ -29,11 +31,25 @@ pub fn files_in(folder: &Path) -> io::Result<Vec<NamedFile>> {
     Ok(files)
 }
 
-/// A zip file that holds these files.
+/// A zip file that holds these files, without dates. The same files always give the same bytes.
 pub fn zip(files: &[NamedFile]) -> io::Result<Vec<u8>> {
+    write(files, None)
+}
+
+/// A zip file for people to unpack, in which every file has this date. A web server tells browsers by a file's date
+/// whether their copy is outdated, so each release needs a later one.
+pub fn dated_zip(files: &[NamedFile], date: SystemTime) -> io::Result<Vec<u8>> {
+    let seconds = date.duration_since(UNIX_EPOCH).map_err(io::Error::other)?.as_secs();
+    write(files, Some(UtcDateTime::from_unix(seconds.try_into().map_err(io::Error::other)?)))
+}
+
+fn write(files: &[NamedFile], date: Option<UtcDateTime>) -> io::Result<Vec<u8>> {
     let mut archive = ZipArchiveWriter::new(Vec::new());
     for (name, bytes) in files {
-        let file = archive.new_file(name.as_str()).compression_method(CompressionMethod::DEFLATE);
+        let mut file = archive.new_file(name.as_str()).compression_method(CompressionMethod::DEFLATE);
+        if let Some(date) = date {
+            file = file.last_modified(date);
+        }
         let (mut entry, config) = file.unix_permissions(0o644).start().map_err(io::Error::other)?;
         // This writer only measures the size and the checksum of the uncompressed bytes.
         let mut measure = config.wrap(io::sink());
@@ -43,4 +59,23 @@ pub fn zip(files: &[NamedFile]) -> io::Result<Vec<u8>> {
         entry.finish(descriptor).map_err(io::Error::other)?;
     }
     archive.finish().map_err(io::Error::other)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use rawzip::ZipArchive;
+
+    use super::*;
+
+    #[test]
+    fn every_file_of_a_dated_zip_has_the_date() {
+        let files = ["index.html", "guides/index.html"].map(|name| (name.to_owned(), b"<p>Hello".to_vec()));
+        let zip = dated_zip(&files, UNIX_EPOCH + Duration::from_secs(1_700_000_000)).unwrap();
+        let archive = ZipArchive::from_slice(&zip).unwrap();
+        let dates = archive.entries().map(|record| record.unwrap().last_modified_dos());
+        let dates: Vec<_> = dates.map(|date| (date.year(), date.month(), date.day(), date.hour())).collect();
+        assert_eq!(dates, [(2023, 11, 14, 22); 2]);
+    }
 }
