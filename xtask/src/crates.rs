@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use crate::package::{LICENSES, at, copy, empty_folder, folder, single_file_index};
 use crate::process::{self, cargo_command};
+use crate::size::TEXTS;
 use crate::{TaskResult, registry_names, root, target_folder};
 
 /// The largest crate that crates.io accepts.
@@ -69,10 +70,12 @@ pub fn published() -> TaskResult<Vec<Crate>> {
     Ok(published.map(renamed).collect())
 }
 
-/// The zip files of `crates/site` and `crates/single-file`.
+/// The zip files of `crates/site` and `crates/single-file`. The first one is nearly full, so the file with all texts
+/// goes into the second.
 pub fn packed(page: &[NamedFile]) -> TaskResult<[Vec<u8>; 2]> {
     let mut site = page.to_vec();
-    let single_file = [site.remove(single_file_index(page)?)];
+    let mut single_file = vec![site.remove(single_file_index(page)?)];
+    single_file.extend(site.extract_if(.., |(name, _)| name.starts_with(TEXTS)));
     let zip = |files| orrery_site::zip(files).map_err(|error| format!("the page can't be packed: {error}."));
     Ok([zip(&site)?, zip(&single_file)?])
 }
@@ -157,6 +160,16 @@ mod tests {
             (package["name"].as_str().unwrap().to_owned(), targets.collect())
         };
         published.map(names).collect()
+    }
+
+    #[test]
+    fn each_file_of_the_page_is_in_exactly_one_crate() {
+        let files = [("index.html", 0), ("guides/index.html", 0), ("orrery.html", 1), ("texts-1f.json", 1)];
+        let zips = packed(&files.map(|(name, _)| (name.to_owned(), Vec::new()))).unwrap();
+        let sites = zips.map(|zip| orrery_site::Site::unpack(&[&zip]).unwrap());
+        for (name, index) in files {
+            assert!(sites[index].has(name) && !sites[1 - index].has(name), "{name}");
+        }
     }
 
     #[test]

@@ -19,11 +19,11 @@ const LINK_BUDGET: u64 = 1_000_000;
 /// encoded. That leaves about 100 kB for the message and for an exported run.
 const SINGLE_FILE_BUDGET: u64 = 7_200_000;
 
-/// Budget of the zip file in the crate `orrery-site`, in bytes. The rest is for the crate's source code and licenses.
-const SITE_CRATE_BUDGET: u64 = crates::MAX_CRATE_BYTES - 50_000;
+/// Budget of the zip file in each crate that carries the page, in bytes. The rest is for source code and licenses.
+const CRATE_BUDGET: u64 = crates::MAX_CRATE_BYTES - 50_000;
 
 /// Prefix of the name of the file with all texts.
-const TEXTS: &str = "texts-";
+pub const TEXTS: &str = "texts-";
 
 /// The size of each file, raw and as a server sends it.
 type Sizes = BTreeMap<String, (u64, u64)>;
@@ -50,8 +50,9 @@ pub fn check() -> TaskResult {
     within_budget(&format!("the largest link, to {largest},"), bytes_of(most), LINK_BUDGET)?;
     within_budget("the first download", first_bytes, BUDGET)?;
     within_budget("orrery.html", read(&dist, "orrery.html")?.len() as u64, SINGLE_FILE_BUDGET)?;
-    let [site, _] = crates::packed(&package::read_page(&dist)?)?;
-    within_budget("the site's crate", site.len() as u64, SITE_CRATE_BUDGET)
+    let [site, single_file] = crates::packed(&package::read_page(&dist)?)?;
+    within_budget("the site's crate", site.len() as u64, CRATE_BUDGET)?;
+    within_budget("the single file's crate", single_file.len() as u64, CRATE_BUDGET)
 }
 
 fn within_budget(what: &str, bytes: u64, budget: u64) -> TaskResult {
