@@ -151,7 +151,8 @@ fn moments_picture(session: &Session, options: &RenderArguments) -> Result<(Disp
     let defaults = common_options(options);
     let export_options = ExportOptions { width: options.width.unwrap_or(defaults.width), ..defaults };
     let (choice, screen) = (column_choice(session), screen_for(&export_options));
-    Ok((moments(session.recording(), &choice, &options.moments, screen, export_options.width as f32), export_options))
+    let (width, is_counterexample) = (export_options.width as f32, session.incident().is_some());
+    Ok((moments(session.recording(), &choice, &options.moments, screen, width, is_counterexample), export_options))
 }
 
 /// The calm view, as large as a slide unless another size is asked for.

@@ -95,3 +95,13 @@ fn a_violation_names_the_cases_in_which_its_property_fails() {
         assert!(output.contains(&verdict), "{output}");
     }
 }
+
+#[test]
+fn the_user_is_not_blamed_for_a_crash_in_a_counterexample() {
+    let (text, saved) = checked(&program("forgotten-task"));
+    assert!(text.contains("3   Crash Scheduler."), "{text}");
+    for options in [&["--view", "watch", "--at", "3"][..], &["--moments", "2,3"]] {
+        let svg = answer(&[&["render", &saved], options].concat());
+        assert!(svg.contains(" crashes.") && !svg.contains("You crash"), "{svg}");
+    }
+}

@@ -159,7 +159,7 @@ fn playback_stops_once_at_each_phase_and_once_for_the_same_news() {
 #[test]
 fn several_moments_show_the_terms_of_figure_8() {
     let run = Watched::new("raft", "figure-8");
-    let shown = texts(&moments(&run.recording, run.outline.choice(), &[45, 61, 81], Screen::Laptop, 1280.0));
+    let shown = texts(&moments(&run.recording, run.outline.choice(), &[45, 61, 81], Screen::Laptop, 1280.0, false));
     for text in ["(a) Step 45.", "(b) Step 61.", "(c) Step 81.", "term 1 x=2", "term 2 x=3", "crashed"] {
         assert!(shown.contains(text), "{text} is missing from: {shown}");
     }

@@ -1,12 +1,12 @@
 //! Write: the run follows the program, a mistake takes nothing away, and lines and events find each other.
 
-use orrery::faults::Fault;
-use orrery::model::ProcessId;
+use orrery::faults::{Fault, When};
+use orrery::model::{ProcessId, Time};
 use orrery::session::{
     ActMessage, BugSearch, CheckMessage, CheckTask, EXAMPLE_PROGRAMS, LineTone, LineView, PlaybackMessage,
-    QuestionMessage, RunMessage, Session, SetupMessage, WriteMessage, WriteView, equivalent_program,
+    QuestionMessage, RunMessage, ScriptMessage, Session, SetupMessage, WriteMessage, WriteView, equivalent_program,
 };
-use orrery::sim::Action;
+use orrery::sim::{Action, ScriptEntry};
 
 const EXCLUSION: usize = 4;
 
@@ -70,6 +70,21 @@ fn a_found_liveness_bug_stops_where_the_property_turns_false() {
     assert_eq!(watched.context_line, "Counterexample for “nobody is thought dead who is up”");
     let explained = session.explained_events();
     assert!(explained.contains(&turn) && !explained.contains(&session.playback.event), "{explained:?}");
+}
+
+#[test]
+fn a_fork_with_an_edited_script_is_not_a_counterexample() {
+    let mut session = exclusion();
+    let program =
+        "state: n = 0\non start: send GO to others\non GO: n += 1\nalways \"few\": all(p.n < 1 for p in processes)\n";
+    session.update(WriteMessage::SetText(program.to_owned()));
+    session.update(PlaybackMessage::Seek(1));
+    let act = Action::Fault(Fault::Crash { process: ProcessId(2) });
+    session.update(ScriptMessage::Add(ScriptEntry { when: When::At(Time(1)), act }));
+    let fork = session.forks().pop().expect("a fork");
+    assert_eq!((fork.from, fork.current, fork.violated), (Some(0), true, true));
+    let context = session.watch_view().expect("a run").context_line;
+    assert!(context.starts_with("C crashes."), "{context}");
 }
 
 /// Presses *Find a bug*, and waits for the end.

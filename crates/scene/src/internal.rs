@@ -22,5 +22,5 @@ pub use crate::scene::run_view::table::model::{StateTable, TableCell, TableColum
 pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
 pub use crate::scene::words::generic::message_name;
 pub use crate::scene::words::incident::{incident_heading, violation_heading};
-pub use crate::scene::words::narration::narration;
+pub use crate::scene::words::narration::{narration, narration_in};
 pub use crate::scene::words::symbols::sign_meaning;

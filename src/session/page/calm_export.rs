@@ -1,6 +1,6 @@
 //! Exports the run view as a picture, with its narration and the answers to its question.
 
-use orrery_scene::internal::{RunOptions, Screen, heading, narration, run_view};
+use orrery_scene::internal::{RunOptions, Screen, heading, run_view};
 
 use crate::document::full_title;
 use crate::model::ProcessId;
@@ -84,7 +84,7 @@ fn step_heading(shown: &Shown, event: u32) -> Heading {
     if event == 0 {
         return [title, shown.subject(), String::new()];
     }
-    let step = narration(shown.recording(), event);
+    let step = shown.narration(event);
     [title, step.headline, step.reason]
 }
 

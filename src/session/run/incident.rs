@@ -5,13 +5,13 @@
 
 use std::rc::Rc;
 
-use orrery_scene::internal::Incident;
+use orrery_scene::internal::{Incident, narration_in};
 
 use crate::session::cache::Cache;
 use crate::session::run::policy::Guide;
 use crate::session::shown::Shown;
-use crate::sim::{Action, flags};
-use crate::trace::Decision;
+use crate::sim::{Action, Narration, flags};
+use crate::trace::{Decision, Recording};
 
 /// The key is the branch, the address of its plan, its number of decisions, and the event of the violation.
 pub(in crate::session) type IncidentCache = Cache<(usize, usize, usize, u32), Option<Rc<Incident>>>;
@@ -21,22 +21,11 @@ impl Shown {
     pub(crate) fn incident(&self) -> Option<Rc<Incident>> {
         let (recording, (parent, last_shared)) = (self.recording(), self.run.branches.get(self.run.branch).parent?);
         let (decisions, head) = (recording.decisions(), recording.head());
-        let is_from_start = recording.rows(1, last_shared).all(|(_, row)| row.has(flags::SCRIPT) && row.at.0 == 0);
-        // The user who adds faults, or adds requests to a scenario, wants to compare the outcome with the original run.
-        let script = &recording.plan().script;
-        let is_scenario = !script.is_empty() && *script == self.run.branches.get(parent).recording.plan().script;
-        let is_addition = |decision: &Decision| match decision.action {
-            Action::Fault(_) => true,
-            Action::Request { .. } => is_scenario,
-            Action::Deliver { .. } | Action::Fire { .. } => false,
-        };
-        let is_what_if =
-            decisions.first().is_some_and(|first| first.after == last_shared) && decisions.iter().all(is_addition);
-        let is_open_to_view = self.guide == Guide::Nobody
-            && self.questions.active.is_none()
-            && self.lens.process.is_none()
-            && !self.view.hides_future;
-        if !is_from_start || is_what_if || !is_open_to_view {
+        if self.guide != Guide::Nobody
+            || self.questions.active.is_some()
+            || self.lens.process.is_some()
+            || self.hides_future()
+        {
             return None;
         }
         let last_choice = decisions.last().map_or(last_shared, |decision| decision.after);
@@ -44,7 +33,18 @@ impl Shown {
         let current = violations.clone().find(|event| *event == self.playback.event);
         let end = current.or(violations.min()).or(head.is_over().then(|| recording.last()))?;
         let key = (self.run.branch, Rc::as_ptr(recording.plan()).addr(), decisions.len(), end);
-        (*self.caches.incident.get_or_compute(key, || Incident::ending_at(recording, end).map(Rc::new))).clone()
+        let examine = || {
+            let is_from_start = recording.rows(1, last_shared).all(|(_, row)| row.has(flags::SCRIPT) && row.at.0 == 0);
+            (is_from_start && !is_what_if(recording, &self.run.branches.get(parent).recording, last_shared))
+                .then_some(())?;
+            Incident::ending_at(recording, end).map(Rc::new)
+        };
+        (*self.caches.incident.get_or_compute(key, examine)).clone()
+    }
+
+    /// What happened in this event of the shown run, and why.
+    pub(in crate::session) fn narration(&self, event: u32) -> Narration {
+        narration_in(self.recording(), event, self.incident().is_some())
     }
 
     /// The title of the run. A counterexample has nothing to do with the title of the run that was checked.
@@ -54,4 +54,18 @@ impl Shown {
             None => self.run.title.clone(),
         }
     }
+}
+
+/// Whether the fork adds faults, adds requests to a scenario, or has a new entry in its script. A user who does that
+/// wants to compare the outcome with the original run. The checker only ever leaves entries out.
+fn is_what_if(fork: &Recording, parent: &Recording, last_shared: u32) -> bool {
+    let (script, original, decisions) = (&fork.plan().script, &parent.plan().script, fork.decisions());
+    let is_addition = |decision: &Decision| match decision.action {
+        Action::Fault(_) => true,
+        Action::Request { .. } => !script.is_empty() && script == original,
+        Action::Deliver { .. } | Action::Fire { .. } => false,
+    };
+    let only_adds =
+        decisions.first().is_some_and(|first| first.after == last_shared) && decisions.iter().all(is_addition);
+    only_adds || script.iter().any(|entry| !original.contains(entry))
 }

@@ -76,6 +76,8 @@ impl Session {
         self.route(message);
         self.stage().follow_branch_change(old_branch);
         if self.run.branch != old_branch {
+            // A new fork can get the index of one that was removed.
+            self.caches.incident.clear();
             (self.causality.pinned, self.causality.cut) = (None, None);
         }
         if self.playback.playing

@@ -1,13 +1,13 @@
 //! View data of a run in the calm view: its sentence, milestones and suggestions.
 
-use orrery_scene::internal::{Failure, Incident, KeyStep, incident_heading, narration};
+use orrery_scene::internal::{Failure, Incident, KeyStep, incident_heading};
 
 use crate::explore;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
 use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::words::{short, telling};
+use crate::scene::words::short;
 use crate::session::message::{
     PlaybackMessage, QuestionMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage,
 };
@@ -110,7 +110,7 @@ pub(in crate::session) fn watched_text_at(shown: &Shown, event: u32) -> (String,
         None if event == shown.story_end() && !is_violated_at(shown, event) => outcome_of_change(shown),
         _ => None,
     };
-    let mut step = narration(shown.recording(), event);
+    let mut step = shown.narration(event);
     if let Some(incident) = incident.filter(|incident| incident.turning_point() == Some(event)) {
         step.reason = format!("This step makes “{}” false. {}", incident.name, step.reason).trim_end().to_owned();
     }
@@ -125,7 +125,7 @@ pub(in crate::session) fn step_text(shown: &Shown) -> (String, String) {
     if shown.playback.event == 0 {
         return (step_sentence(shown), String::new());
     }
-    let step = narration(shown.recording(), shown.playback.event);
+    let step = shown.narration(shown.playback.event);
     (step.headline, step.reason)
 }
 
@@ -133,7 +133,7 @@ pub(in crate::session) fn step_text(shown: &Shown) -> (String, String) {
 pub(crate) fn step_sentence(shown: &Shown) -> String {
     match shown.playback.event {
         0 => "Nothing has happened yet.".to_owned(),
-        event => telling::narrate(shown.recording(), event),
+        event => shown.narration(event).headline,
     }
 }
 

@@ -18,7 +18,7 @@ use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{FontTable, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::words::narration::narration;
+use crate::scene::words::narration::narration_in;
 use crate::sim::StateColumn;
 use crate::trace::Recording;
 
@@ -35,6 +35,7 @@ pub fn moments(
     events: &[u32],
     screen: Screen,
     width: f32,
+    is_counterexample: bool,
 ) -> DisplayList {
     let sizes = Sizes::of(if screen == Screen::Room { screen } else { Screen::Laptop });
     let gap = 12.0 * sizes.scale;
@@ -50,7 +51,9 @@ pub fn moments(
             let (top, mut height) = (list.height, 0.0_f32);
             for ((event, letter), position) in line.iter().zip(&mut letters).zip(0u16..) {
                 outline.cover(recording, *event, last);
-                let panel = panel(&SceneInput::at(recording, *event, &FontTable), &outline, letter, panel_width, sizes);
+                let caption = (letter, narration_in(recording, *event, is_counterexample).headline);
+                let panel =
+                    panel(&SceneInput::at(recording, *event, &FontTable), &outline, caption, panel_width, sizes);
                 height = height.max(panel.height);
                 list.place(panel, pt(gap + f32::from(position) * (panel_width + gap), top));
             }
@@ -125,13 +128,19 @@ fn table_panel(
     StatePanel { list, table, is_cut, is_compact, symbols }
 }
 
-fn panel(input: &SceneInput<'_>, outline: &Outline, letter: char, width: f32, sizes: &'static Sizes) -> DisplayList {
+fn panel(
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    (letter, headline): (char, String),
+    width: f32,
+    sizes: &'static Sizes,
+) -> DisplayList {
     let mut list = table_panel(input, outline, (width, ROW_HEIGHT * sizes.scale + 4.0), sizes, false).list;
     let area = Rect::new(0.0, 0.0, width, list.height);
     list.rect(area, 0.0, None, Some(Stroke::new(Tone::Hairline, 1.0)));
     let caption = [
         Span::new(format!("({letter}) Step {}. ", input.event), sizes.body().weight(FontWeight::Strong), Tone::Ink0),
-        Span::new(narration(input.recording, input.event).headline, sizes.body(), Tone::Ink0),
+        Span::new(headline, sizes.body(), Tone::Ink0),
     ];
     let caption = TextBlock::wrapped(&caption, width - 4.0);
     caption.draw(&mut list, pt(2.0, area.h + 6.0), Anchor::Start);

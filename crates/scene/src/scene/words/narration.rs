@@ -12,15 +12,24 @@ const MAX_REASON_CHARS: usize = 220;
 
 /// What happened in this event, and why.
 pub fn narration(recording: &Recording, event: u32) -> Narration {
-    if recording.row(event).is_none() {
-        return Narration::default();
+    narration_in(recording, event, false)
+}
+
+/// Like [`narration`]. In a counterexample, it isn't the user who crashes or pauses a process.
+pub fn narration_in(recording: &Recording, event: u32, is_counterexample: bool) -> Narration {
+    let Some(mut row) = recording.row(event).copied() else { return Narration::default() };
+    if is_counterexample && matches!(row.kind, EventKind::Crash | EventKind::Pause) {
+        row.flags &= !flags::USER;
     }
-    with_process_names(recording.process_names(), || narrate_replayed(recording, event, &recording.replayed(event)))
+    with_process_names(recording.process_names(), || narrate_row(recording, event, &row, &recording.replayed(event)))
 }
 
 /// Like [`narration`], for an event that has been replayed already.
 pub(in crate::scene) fn narrate_replayed(recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
-    let Some(row) = recording.row(event) else { return Narration::default() };
+    recording.row(event).map_or_else(Narration::default, |row| narrate_row(recording, event, row, replayed))
+}
+
+fn narrate_row(recording: &Recording, event: u32, row: &EventRow, replayed: &ReplayedEvent) -> Narration {
     if recorded::event(recording, row).is_some() {
         return logged_event(recording, event, row);
     }
