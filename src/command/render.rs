@@ -54,7 +54,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     let (session, title, is_counterexample) = open_session(options)?;
     let (name, event) = (session.card().name.to_owned(), session.playback.event);
     let (title, description) = match session.incident() {
-        Some(_) => figure_heading(&session, event),
+        Some(_) => figure_heading(&session, event, false),
         None => (format!("{}, step {event}", full_title(&name, &title)), sentence::event(session.recording(), event)),
     };
     let (list, export_options) = match options.view {

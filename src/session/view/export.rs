@@ -149,28 +149,34 @@ pub(crate) fn figure_with(
 }
 
 /// The title of a picture, and the sentence under it. At the end of a counterexample, the title is the violation.
-pub(crate) fn figure_heading(shown: &Shown, event: u32) -> (String, String) {
+pub(crate) fn figure_heading(shown: &Shown, event: u32, has_diagram: bool) -> (String, String) {
     let Some(incident) = shown.incident().filter(|incident| incident.end == event) else {
         let sentence = format!("Step {event}. {}", sentence::event(shown.recording(), event));
         return (full_title(shown.card().name, &shown.subject()), sentence);
     };
     let (headline, detail) = incident_heading(shown.recording(), &incident);
+    let sentence = format!("Counterexample in {}. {detail}", shown.card().name);
+    if !has_diagram {
+        return (headline, sentence);
+    }
     let bars = if incident.calls.is_empty() { "" } else { " Each bar is a client operation." };
-    let is_in_flight = messages_in_flight(&shown.recording().world_at(event)).next().is_some();
+    // The messages in flight are part of an endless loop, if there is one, so they aren't faded.
+    let is_in_flight =
+        incident.loop_start.is_none() && messages_in_flight(&shown.recording().world_at(event)).next().is_some();
     let faded = match (incident.idle.is_empty(), is_in_flight) {
         (true, false) => "",
         (true, true) => " The faded messages haven't arrived yet.",
         (false, false) => " The faded messages change nothing.",
         (false, true) => " The faded messages change nothing or haven't arrived yet.",
     };
-    (headline, format!("Counterexample in {}. {detail}{bars}{faded}", shown.card().name))
+    (headline, sentence + bars + faded)
 }
 
 /// The header with title and sentence, and the footer with the legend.
 fn header_and_footer(shown: &Shown, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
     let (width, scale) = (options.width as f32, options.colours().enlargement());
     let header = if options.words {
-        let (title, sentence) = figure_heading(shown, event);
+        let (title, sentence) = figure_heading(shown, event, options.views != ExportViews::Arena);
         page_frame::head(&title, &sentence, width, scale)
     } else {
         page_frame::head("", "", width, scale)
