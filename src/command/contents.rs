@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use orrery_core::internal::Definition;
 use orrery_scene::internal::message_name;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
@@ -15,15 +16,28 @@ const MAX_VALUE_CHARS: usize = 48;
 #[derive(Clone, PartialEq)]
 pub struct Fields(pub Vec<(&'static str, Value)>);
 
+impl Fields {
+    /// Turns the times that Orrery inferred back into numbers, which is what scripts that read the JSON expect.
+    pub fn restore_numbers(&mut self, program: &Definition, message: &str) {
+        for (name, value) in &mut self.0 {
+            if let Value::Time(time) = *value
+                && program.is_inferred_time(message, name)
+            {
+                *value = Value::Number(i64::try_from(time.0).unwrap_or(i64::MAX));
+            }
+        }
+    }
+}
+
 /// A message that an event sent. These names are public: add, never rename.
 #[derive(serde::Serialize)]
 pub struct SentMessage {
-    message: String,
+    pub message: String,
     /// The name that sentences use, which can differ from the kind's name in `message`.
     #[serde(skip)]
     shown_name: String,
     to: String,
-    fields: Fields,
+    pub fields: Fields,
 }
 
 impl SentMessage {

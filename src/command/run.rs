@@ -7,7 +7,9 @@ use crate::document::{Document, MAX_EVENTS};
 use crate::model::{Map, ProcessId, Time, Variable};
 use crate::scene::words::{script, sentence};
 use crate::sim::{DeliveryStatus, PropertyKind, PropertyStatus, World};
-use orrery_core::internal::{Collector, Limit, Measurements, OpenQuestions, PropertyRemark, RunLimit, RunVerdict};
+use orrery_core::internal::{
+    Collector, Limit, Measurements, OpenQuestions, PropertyRemark, RunLimit, RunVerdict, definition_of,
+};
 use serde::Serialize;
 
 use super::arguments::{RunArguments, RunEnd};
@@ -218,6 +220,13 @@ fn variables(world: &World) -> Map<String, Map<&'static str, String>> {
 pub fn event_record(walked: &WalkedEvent<'_>, narration: Option<NarratedStep>) -> Event {
     let row = walked.row;
     let message = walked.message();
+    let (mut fields, mut sent) = (walked.fields(), walked.sent());
+    if let Ok(program) = definition_of(walked.recording.plan()) {
+        if let (Some(fields), Some((kind, ..))) = (&mut fields, message) {
+            fields.restore_numbers(&program, kind);
+        }
+        sent.iter_mut().for_each(|sent| sent.fields.restore_numbers(&program, &sent.message));
+    }
     Event {
         n: walked.event,
         at_us: row.at.0,
@@ -232,8 +241,8 @@ pub fn event_record(walked: &WalkedEvent<'_>, narration: Option<NarratedStep>) -
         physical_us: walked.physical_clock_us(),
         vector: walked.stamps.map(|stamps| stamps.vector.0.clone()),
         detail: Some(walked.description()).filter(|detail| !detail.is_empty()),
-        fields: walked.fields(),
-        sent: walked.sent(),
+        fields,
+        sent,
         narration,
     }
 }

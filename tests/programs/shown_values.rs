@@ -30,3 +30,10 @@ on LEASE(until, count): pass
     assert_says(&run, "A's retry[order] timer fires");
     assert_says(&run, "until=20 ms, count=10");
 }
+
+#[test]
+fn json_keeps_a_time_as_a_number_unless_it_is_annotated() {
+    let text = "language 2\non request go: send LEASE(now + 10 ms, now) to B\non LEASE(until, since: time): pass\n";
+    let json = output_of("run", text, &["--json", "--script", "0ms go at A"], 0);
+    assert_eq!(json.matches(r#""fields":{"until":10000,"since":"0 ms"}"#).count(), 2, "{json}");
+}

@@ -67,6 +67,8 @@ pub struct Definition {
     pub indications: Vec<String>,
     /// The numbers in the program's code, each with whether it has a time unit.
     pub numbers: Vec<(i64, bool)>,
+    /// The message fields that only get times but aren't annotated, each with the name of its message first.
+    pub inferred_times: Vec<(String, String)>,
     pub reads_clock: bool,
     /// Whether a random draw is used for anything but a delay.
     pub random_reaches_state: bool,
@@ -79,6 +81,11 @@ pub struct Definition {
 }
 
 impl Definition {
+    /// Whether this field of a message only gets times, although it has no annotation that says so.
+    pub fn is_inferred_time(&self, message: &str, field: &str) -> bool {
+        self.inferred_times.iter().any(|known| known.0 == message && known.1 == field)
+    }
+
     /// The variables of a process in this role, in the order of their declaration.
     pub fn variables_of(&self, role: Owner) -> impl Iterator<Item = &ProcessVariable> + Clone {
         self.variables.iter().filter(move |variable| is_visible(variable.owner, role))

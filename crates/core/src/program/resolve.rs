@@ -1,7 +1,5 @@
 //! Name resolution of a whole program: every name has one meaning, and effects occur only where they are allowed.
 
-use std::rc::Rc;
-
 use super::characters::position_of_words;
 use super::check_declarations::declaration_errors;
 use super::declarations::Declarations;
@@ -55,8 +53,10 @@ fn resolve_names(program: &mut Definition) -> Result<(), Vec<ProgramError>> {
     for (message, kind) in program.messages.iter_mut().zip(0..) {
         message.is_reply = sent.to_sender.contains(&kind) && !sent.to_all.contains(&kind);
         if sent.to_anyone.contains(&kind) {
-            for (position, field) in Rc::make_mut(&mut message.shape).fields.iter_mut().enumerate() {
-                field.is_time |= !sent.other_than_times.contains(&(kind, position));
+            for (position, field) in message.shape.fields.iter().enumerate() {
+                if !field.is_time && !sent.other_than_times.contains(&(kind, position)) {
+                    program.inferred_times.push((message.name.name.clone(), field.name.clone()));
+                }
             }
             // A message that really is called “start” or “recover” isn't a mistaken startup handler.
             program.warnings.retain(|warning| warning.location() != Some(message.name.location));

@@ -157,7 +157,10 @@ impl InternedNames {
             });
         let symbols = &program.symbol_names;
         fields
-            .map(|(field, value)| (intern_bounded(&field.name), value.to_annotated_value(field.is_time, symbols)))
+            .map(|(field, value)| {
+                let is_time = field.is_time || program.is_inferred_time(&message.name.name, &field.name);
+                (intern_bounded(&field.name), value.to_annotated_value(is_time, symbols))
+            })
             .collect()
     }
 
