@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Collector, timer_key};
+use orrery_core::internal::Collector;
 use orrery_scene::internal::message_name;
 
 use crate::causality::{EventTimestamps, TimestampScan};
@@ -82,7 +82,9 @@ impl RunWalker {
             })
         });
         let fired = self.recording.row(next).filter(|row| row.kind == EventKind::Fire);
-        self.timer_key = fired.and_then(|row| timer_key(&self.world, row.process, row.timer));
+        self.timer_key = fired.and_then(|row| {
+            self.world.algorithm().timer_key(&**self.world.host(row.process)?.state.as_ref()?, row.timer)
+        });
         let decisions = self.recording.decisions();
         let decision = decisions.binary_search_by_key(&self.event, |decision| decision.after).ok();
         let has_happened = match decision.map(|index| &decisions[index].action) {

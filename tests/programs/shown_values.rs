@@ -37,3 +37,15 @@ fn json_keeps_a_time_as_a_number_unless_it_is_annotated() {
     let json = output_of("run", text, &["--json", "--script", "0ms go at A"], 0);
     assert_eq!(json.matches(r#""fields":{"until":10000,"since":"0 ms"}"#).count(), 2, "{json}");
 }
+
+#[test]
+fn a_counterexample_names_the_key_of_a_timer_that_fires_early() {
+    let text = "\
+language 2
+on request go:
+    timer retry[1] in 5 ms
+    timer retry[2] in 9 ms
+on timer retry[key]: assert key == 1 or 1 not in retry
+";
+    assert_says(&output_of("check", text, &[], 1), "retry[2] timer fires before a timer that is due earlier");
+}

@@ -29,7 +29,7 @@ pub use crate::program_run::scenarios::{
     ScenarioQuestion, ScenarioReport, quantity_variable, scenarios,
 };
 pub use crate::program_run::settings::{default_plan, plan_title};
-pub use crate::program_run::tracing::{timer_key, trace_lines};
+pub use crate::program_run::tracing::trace_lines;
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};

@@ -292,6 +292,10 @@ impl DynAlgorithm for ProgramAlgorithm {
         payload.map_or_else(Vec::new, |payload| self.names.fields(self.program(), payload))
     }
 
+    fn timer_key(&self, state: &dyn DynValue, timer: u32) -> Option<String> {
+        ProcessState::downcast(state)?.agenda.key_text(timer, &self.program().symbol_names)
+    }
+
     fn timer_name(&self, timer: u32) -> &str {
         match self.program().timers.get(usize::from(timer_index(timer))) {
             Some(timer) => &timer.name,

@@ -1,16 +1,14 @@
-//! Runs a step again to find out what each line of the program did in it, and which timer caused it.
+//! Runs a step again to find out what each line of the program did in it.
 
 use std::rc::Rc;
 
 use super::events::{HandlerCall, Outcome, Turn};
-use super::planned::definition_of;
 use super::process::ProcessState;
 use super::settings::setup_of;
-use crate::model::ProcessId;
 use crate::program::definition::Definition;
 use crate::program::output::Input;
 use crate::program::{Datum, LineTrace, TaggedValues};
-use crate::sim::{HandlerEnv, Plan, ProcessStep, ProcessStepCause, World};
+use crate::sim::{HandlerEnv, Plan, ProcessStep, ProcessStepCause};
 
 /// The lines that a step of a process executed, with their results, in the order of their first execution.
 ///
@@ -48,10 +46,4 @@ pub fn trace_lines(program: &Definition, plan: &Plan, step: &ProcessStep<'_>) ->
         draws => run(draws_after.saturating_sub(draws)),
     });
     outcome.and_then(|outcome| outcome.line_traces).unwrap_or_default()
-}
-
-/// The key of a running timer of a program, as text.
-pub fn timer_key(world: &World, process: ProcessId, timer: u32) -> Option<String> {
-    let agenda = &ProcessState::of_host(world.host(process)?)?.agenda;
-    agenda.key_text(timer, &definition_of(world.plan()).ok()?.symbol_names)
 }

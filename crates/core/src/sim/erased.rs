@@ -198,6 +198,11 @@ pub trait DynAlgorithm {
     fn timer_name(&self, timer: u32) -> &str {
         self.wrapped().map_or("next", |inner| inner.timer_name(timer))
     }
+    /// The key of a timer that is running in this state, if it has one.
+    #[doc(hidden)]
+    fn timer_key(&self, state: &dyn DynValue, timer: u32) -> Option<String> {
+        self.wrapped()?.timer_key(state, timer)
+    }
     /// Name, kind and sentence of an indication.
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         self.wrapped().map_or(("event", IndicationKind::Note, String::new()), |inner| inner.indication(indication))

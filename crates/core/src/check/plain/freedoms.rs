@@ -290,7 +290,9 @@ impl Explanation<'_> {
         if world.pending().back().is_none_or(|next| next.due >= armed.due) {
             return;
         }
-        let fires = format!("{process}'s {} timer fires", world.algorithm().timer_name(timer));
+        let key = world.host(process).and_then(|host| world.algorithm().timer_key(&**host.state.as_ref()?, timer));
+        let key = key.map_or_else(String::new, |key| format!("[{key}]"));
+        let fires = format!("{process}'s {}{key} timer fires", world.algorithm().timer_name(timer));
         let what = match delayed_messages(world) {
             Some(delayed) => format!("{fires} while {delayed}"),
             None => format!("{fires} before a timer that is due earlier"),
