@@ -2,7 +2,7 @@
 
 use super::cursor::{Cursor, ParseResult};
 use super::interpreter::{EvalResult, Interpreter};
-use super::lexer::source_between;
+use super::lexer::{Token, source_between};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_say::parse_template;
 use super::syntax::{Assertion, ExprKind, StatementKind, TextPiece};
@@ -12,11 +12,17 @@ use crate::model::id::with_process_names;
 /// Parses what follows `assert`.
 pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
     let first = cursor.location();
+    let is_in_parentheses = cursor.peek() == Some(Token::Punct("("));
     let condition = cursor.parse_expr()?;
-    // A list that isn't empty counts as true, so `assert (x > 0, "message")` could never fail.
-    if matches!(condition.kind, ExprKind::List(_)) {
-        let wanted = "a condition; write assert x > 0, \"message\" without parentheses".to_owned();
-        return fail(first, ErrorKind::Missing { wanted });
+    // A string or a list that isn't empty counts as true, so these would hold whatever the values in them are.
+    let instead = match condition.kind {
+        ExprKind::List(_) => Some("write assert x > 0, \"message\" without parentheses"),
+        ExprKind::Text(_) => Some("write it without quotes, and put a message after a comma"),
+        ExprKind::Comprehension(_) if is_in_parentheses => Some("write all(… for …) or any(… for …)"),
+        _ => None,
+    };
+    if let Some(instead) = instead {
+        return fail(first, ErrorKind::Missing { wanted: format!("a condition; {instead}") });
     }
     let last = cursor.tokens.get(cursor.next_index - 1).map_or(first, |(_, location)| *location);
     let mut values = Vec::new();
