@@ -100,6 +100,8 @@ fn clients_can_see_a_key_value_store() {
     assert_says(&printed, "Store's get(2) returns 2, but a single copy could only have returned None");
     output_of("check", &text.replace("data[key] =", "data[1] ="), &[], 1);
     assert_says(&output_of("run", &text.replace("get(key in 1..2)", "get(key, at)"), &[], 2), "expected “get(key)”");
+    let swapped = "clients see kv\non request put(value, key): answer\n";
+    assert_says(&output_of("run", swapped, &[], 2), "expected “put(key, value)”");
 }
 
 #[test]

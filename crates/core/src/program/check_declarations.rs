@@ -122,13 +122,18 @@ impl Checker<'_> {
         for request in &program.requests {
             let Some((name, formals)) = object.operation(&request.name.name) else { continue };
             has_operation = true;
+            // The arguments get their meaning from their positions, so `put(value, key)` would be judged wrongly.
+            let is_in_order = (request.arguments.iter().zip(formals))
+                .all(|(argument, formal)| argument.name == *formal || !formals.contains(&argument.name.as_str()));
             let fits = match object {
                 ObjectKind::Released(_) => request.is_plain(),
-                _ => request.groups.len() == formals.len() && request.groups.iter().all(Option::is_none),
+                _ => is_in_order && request.groups.len() == formals.len() && request.groups.iter().all(Option::is_none),
             };
             if !fits {
-                let wanted =
-                    format!("“{name}({})”; the arguments of a client operation are numbers", formals.join(", "));
+                let wanted = format!(
+                    "“{name}({})”; the arguments of a client operation are numbers, in this order",
+                    formals.join(", ")
+                );
                 self.report(request.name.location, ErrorKind::Missing { wanted });
             }
         }
