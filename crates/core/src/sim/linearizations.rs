@@ -143,7 +143,7 @@ impl Linearizations {
                     continue;
                 }
                 let Some(next) = order.after_effect(index) else { continue };
-                work += 1 + next.pending.len() + next.items.len();
+                work += 1 + next.pending.len() + next.items.len() + next.entries.len();
                 if work > MAX_WORK {
                     return Err(Rejection::TooManyOrders);
                 }
@@ -449,6 +449,14 @@ mod tests {
         assert!(orders.clone().answer(B, None).is_err());
         orders.crash(A.0);
         assert_eq!(orders.answer(B, None), Ok(()));
+    }
+
+    #[test]
+    fn the_stored_keys_count_towards_the_limit_on_work() {
+        let entries = (0..MAX_WORK as i64).map(|key| (key, 0)).collect();
+        let mut orders = Linearizations(vec![Linearization { entries, ..Linearization::default() }]);
+        orders.call(A, Some(1), Call::Write(1));
+        assert_eq!(orders.answer(A, None), Err(Rejection::TooManyOrders));
     }
 
     #[test]
