@@ -21,6 +21,8 @@ use crate::trace::Recording;
 const MAX_PRINTED_STEPS: usize = 80;
 const FIRST_STEPS: usize = 15;
 const LAST_STEPS: usize = 25;
+/// A long counterexample also shows this many steps before the one at which its property turns false.
+const STEPS_BEFORE_TURN: usize = 15;
 /// A longer counterexample is printed without the deliveries that change nothing.
 const MAX_UNFOLDED_STEPS: u32 = 15;
 /// The longest sentence that is printed in full, in characters.
@@ -102,21 +104,32 @@ pub fn write(
     let folded = incident.as_ref().map_or_else(Vec::new, |incident| folded_events(&recording, incident, start_event));
     let steps: Vec<(u32, String)> =
         (start_event + 1..).zip(steps).filter(|(event, _)| !folded.contains(event)).collect();
-    let omitted = if steps.len() > MAX_PRINTED_STEPS { FIRST_STEPS..steps.len() - LAST_STEPS } else { 0..0 };
+    let turn = incident.as_ref().and_then(|incident| match incident.failure {
+        Failure::TurnsFalse(turn) | Failure::KeepsTurningFalse(turn) => steps.iter().position(|step| step.0 == turn),
+        _ => None,
+    });
+    let is_printed = |index: &usize| {
+        steps.len() <= MAX_PRINTED_STEPS
+            || !(FIRST_STEPS..steps.len() - LAST_STEPS).contains(index)
+            || turn.is_some_and(|turn| (turn.saturating_sub(STEPS_BEFORE_TURN)..=turn).contains(index))
+    };
     writeln!(out)?;
     for (index, (event, sentence)) in steps.iter().enumerate() {
         let number = event - start_event;
         if loop_start == Some(number as usize - 1) {
             writeln!(out, "             from here on, these steps repeat forever")?;
         }
-        if !omitted.contains(&index) {
+        if is_printed(&index) {
             writeln!(out, "{number:>10}   {sentence}")?;
             for remark in incident.iter().flat_map(|incident| remarks(&recording, incident, *event)) {
                 writeln!(out, "             {remark}")?;
             }
-        } else if index == omitted.start {
-            let count = with_commas(omitted.len() as u64);
-            writeln!(out, "{:>10}   {count} steps aren't shown; use --save or --json to get all of them", "…")?;
+        } else if is_printed(&(index - 1)) {
+            let omitted = match (index..).take_while(|index| !is_printed(index)).count() {
+                1 => "1 step isn't".to_owned(),
+                count => format!("{} steps aren't", with_commas(count as u64)),
+            };
+            writeln!(out, "{:>10}   {omitted} shown; use --save or --json to get all of them", "…")?;
         }
     }
     let world = recording.world_at(document.view.event.min(recording.last()));

@@ -141,3 +141,16 @@ fn an_error_at_the_start_is_printed_with_its_line() {
     let subject = file("error-at-the-start.orr", "language 2\nstate: log = []\non start: log = log[0]\n");
     assert!(printed(&["check", &subject]).contains("(since event 0): line 3 fails"));
 }
+
+#[test]
+fn a_counter_gets_the_time_to_wrap_around() {
+    let with_modulus = |modulus| variant("wrapping-counter", &[("4096", modulus)]);
+    let verdict = json(&["check", &with_modulus("4096"), "--max-states", "30000", "--json"], 3).remove(0);
+    assert_eq!(verdict["properties"][1]["verdict"], "undecided");
+    passes(&variant("wrapping-counter", &[FIX]), "30000");
+    // A short loop is proven, and its text shows the cause although it leaves out most steps.
+    let said = printed(&["check", &with_modulus("256"), "--max-states", "30000"]);
+    let before_turn = said.split_once("turns false here").expect(&said).0;
+    assert!(before_turn.contains("receives and ignores BEAT(n=0)"), "{said}");
+    assert_eq!(said.matches("steps aren't shown").count(), 2, "{said}");
+}

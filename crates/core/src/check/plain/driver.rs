@@ -232,17 +232,25 @@ impl PlainCheck {
             .unwrap_or(&self.rules[0])
     }
 
+    /// The length with which this round plays the run as it is set up again, if that can show anything new.
+    fn longer_run(&self) -> Option<u32> {
+        let steps = self.round_states().saturating_mul(STEPS_PER_STATE);
+        ordinary::longer_run(&self.rules[0], steps / GROWTH, steps)
+            .filter(|_| self.round > 0 && self.endless_run.is_none())
+    }
+
     fn play_ordinary(&mut self, number: usize) -> Activity {
         let subject = self.subject.clone();
         let (title, plan) = match number.checked_sub(1).map(|index| subject.scenarios.get(index)) {
             None => (None, &subject.plan),
-            Some(Some((title, plan))) => (Some(title.as_str()), plan),
-            Some(None) => {
+            Some(Some((title, plan))) if self.round == 0 => (Some(title.as_str()), plan),
+            Some(_) => {
                 self.turn_start = self.work();
                 return Activity::Choosing;
             }
         };
-        let Some(violation) = ordinary::play(&subject, plan, title, &self.rules[0], &self.notes) else {
+        let Some(violation) = ordinary::play(&subject, plan, title, self.longer_run(), &self.rules[0], &self.notes)
+        else {
             return Activity::Ordinary(number + 1);
         };
         match violation.shortening() {
@@ -391,7 +399,11 @@ impl PlainCheck {
     fn walk(&mut self, until: u64) -> Activity {
         if self.work() >= until {
             (self.round, self.track, self.turn_start) = (self.round + 1, 0, self.work());
-            return if self.can_go_on() { Activity::Choosing } else { Activity::Over };
+            return match self.longer_run() {
+                Some(_) => Activity::Ordinary(0),
+                None if self.can_go_on() => Activity::Choosing,
+                None => Activity::Over,
+            };
         }
         let (job, index) = (self.agenda().walks_job(0), (self.random_runs % WALKS_PER_JOB) as usize);
         if self.workers.as_ref().is_some_and(|workers| index == 0 || workers.result(&job).is_none()) {

@@ -3,7 +3,7 @@
 use super::freedoms::freedoms;
 use super::notes::Notes;
 use super::rules::Rules;
-use super::settle::{Ending, Patience, is_open, max_steps_from, settle};
+use super::settle::{Ending, MAX_STEPS, Patience, is_open, max_steps_from, settle};
 use super::subject::{Subject, script_so_far};
 use super::trace::{Finding, replays, with_ending};
 use crate::check::{
@@ -30,11 +30,25 @@ pub(super) struct OrdinaryViolation {
     scenario: Option<String>,
 }
 
-/// Plays the run with this plan.
+/// A run is long enough once it has this many steps for each unit of the greatest number in the program.
+const STEPS_PER_COUNT: u64 = 8;
+/// The length of the longest run, which is enough for a 16-bit counter to wrap around.
+const MAX_LONG_STEPS: u64 = 300_000;
+
+/// The length of the run that a later round plays, given the steps that it and the previous round may spend. There is
+/// none once a counter has had the time to pass every number in the program.
+pub(super) fn longer_run(rules: &Rules, previous_steps: u64, steps: u64) -> Option<u32> {
+    let enough = u64::try_from(*rules.hints.numbers.last()?).ok()?.saturating_mul(STEPS_PER_COUNT).min(MAX_LONG_STEPS);
+    let length = steps.min(enough);
+    (length > previous_steps.max(MAX_STEPS.into())).then_some(length as u32)
+}
+
+/// Plays the run with this plan, for `long_steps` steps if it is a longer repetition.
 pub(super) fn play(
     subject: &Subject,
     plan: &Plan,
     scenario: Option<&str>,
+    long_steps: Option<u32>,
     rules: &Rules,
     notes: &Notes,
 ) -> Option<OrdinaryViolation> {
@@ -48,7 +62,8 @@ pub(super) fn play(
     };
     let clock_steps = |count: u32| vec![vec![ReplayStep::Clock]; count as usize];
     let (mut world, mut step) = (start.clone(), Step::default());
-    let (max_steps, mut after_script, mut unsettled) = (max_steps_from(&start), None, Vec::new());
+    let max_steps = long_steps.unwrap_or_else(|| max_steps_from(&start));
+    let (mut after_script, mut unsettled) = (None, Vec::new());
     for steps in 0..=max_steps {
         let is_broken = |property: &u8| matches!(world.property_status(*property), PropertyStatus::Broken { .. });
         // Describing an open liveness property is slow. Only a compiled algorithm gives it a deadline that it can miss.
@@ -73,8 +88,11 @@ pub(super) fn play(
             break;
         }
     }
-    notes.remarks().note_limits(&world, subject.properties.iter().copied());
-    notes.remarks().note_skips(&world, subject.properties.iter().copied());
+    // The report claims nothing about a longer repetition, so it may end at a limit.
+    if long_steps.is_none() {
+        notes.remarks().note_limits(&world, subject.properties.iter().copied());
+        notes.remarks().note_skips(&world, subject.properties.iter().copied());
+    }
     if world.events() <= start.events() + max_steps {
         return None;
     }

@@ -14,7 +14,7 @@ use crate::sim::{
 use crate::trace::{Recording, ReplayedEvent};
 
 /// Only this many events at the end of a counterexample are examined.
-const MAX_EXAMINED_EVENTS: u32 = 400;
+const MAX_EXAMINED_EVENTS: u32 = 2_000;
 /// The values on the label of a message take at most this many characters.
 const MAX_VALUE_CHARS: usize = 34;
 
