@@ -5,7 +5,9 @@ use crate::support::shell::{answer, file};
 
 /// The printed counterexample of a program, and the file in which it is saved.
 fn checked(subject: &str) -> (String, String) {
-    let saved = file(&format!("incident-{:x}.orrery.json", orrery::model::digest_of(&subject)), "");
+    // Two tests may check the same program at once.
+    let owner = (subject, std::thread::current().name().map(str::to_owned));
+    let saved = file(&format!("incident-{:x}.orrery.json", orrery::model::digest_of(&owner)), "");
     (printed(&["check", subject, "--max-states", "100000", "--save", &saved]), saved)
 }
 
