@@ -33,7 +33,7 @@ const SUBJECT_HELP: &str = "Run “orrery list” to see the algorithms with the
 
 const EXIT_STATUS_HELP: &str = "Exit status: 0 if the command finished and found no problem; 1 if a property was violated (run, check, \
      sweep), a scenario failed (test), or the history is inconsistent (history); 2 if the input or options are invalid (the error is printed \
-     to standard error, and no output is written); 3 if the result is undecided (history).";
+     to standard error, and no output is written); 3 if the result is undecided (run, check, sweep, test, history).";
 
 /// The end of a command's help: what is particular about it, then what is true of several.
 fn help_footer(specific: &str, shared: &str) -> String {

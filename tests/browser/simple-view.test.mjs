@@ -103,6 +103,17 @@ test("a message that has arrived explains itself, and can still be lost", async 
   await context.close();
 });
 
+test("Enter in the field of a request makes that request, once", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 17);
+  await press(page, "ArrowDown", "ArrowDown");
+  await page.locator("#touched").getByRole("spinbutton").first().fill("42");
+  await press(page, "Enter");
+  const { branches } = await orrery(page, "scenario");
+  assert.deepEqual(JSON.stringify(branches.at(-1).decisions).match(/"argument":\d+/g), ['"argument":42']);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
 test("a process takes a request with a typed value, and shows its own view", async () => {
   const { page, context, faults } = await watch("raft", "cold-start", 17);
   await press(page, "ArrowDown", "ArrowDown");

@@ -178,6 +178,20 @@ test("a run that gets stuck without a proof is opened, and called neither a bug 
   assert.deepEqual(await faults(), []);
 });
 
+test("a request with two arguments has a field for each", async () => {
+  const { page, faults } = await exclusion();
+  await page.locator("#program").fill("language 2\nstate: data = {}\non request put(key in 1..3, value in 1..9): data[key] = value\n");
+  await page.locator("#program").blur();
+  await step(page, 0);
+  await press(page, "ArrowDown");
+  await page.getByRole("spinbutton", { name: "key" }).fill("3");
+  await painted(page);
+  await page.getByRole("spinbutton", { name: "value" }).fill("7");
+  await button(page, /^Put key=3 value=7/);
+  await page.getByText("Put 3, 7").first().waitFor();
+  assert.deepEqual(await faults(), []);
+});
+
 test("a search that finds nothing says what it explored, and offers to keep going", async () => {
   const { page, faults } = await exclusion();
   await button(page, "Find a bug");

@@ -81,6 +81,8 @@ pub struct Interpreter<'p, 's> {
     pub executed_lines: Vec<u16>,
     /// Executed lines with their results; they are only recorded if this starts as `Some`.
     pub line_traces: Option<Vec<LineTrace>>,
+    /// The first traced part of each line. Only it counts as a run of the line, because a line can have several parts.
+    line_starts: Vec<SourceLocation>,
     /// Fuel spent so far, in evaluation steps.
     pub fuel_used: u32,
     /// The fuel that `say` statements have spent. It has its own limit, so that narration can't make an event fail.
@@ -125,6 +127,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             effect_count: 0,
             executed_lines: Vec::new(),
             line_traces: None,
+            line_starts: Vec::new(),
             fuel_used: 0,
             narration_fuel: 0,
             handover_fuel: 0,
@@ -241,9 +244,13 @@ impl<'p, 's> Interpreter<'p, 's> {
             return;
         }
         let value = value(self);
+        if !self.line_starts.iter().any(|start| start.line == location.line) {
+            self.line_starts.push(location);
+        }
+        let starts_line = self.line_starts.contains(&location);
         let traces = self.line_traces.get_or_insert_default();
         match traces.iter_mut().find(|trace| trace.line == location.line) {
-            Some(trace) => (trace.value, trace.run_count) = (value, trace.run_count.saturating_add(1)),
+            Some(trace) => (trace.value, trace.run_count) = (value, trace.run_count.saturating_add(starts_line.into())),
             None => traces.push(LineTrace { line: location.line, value, run_count: 1 }),
         }
     }

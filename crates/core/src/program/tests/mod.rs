@@ -206,6 +206,20 @@ on N(theirs):
 }
 
 #[test]
+fn a_line_with_several_parts_counts_once_for_each_time_that_it_runs() {
+    let text = "state: n = 0\non request go:\n    for i in range(3):\n        if i > 0: n += i\n";
+    let mut process = Process::start(text).expect("it starts");
+    let (program, mut counts) = (process.program.clone(), Vec::new());
+    let was_handled = process.run_event(&program, |interpreter| {
+        interpreter.enable_tracing();
+        let was_handled = interpreter.handle(&program.requests[0].handler, &[]);
+        counts.extend(interpreter.line_traces.iter().flatten().map(|trace| (trace.line, trace.run_count)));
+        was_handled
+    });
+    assert_eq!((was_handled, counts), (Ok(true), vec![(2, 1), (3, 3), (4, 3)]));
+}
+
+#[test]
 fn a_program_names_the_version_of_its_language() {
     let text = ProgramText::new("state:\n    n = 0\n");
     assert!(text.parse().is_ok());
