@@ -168,7 +168,7 @@ fn draws_and_time_are_steps_that_can_be_read() {
 fn a_livelock_without_a_proof_is_undecided() {
     let words = ["check", &program("livelock"), "--max-states", "8000"];
     let said = printed(&words);
-    for part in ["it ends: undecided: ", "after 5,000 steps", "A receives and ignores OK(n=1)", "This isn't a pass"] {
+    for part in ["it ends: undecided: ", "for 5,000 steps", "A receives and ignores OK(n=1)", "This isn't a pass"] {
         assert!(said.contains(part), "{part}: {said}");
     }
     let verdict = json(&[&words[..], &["--json"]].concat(), 3).remove(0);

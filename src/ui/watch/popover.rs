@@ -1,7 +1,8 @@
 //! The popover of a message or a process: its contents first, and then its actions.
 
 use orrery_core::internal::Argument;
-use web_sys::HtmlInputElement;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::on_choose;
@@ -107,7 +108,7 @@ fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) ->
                 if let Some(key) = &choice.shortcut { <kbd class="kbd">{ key.clone() }</kbd> }
             </button>
             if let Some(value) = &choice.request_value {
-                { for popover::request_arguments(session, value).into_iter().map(|argument| value_field(value, argument, &choice.message, dispatch)) }
+                { for popover::request_arguments(session, value).into_iter().map(|argument| value_field(value, argument, dispatch)) }
             }
         </span>
     }
@@ -118,23 +119,23 @@ fn send_on_event<Event: 'static>(dispatch: &Callback<Input>, message: SelectionM
 }
 
 /// Field for one argument of a request. The button beside it says what will be asked, and Enter asks it.
-fn value_field(value: &RequestValue, argument: Argument, request: &SessionMessage, dispatch: &Callback<Input>) -> Html {
+fn value_field(value: &RequestValue, argument: Argument, dispatch: &Callback<Input>) -> Html {
     let (request_index, number, edited) = (value.offer, value.current, argument.clone());
     let typed = dispatch.filter_reform(move |event: InputEvent| {
         let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
         Some(SelectionMessage::RequestValue(request_index, edited.set_in(number, typed)).into())
     });
-    let request = request.clone();
-    let submit = dispatch.filter_reform(move |event: KeyboardEvent| {
-        (event.key() == "Enter").then(|| {
-            // Otherwise the key would also press the button that gets the focus next.
-            event.prevent_default();
-            request.clone().into()
-        })
-    });
     html! {
         <input class="field" type="number" aria-label={argument.name.clone()} title={format!("{} ({} to {})", argument.name, argument.min, argument.max)}
-            onkeydown={move |event| _ = submit.emit(event)} min={argument.min.to_string()} max={argument.max.to_string()}
+            onkeydown={|event| _ = press_button_on_enter(&event)} min={argument.min.to_string()} max={argument.max.to_string()}
             placeholder={argument.value_in(number).to_string()} oninput={move |event| _ = typed.emit(event)} />
     }
+}
+
+/// Presses the button beside the field in which Enter was pressed. A disabled button ignores that.
+fn press_button_on_enter(event: &KeyboardEvent) -> Option<()> {
+    let field = event.target_dyn_into::<HtmlInputElement>().filter(|_| event.key() == "Enter")?;
+    // Otherwise the key would also press the button that gets the focus next.
+    event.prevent_default();
+    field.parent_element()?.query_selector("button").ok()??.dyn_ref::<HtmlElement>().map(HtmlElement::click)
 }

@@ -201,7 +201,7 @@ impl PlainCheck {
         extent.waits = remarks.waits.get(&property).cloned();
         let stuck = extent.unreached.map(|steps| {
             let steps = with_commas(steps.into());
-            format!("in one run it still wasn't staying true after {steps} steps, which may be a livelock")
+            format!("one run went on for {steps} steps without it staying true, which may be a livelock")
         });
         extent.undecided =
             stuck.or_else(|| remarks.undecided.get(&property).cloned()).filter(|_| self.finding.is_none());

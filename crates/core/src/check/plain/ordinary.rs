@@ -34,6 +34,8 @@ pub(super) struct OrdinaryViolation {
 const STEPS_PER_COUNT: u64 = 8;
 /// The length of the longest run, which is enough for a 16-bit counter to wrap around.
 const MAX_LONG_STEPS: u64 = 300_000;
+/// A longer run ends after this many execution steps of the program, because the time limit can't interrupt it.
+const MAX_LONG_FUEL: u64 = 20_000_000;
 
 /// The length of the run that a later round plays, given the steps that it and the previous round may spend. There is
 /// none once a counter has had the time to pass every number in the program.
@@ -64,6 +66,7 @@ pub(super) fn play(
     let (mut world, mut step) = (start.clone(), Step::default());
     let max_steps = long_steps.unwrap_or_else(|| max_steps_from(&start));
     let (mut after_script, mut unsettled) = (None, Vec::new());
+    let fuel_before = start.algorithm().fuel_used();
     for steps in 0..=max_steps {
         let is_broken = |property: &u8| matches!(world.property_status(*property), PropertyStatus::Broken { .. });
         // Describing an open liveness property is slow. Only a compiled algorithm gives it a deadline that it can miss.
@@ -84,7 +87,9 @@ pub(super) fn play(
             }
         }
         notes.add_steps(1);
-        if world.cutoff(u32::MAX).is_some() || !world.advance(&mut step) {
+        let is_too_slow =
+            long_steps.is_some() && start.algorithm().fuel_used().wrapping_sub(fuel_before) > MAX_LONG_FUEL;
+        if is_too_slow || world.cutoff(u32::MAX).is_some() || !world.advance(&mut step) {
             break;
         }
     }
