@@ -104,10 +104,8 @@ pub fn write(
     let folded = incident.as_ref().map_or_else(Vec::new, |incident| folded_events(&recording, incident, start_event));
     let steps: Vec<(u32, String)> =
         (start_event + 1..).zip(steps).filter(|(event, _)| !folded.contains(event)).collect();
-    let turn = incident.as_ref().and_then(|incident| match incident.failure {
-        Failure::TurnsFalse(turn) | Failure::KeepsTurningFalse(turn) => steps.iter().position(|step| step.0 == turn),
-        _ => None,
-    });
+    let turn = incident.as_ref().and_then(Incident::turning_point);
+    let turn = steps.iter().position(|(event, _)| Some(*event) == turn);
     let is_printed = |index: &usize| {
         steps.len() <= MAX_PRINTED_STEPS
             || !(FIRST_STEPS..steps.len() - LAST_STEPS).contains(index)

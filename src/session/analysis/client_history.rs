@@ -7,7 +7,7 @@ use orrery_core::internal::{RETRY, operands};
 
 use crate::history::{Datum, History, HistoryBuilder, OperationKind, OperationOutcome};
 use crate::model::{Map, ProcessId};
-use crate::sim::{Action, ClientResponse, DynAlgorithm, Effect, EventKind, flags};
+use crate::sim::{Action, ClientResponse, DynAlgorithm, Effect, EventKind, Step, flags};
 use crate::trace::Recording;
 
 /// Most events that are replayed to find the answers to clients.
@@ -161,13 +161,13 @@ impl HistoryCollector {
     }
 }
 
-/// Whether the request of this event only retries an earlier operation.
-fn is_retry(recording: &Recording, event: u32) -> bool {
+/// Whether the request of this step only retries an earlier operation.
+fn is_retry(algorithm: &dyn DynAlgorithm, step: &Step) -> bool {
     let says_so = |effect: &Effect| match effect {
-        Effect::Indicate { indication, .. } => recording.algorithm().operation(&**indication) == Some(RETRY),
+        Effect::Indicate { indication, .. } => algorithm.operation(&**indication) == Some(RETRY),
         _ => false,
     };
-    recording.replayed(event).step.effects.list.iter().any(|entry| says_so(&entry.effect))
+    step.effects.list.iter().any(|entry| says_so(&entry.effect))
 }
 
 pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory {
@@ -175,20 +175,20 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
     let (mut collector, mut replayed_count) = (HistoryCollector::default(), 0);
     for (event, row) in recording.rows(recording.first(), recording.last()) {
         let is_request = row.kind == EventKind::Request;
+        let replay = row.mark.is_some().then(|| recording.replayed(event));
         if is_request
             && !row.has(flags::IGNORED)
             && let Some(Action::Request { offer, argument, .. }) = recording.act(event)
             && let Some(call) = client_call(&**algorithm, *offer, *argument)
-            && !(row.mark.is_some() && is_retry(recording, event))
+            && !replay.as_ref().is_some_and(|replay| is_retry(&**algorithm, &replay.step))
         {
             collector.record_call(row.process, call, event);
         }
-        if row.mark.is_some() {
+        if let Some(replay) = replay {
             replayed_count += 1;
             if replayed_count > MAX_REPLAYED_EVENTS {
                 break;
             }
-            let replay = recording.replayed(event);
             // Effects after a crash in the middle of the handler did not happen.
             for entry in replay.step.effects.list.iter().take(replay.step.done) {
                 let Effect::Indicate { indication, .. } = &entry.effect else { continue };

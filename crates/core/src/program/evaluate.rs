@@ -328,7 +328,11 @@ impl<'p> Interpreter<'p, '_> {
 
     fn eval_comprehension(&mut self, location: SourceLocation, comprehension: &'p Comprehension) -> EvalResult<Datum> {
         let mut entries = Vec::new();
-        self.run_comprehension_loops(comprehension, 0, &mut entries)?;
+        self.run_comprehension_loops(comprehension, 0, &mut |this| {
+            let key = comprehension.key.as_ref().map_or(Ok(Datum::Nothing), |key| this.eval(key))?;
+            entries.push((key, this.eval(&comprehension.value)?));
+            Ok(())
+        })?;
         with_location(
             location,
             match comprehension.form {
@@ -339,18 +343,15 @@ impl<'p> Interpreter<'p, '_> {
         )
     }
 
-    /// Runs the loops of a comprehension from the one at `depth` inwards, and collects keys and values.
-    fn run_comprehension_loops(
+    /// Runs the loops of a comprehension from the one at `depth` inwards, and calls `visit` whenever all of their
+    /// variables have values that meet the conditions.
+    pub(super) fn run_comprehension_loops(
         &mut self,
         comprehension: &'p Comprehension,
         depth: usize,
-        entries: &mut Vec<(Datum, Datum)>,
+        visit: &mut impl FnMut(&mut Self) -> EvalResult<()>,
     ) -> EvalResult<()> {
-        let Some(clause) = comprehension.loops.get(depth) else {
-            let key = comprehension.key.as_ref().map_or(Ok(Datum::Nothing), |key| self.eval(key))?;
-            entries.push((key, self.eval(&comprehension.value)?));
-            return Ok(());
-        };
+        let Some(clause) = comprehension.loops.get(depth) else { return visit(self) };
         'items: for item in self.eval_elements(&clause.iterable)? {
             self.bind_loop_variables(&clause.names, item)?;
             for condition in &clause.conditions {
@@ -358,7 +359,7 @@ impl<'p> Interpreter<'p, '_> {
                     continue 'items;
                 }
             }
-            self.run_comprehension_loops(comprehension, depth + 1, entries)?;
+            self.run_comprehension_loops(comprehension, depth + 1, visit)?;
         }
         Ok(())
     }

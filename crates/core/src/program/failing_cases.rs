@@ -32,7 +32,7 @@ impl<'p> Interpreter<'p, '_> {
             let mut found = FailingCases::default();
             let Some((loops, bad)) = this.failing_loops(&property.condition, false)? else { return Ok(found) };
             found.variables = loops.loops.iter().flat_map(|clause| &clause.names).collect();
-            this.collect_cases(loops, 0, bad, &mut found)?;
+            this.run_comprehension_loops(loops, 0, &mut |this| this.note_case(&loops.value, bad, &mut found))?;
             before_repeating();
             for case in &found.cases {
                 for (variable, value) in found.variables.iter().zip(case) {
@@ -68,39 +68,21 @@ impl<'p> Interpreter<'p, '_> {
         Ok(None)
     }
 
-    /// Runs the loops from the one at `depth` inwards.
-    fn collect_cases(
-        &mut self,
-        loops: &'p Comprehension,
-        depth: usize,
-        bad: bool,
-        found: &mut FailingCases<'p>,
-    ) -> EvalResult<()> {
-        let Some(clause) = loops.loops.get(depth) else {
-            if self.eval_bool(&loops.value)? != bad {
-                return Ok(());
-            }
-            if found.cases.len() >= if found.variables.len() == 1 { MAX_CASES } else { 1 } {
-                found.more += 1;
-                return Ok(());
-            }
-            let mut case = Vec::new();
-            for variable in &found.variables {
-                case.push(self.read_variable(Storage::Local(variable.slot), variable.location, "")?);
-            }
-            if !found.cases.contains(&case) {
-                found.cases.push(case);
-            }
+    /// Adds the current values of the loop variables as a case, if they give `element` the truth value `bad`.
+    fn note_case(&mut self, element: &'p Expr, bad: bool, found: &mut FailingCases<'p>) -> EvalResult<()> {
+        if self.eval_bool(element)? != bad {
             return Ok(());
-        };
-        'items: for item in self.eval_elements(&clause.iterable)? {
-            self.bind_loop_variables(&clause.names, item)?;
-            for condition in &clause.conditions {
-                if !self.eval_bool(condition)? {
-                    continue 'items;
-                }
-            }
-            self.collect_cases(loops, depth + 1, bad, found)?;
+        }
+        if found.cases.len() >= if found.variables.len() == 1 { MAX_CASES } else { 1 } {
+            found.more += 1;
+            return Ok(());
+        }
+        let mut case = Vec::new();
+        for variable in &found.variables {
+            case.push(self.read_variable(Storage::Local(variable.slot), variable.location, "")?);
+        }
+        if !found.cases.contains(&case) {
+            found.cases.push(case);
         }
         Ok(())
     }
