@@ -1,7 +1,7 @@
 //! The options of the run view: everything that it shows besides the run itself.
 
 use crate::faults::Fault;
-use crate::model::{Map, ProcessId, Set};
+use crate::model::{Map, ProcessId, Set, Time};
 use crate::scene::draw::display_list::HitTarget;
 
 /// Kind of screen.
@@ -45,6 +45,17 @@ pub struct RunOptions {
     pub figure_steps: Set<u32>,
     /// In a guide's figure, whether distances follow the clock instead of causality.
     pub is_to_scale: bool,
+    /// In a playground, the clock that runs on between events.
+    pub clock: Option<LiveClock>,
+}
+
+/// The playhead of a playground, in simulated time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LiveClock {
+    /// No earlier than the current event, and no later than the next one.
+    pub now: Time,
+    /// How much simulated time passes in a second. A ripple or a highlight lasts equally long at every speed.
+    pub micros_per_second: u64,
 }
 
 /// What a question adds to the picture.
