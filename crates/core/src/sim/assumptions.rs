@@ -12,7 +12,9 @@ use std::fmt;
 
 use thiserror::Error;
 
+use super::act::Act;
 use super::action::Action;
+use super::directive::Directive;
 use super::erased::DynAlgorithm;
 use super::plan::{MAX_TIME, Plan};
 use super::property::PropertyInfo;
@@ -335,11 +337,14 @@ impl Plan {
                 "assumes that stored data survives a crash, but in this run a process recovers with an empty disk",
             ));
         }
-        let first_loss = faults.iter().find_map(|(entry, fault)| Some((*entry, loss_clause(fault)?)));
+        let first = |clause: fn(Act<'_>) -> Option<&'static str>| {
+            (1..).zip(&self.script).find_map(|(entry, scripted)| Some((entry, clause(Act::of(&scripted.act))?)))
+        };
+        let first_loss = first(loss_clause);
         if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
             unmet.extend(first_loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));
         }
-        let first_delay = faults.iter().find_map(|(entry, fault)| Some((*entry, delay_clause(fault)?)));
+        let first_delay = first(delay_clause);
         if card.timing == Synchrony::Synchronous {
             unmet.extend(first_delay.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
         }
@@ -347,7 +352,12 @@ impl Plan {
 }
 
 /// Clause that says how a fault loses messages; `None` if it loses none.
-fn loss_clause(fault: &Fault) -> Option<&'static str> {
+fn loss_clause(act: Act<'_>) -> Option<&'static str> {
+    let fault = match act {
+        Act::Fault(fault) => fault,
+        Act::Directive(Directive::Link { change, .. }) if change.loss_percent > 0 => return Some("makes a link lossy"),
+        _ => return None,
+    };
     match fault {
         Fault::Partition { in_transit: CutPolicy::Wait, .. } => None,
         Fault::Cut { .. } | Fault::Isolate { .. } | Fault::Partition { .. } => Some("cuts links"),
@@ -358,7 +368,12 @@ fn loss_clause(fault: &Fault) -> Option<&'static str> {
 }
 
 /// Clause that says how a fault delays messages or their receivers; `None` if it delays none.
-fn delay_clause(fault: &Fault) -> Option<&'static str> {
+fn delay_clause(act: Act<'_>) -> Option<&'static str> {
+    let fault = match act {
+        Act::Fault(fault) => fault,
+        Act::Directive(Directive::Link { change, .. }) if change.delay_factor > 1 => return Some("slows a link down"),
+        _ => return None,
+    };
     match fault {
         Fault::Hold { .. } => Some("holds a message back"),
         Fault::Delay { .. } => Some("delays a message"),

@@ -1,4 +1,5 @@
-//! Directives: the steps of a counterexample that let time pass, prescribe a random draw, or mark an endless loop.
+//! Directives: the steps that let time pass, change a link, switch automatic requests, prescribe a random draw, or mark
+//! an endless loop.
 //!
 //! [`Action`] can't grow, so a directive is saved as a request with one of the highest request numbers, which no
 //! algorithm uses. Only this file knows that encoding. Files and links contain it, so the numbers must never change.
@@ -6,12 +7,15 @@
 use std::fmt;
 use std::rc::Rc;
 
+use super::act::Act;
 use super::action::{Action, Refusal};
+use super::automatic::Generator;
 use super::draw::{self, DrawOutcome};
 use super::erased::DynAlgorithm;
+use super::link_change::LinkChange;
 use super::step::{Cause, EventKind, NO_PROCESS, Step};
 use super::world::World;
-use crate::model::{ProcessId, Time, digest_of};
+use crate::model::{MILLISECOND, ProcessId, Time, digest_of};
 
 const WAIT: u8 = 255;
 const NUMBER: u8 = 254;
@@ -20,11 +24,17 @@ const INITIAL_NUMBER: u8 = 252;
 const INITIAL_ELEMENT: u8 = 251;
 const LOOP_STARTS: u8 = 250;
 const LOOP_REPEATS: u8 = 249;
+const LINK: u8 = 248;
+const LINK_BOTH_WAYS: u8 = 247;
+const AUTOMATIC_REQUESTS: u8 = 246;
+
+/// The interval of automatic requests is stored in these bits of the argument, and their kind in the others.
+const INTERVAL_BITS: u32 = 0x00FF_FFFF;
 
 /// The greatest number of prescribed draws that can wait to be made.
 const MAX_PRESCRIBED: usize = 4_096;
 
-/// A step that the model checker takes and that is neither an event of the algorithm nor a fault.
+/// A step that is neither an event of the algorithm nor one of the released faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Directive {
     /// Lets time pass while nothing else happens.
@@ -38,6 +48,10 @@ pub enum Directive {
     LoopStarts,
     /// Ends the run, because it would repeat the steps since the mark forever. It is refused in any other state.
     LoopRepeats,
+    /// Makes a link slower or lossy from now on, in place of any earlier change.
+    Link { from: ProcessId, to: ProcessId, both: bool, change: LinkChange },
+    /// Makes requests of this kind at regular intervals from now on. An interval of 0 turns them off.
+    AutomaticRequests { offer: u8, interval_ms: u32 },
 }
 
 /// What directives have prescribed for later steps.
@@ -46,28 +60,45 @@ pub(super) struct Directions {
     draws: Vec<(ProcessId, DrawOutcome)>,
     /// The fingerprint of the state at the start of a loop.
     loop_start: Option<u64>,
+    /// The directed links that differ from the plan, in order.
+    pub links: Vec<(ProcessId, ProcessId, LinkChange)>,
+    pub generator: Option<Generator>,
 }
 
 impl Directive {
     /// The directive that an action stands for, if any.
     pub fn of(algorithm: &dyn DynAlgorithm, action: &Action) -> Option<Directive> {
-        let &Action::Request { process, offer: offer @ LOOP_REPEATS.., argument } = action else { return None };
+        let is_offered =
+            matches!(action, Action::Request { offer, .. } if usize::from(*offer) < algorithm.offers().len());
+        Act::of(action).directive().filter(|_| !is_offered)
+    }
+
+    /// The directive that is saved as this request, if its number is reserved.
+    pub(super) fn decode(process: ProcessId, offer: u8, argument: u32) -> Option<Directive> {
+        let [high, second, delay_factor, loss_percent] = argument.to_be_bytes();
         let (number, element) = (DrawOutcome::Number(argument.cast_signed()), DrawOutcome::Element(argument));
-        let directive = match offer {
+        Some(match offer {
             WAIT => Directive::Wait { micros: argument },
             NUMBER => Directive::Draw(process, number),
             ELEMENT => Directive::Draw(process, element),
             INITIAL_NUMBER => Directive::InitialDraw(process, number),
             INITIAL_ELEMENT => Directive::InitialDraw(process, element),
             LOOP_STARTS => Directive::LoopStarts,
-            _ => Directive::LoopRepeats,
-        };
-        (usize::from(offer) >= algorithm.offers().len()).then_some(directive)
+            LOOP_REPEATS => Directive::LoopRepeats,
+            LINK | LINK_BOTH_WAYS => Directive::Link {
+                from: process,
+                to: ProcessId(u16::from_be_bytes([high, second])),
+                both: offer == LINK_BOTH_WAYS,
+                change: LinkChange { delay_factor, loss_percent },
+            },
+            AUTOMATIC_REQUESTS => Directive::AutomaticRequests { offer: high, interval_ms: argument & INTERVAL_BITS },
+            _ => return None,
+        })
     }
 
     /// Whether an action uses one of the request numbers that are reserved for directives.
     pub fn is_reserved(action: &Action) -> bool {
-        matches!(action, Action::Request { offer: LOOP_REPEATS.., .. })
+        matches!(action, Action::Request { offer: AUTOMATIC_REQUESTS.., .. })
     }
 
     /// The action that stands for this directive.
@@ -82,6 +113,13 @@ impl Directive {
             Directive::InitialDraw(process, DrawOutcome::Element(position)) => (process, INITIAL_ELEMENT, position),
             Directive::LoopStarts => (ProcessId(0), LOOP_STARTS, 0),
             Directive::LoopRepeats => (ProcessId(0), LOOP_REPEATS, 0),
+            Directive::Link { from, to, both, change } => {
+                let change = u16::from_be_bytes([change.delay_factor, change.loss_percent]);
+                (from, if both { LINK_BOTH_WAYS } else { LINK }, u32::from(to.0) << 16 | u32::from(change))
+            }
+            Directive::AutomaticRequests { offer, interval_ms } => {
+                (ProcessId(0), AUTOMATIC_REQUESTS, u32::from(offer) << 24 | interval_ms.min(INTERVAL_BITS))
+            }
         };
         Action::Request { process, offer, argument }
     }
@@ -93,6 +131,11 @@ impl Directive {
             Directive::Draw(..) | Directive::InitialDraw(..) => "random draw",
             Directive::LoopStarts => "loop starts",
             Directive::LoopRepeats => "repeats forever",
+            Directive::Link { change: LinkChange::NONE, .. } => "link back to normal",
+            Directive::Link { change: LinkChange { loss_percent: 0, .. }, .. } => "slow link",
+            Directive::Link { .. } => "lossy link",
+            Directive::AutomaticRequests { interval_ms: 0, .. } => "requests stop",
+            Directive::AutomaticRequests { .. } => "automatic requests",
         }
     }
 
@@ -105,6 +148,9 @@ impl Directive {
             }
             Directive::LoopStarts => "The next steps lead back to the state that the system is in now.",
             Directive::LoopRepeats => "Nothing new can happen in this loop, so the run is cut off here.",
+            Directive::Link { .. } => "Messages that are already in flight aren’t affected.",
+            Directive::AutomaticRequests { interval_ms: 0, .. } => "Requests that are already under way continue.",
+            Directive::AutomaticRequests { .. } => "Each request goes to a process that can accept it at that moment.",
         }
     }
 }
@@ -132,6 +178,12 @@ impl fmt::Display for Directive {
             Directive::LoopStarts => f.write_str("an endless loop starts here"),
             Directive::LoopRepeats => {
                 f.write_str("the system is back where the loop started, so these steps repeat forever")
+            }
+            Directive::Link { from, to, both: true, change } => write!(f, "the link between {from} and {to} {change}"),
+            Directive::Link { from, to, both: false, change } => write!(f, "the link from {from} to {to} {change}"),
+            Directive::AutomaticRequests { interval_ms: 0, .. } => f.write_str("automatic requests stop"),
+            Directive::AutomaticRequests { interval_ms, .. } => {
+                write!(f, "a request now arrives automatically every {}", Time(u64::from(interval_ms) * MILLISECOND))
             }
         }
     }
@@ -167,7 +219,7 @@ impl World {
         directions.draws.iter().filter(|(owner, _)| *owner == process).map(|(_, outcome)| *outcome).collect()
     }
 
-    fn directions_mut(&mut self) -> &mut Directions {
+    pub(super) fn directions_mut(&mut self) -> &mut Directions {
         Rc::make_mut(self.directions.get_or_insert_default())
     }
 
@@ -183,6 +235,8 @@ impl World {
             Directive::LoopRepeats => (directions.and_then(|directions| directions.loop_start)
                 != Some(self.untimed_fingerprint()))
             .then_some(Refusal::Algorithm("the system isn't back where the loop started")),
+            Directive::Link { from, to, change, .. } => self.link_change_refusal(from, to, change),
+            Directive::AutomaticRequests { offer, interval_ms } => self.generator_refusal(offer, interval_ms),
         }
     }
 
@@ -197,7 +251,15 @@ impl World {
                 event_process = process;
             }
             Directive::LoopStarts => self.directions_mut().loop_start = Some(self.untimed_fingerprint()),
+            Directive::Link { from, to, both, change } => {
+                self.change_link(from, to, change);
+                if both {
+                    self.change_link(to, from, change);
+                }
+            }
+            Directive::AutomaticRequests { offer, interval_ms } => self.set_generator(offer, interval_ms),
             Directive::LoopRepeats => {
+                self.directions_mut().generator = None;
                 self.pending.clear();
                 self.hosts.iter_mut().for_each(|host| Rc::make_mut(host).timers.clear());
                 self.obstacle_count = self.hosts.iter().map(|host| u32::from(host.paused)).sum();

@@ -63,8 +63,8 @@ impl World {
         digest.value()
     }
 
-    /// Fingerprint of all but processes, messages and timers: what observers remember, which links are cut, which
-    /// properties are violated.
+    /// Fingerprint of all but processes, messages and timers: what observers remember, which links are cut or changed,
+    /// which properties are violated.
     pub fn surroundings_fingerprint(&self) -> u64 {
         self.hash_surroundings((*self.ghost).digest(), self.client_monitor.as_deref())
     }
@@ -76,6 +76,7 @@ impl World {
         let is_unchanged = Rc::ptr_eq(&self.ghost, &earlier.ghost)
             && Rc::ptr_eq(&self.cuts, &earlier.cuts)
             && Rc::ptr_eq(&self.violations, &earlier.violations)
+            && self.changed_links() == earlier.changed_links()
             && monitor(self) == monitor(earlier);
         if is_unchanged { fingerprint } else { self.surroundings_fingerprint() }
     }
@@ -118,6 +119,9 @@ impl World {
         }
         for (from, to, _) in self.cuts() {
             digest.mix(u64::from(from.0) << 16 | u64::from(to.0) | 1 << 32);
+        }
+        for link in self.changed_links() {
+            digest.mix(digest_of(link));
         }
         digest.mix(self.violated_bits());
         digest.value()
@@ -178,6 +182,9 @@ impl World {
         digest.mix(u64::from(self.script_index));
         if let Some(watch) = &self.pattern_watch {
             digest.mix(watch.fingerprint());
+        }
+        if let Some(generator) = self.generator() {
+            digest.mix(digest_of(&(generator, self.past_requests)));
         }
         for pending in &self.pending {
             digest.mix(pending.due.0);

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use super::assumptions::UnmetAssumption;
+use super::assumptions::{AffectedLinks, UnmetAssumption};
 use super::world::World;
 use crate::model::{FailureModel, LinkGuarantee, MessageId};
 
@@ -17,10 +17,16 @@ impl World {
         }
     }
 
-    /// Whether the plan lets no message arrive.
+    /// Whether the plan lets no message arrive, or a link has been changed to lose them all.
     pub(super) fn loses_every_message(&self) -> bool {
         let network = &self.plan.network;
-        self.plan.links.is_empty() && (network.loss == 1_000 || network.corrupt == 1_000)
+        self.plan.links.is_empty() && (network.loss == 1_000 || network.corrupt == 1_000) || self.dead_link().is_some()
+    }
+
+    /// The first link that has been changed to lose every message.
+    fn dead_link(&self) -> Option<UnmetAssumption> {
+        let (from, to, _) = self.link_changes().find(|(.., change)| change.loss_percent == 100)?;
+        Some(UnmetAssumption::Unfair { which: AffectedLinks(Some((from, to))) })
     }
 
     /// Clause that says why a missed liveness property is not the algorithm's fault in this run, if so. Losses to or
@@ -32,7 +38,7 @@ impl World {
         match relevant_losses.map(|(_, count)| *count).sum::<u32>() {
             0 => {
                 let is_unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });
-                let unmet = self.plan.unmet_assumptions(card).into_iter().find(is_unfair)?;
+                let unmet = self.plan.unmet_assumptions(card).into_iter().find(is_unfair).or(self.dead_link())?;
                 Some(format!("{} {unmet}", card.name))
             }
             1 => Some(format!("a message was lost, but {} assumes reliable links", card.name)),

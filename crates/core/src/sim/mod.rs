@@ -12,12 +12,14 @@
 
 pub mod prelude;
 
+pub(crate) mod act;
 pub(crate) mod act_words;
 mod action;
 mod adapter;
 mod appearance;
 pub(crate) mod arguments;
 mod assumptions;
+mod automatic;
 pub(crate) mod budget;
 mod byzantine;
 pub(crate) mod client_monitor;
@@ -37,12 +39,14 @@ mod held;
 pub(crate) mod known_handler;
 pub(crate) mod linearizable;
 mod linearizations;
+pub(crate) mod link_change;
 mod losses;
 mod measure;
 mod moment;
 mod narration;
 mod parts;
 mod plan;
+pub(crate) mod play;
 mod property;
 pub mod recorded;
 mod redo;
@@ -89,6 +93,7 @@ pub use parts::{
     ArmedCrash, ArmedTimer, FaultState, HandlerEnv, Host, InFlight, Pending, PendingEvent, ProcessStatus, UnsyncedWrite,
 };
 pub use plan::{BuiltinScenario, CURRENT_RULES, ExpectedOutcome, Plan, PlanError, ScriptEntry, VERSION_1, seed};
+pub use play::{PlaygroundSpec, RequestValues};
 pub use property::{
     DynGlobalState, FirstViolation, GlobalState, LivenessProgress, Property, PropertyCheck, PropertyInfo, PropertyKind,
     PropertyStatus, Unless, Violation,

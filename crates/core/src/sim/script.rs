@@ -87,6 +87,16 @@ impl PatternWatch {
     }
 }
 
+/// The entry that happens next, and the state of the script after it.
+pub(super) struct NextScripted {
+    /// Its time and its index, unless no entry is due.
+    pub entry: Option<(Time, u32)>,
+    script_index: u32,
+    /// The number of triggered entries that are used up.
+    triggered_count: usize,
+    skipped: Vec<SkippedEntry>,
+}
+
 impl World {
     /// Next entry of the script among those that are taken in order.
     pub fn next_entry(&self) -> Option<&ScriptEntry> {
@@ -97,7 +107,20 @@ impl World {
     /// Applies the script's next entry if it is due no later than `next_event_at`, the time of the earliest pending
     /// event. Refused entries are skipped. Returns whether an entry was applied.
     pub(super) fn apply_due_entry(&mut self, next_event_at: Option<Time>, step: &mut Step) -> bool {
+        let NextScripted { entry, script_index, triggered_count, skipped } = self.next_scripted(next_event_at);
+        // Where nothing can happen at all, the world stays as it is.
+        if entry.is_some() || next_event_at.is_some() {
+            self.advance_script(script_index, triggered_count, skipped);
+        }
+        let Some((at, index)) = entry else { return false };
+        self.now = self.now.max(at);
         let plan = self.plan.clone();
+        self.apply(&plan.script[index as usize].act, Cause::Script, step).is_ok()
+    }
+
+    /// Finds the first entry that is due no later than `next_event_at` and isn't refused.
+    pub(super) fn next_scripted(&self, next_event_at: Option<Time>) -> NextScripted {
+        let plan = &self.plan;
         let (mut script_index, mut triggered_count, mut skipped) = (self.script_index, 0, Vec::new());
         loop {
             while plan.script.get(script_index as usize).is_some_and(|entry| matches!(entry.when, When::Once(_))) {
@@ -116,22 +139,14 @@ impl World {
                     script_index += 1;
                     (at, script_index - 1)
                 }
-                (_, None) => {
-                    // Where nothing can happen at all, the world stays as it is.
-                    if next_event_at.is_some() {
-                        self.advance_script(script_index, triggered_count, skipped);
-                    }
-                    return false;
-                }
+                (_, None) => return NextScripted { entry: None, script_index, triggered_count, skipped },
             };
             let action = &plan.script[index as usize].act;
             if let Some(refusal) = self.refusal(action) {
                 skipped.push(SkippedEntry { index, event: self.events() - 1, refusal });
                 continue;
             }
-            self.advance_script(script_index, triggered_count, skipped);
-            self.now = self.now.max(at);
-            return self.apply(action, Cause::Script, step).is_ok();
+            return NextScripted { entry: Some((at, index)), script_index, triggered_count, skipped };
         }
     }
 

@@ -224,7 +224,11 @@ impl World {
             None => Some(departure.after(micros)),
         };
         let latest = timing.latest_arrival(self.now).unwrap_or(Time(u64::MAX));
-        (arrival.map(|arrival| arrival.min(latest)), self.fate_of(network, id), network.fifo)
+        let change = self.link_change(id.from, id.to);
+        let slowed = |arrival: Time| self.now.after(arrival.since(self.now) * u64::from(change.delay_factor));
+        let is_lost = change.loss_percent > 0 && change.loses(seed, id);
+        let fate = if is_lost { DeliveryStatus::Lost } else { self.fate_of(network, id) };
+        (arrival.map(|arrival| slowed(arrival.min(latest))), fate, network.fifo)
     }
 
     /// Moves `due` to no earlier than the last arrival on this FIFO link, records it as the new last arrival, and

@@ -1,6 +1,8 @@
 //! What an algorithm declares for the run view: the columns of its state table, the labels of its messages, and its
 //! phases.
 
+use super::play::PlaygroundSpec;
+
 /// How the run view presents an algorithm. Every part is optional, and the view falls back on the names in the code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -17,6 +19,7 @@ pub struct ViewSpec {
     pub scenarios: &'static [ScenarioView],
     /// The role of a process that has no special one. A crashed process's lane says what it was only for other roles.
     pub plain_role: &'static str,
+    pub playground: PlaygroundSpec,
 }
 
 impl ViewSpec {
@@ -30,6 +33,7 @@ impl ViewSpec {
             meanings: &[],
             scenarios: &[],
             plain_role: "process",
+            playground: PlaygroundSpec::new(),
         }
     }
 
@@ -59,6 +63,10 @@ impl ViewSpec {
 
     pub const fn plain_role(self, plain_role: &'static str) -> ViewSpec {
         ViewSpec { plain_role, ..self }
+    }
+
+    pub const fn playground(self, playground: PlaygroundSpec) -> ViewSpec {
+        ViewSpec { playground, ..self }
     }
 
     /// The label that was declared for the kind of message with this name.

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::action::{Action, Refusal};
+use super::automatic::PastRequests;
 use super::budget::Account;
 use super::client_monitor::ClientMonitor;
 use super::directive::{Directions, Directive};
@@ -67,8 +68,9 @@ pub struct World {
     pub(super) digest: Digest,
     /// What a search already knows about the next event.
     pub(super) expectation: Option<Expectation>,
-    /// What the directives of a counterexample have prescribed, if there were any.
+    /// What directives have prescribed, if there were any.
     pub(super) directions: Option<Rc<Directions>>,
+    pub(super) past_requests: PastRequests,
     pub(super) account: Account,
     /// The safety properties that weren't judged after some event, if there are any.
     pub(super) skips: Option<Rc<Vec<SkippedEvents>>>,
@@ -111,6 +113,7 @@ impl World {
             digest: Digest::new(),
             expectation: None,
             directions: None,
+            past_requests: PastRequests::default(),
             account: Account::new(),
             skips: None,
         };
@@ -157,6 +160,7 @@ impl World {
                 None => return Err(Refusal::NotArmed),
             },
             Action::Request { process, offer, argument } => {
+                self.note_request(*process, *offer, *argument);
                 self.begin_event(EventKind::Request, *process, cause, step);
                 self.digest.mix(u64::from(*offer) << 32 | u64::from(*argument));
                 self.run_handler(*process, HandlerCall::Request { offer: *offer, argument: *argument }, step);
@@ -182,17 +186,31 @@ impl World {
     }
 
     /// Applies the action that the clock would choose: the script's next entry when it is due, else the earliest event
-    /// that can happen. An entry that is refused then is skipped. Returns false, with nothing changed, when nothing can
+    /// or automatic request that can happen. An entry that is refused then is skipped. Returns false, with nothing changed, when nothing can
     /// happen.
     pub fn advance(&mut self, step: &mut Step) -> bool {
         let next = self.earliest_enabled();
         let due = next.map(|index| self.pending[index].due);
+        let request = self.automatic_request_before(due);
+        let due = request.as_ref().map(|(at, _)| *at).or(due);
         if self.script_may_be_due(due) && self.apply_due_entry(due, step) {
             return true;
         }
+        if let Some((at, request)) = request {
+            return self.make_automatic_request(at, &request, step);
+        }
         let Some(index) = next else { return false };
+        self.skip_turns_before(self.pending[index].due);
         self.run_pending(index, self.pending[index].due, Cause::Clock, step);
         true
+    }
+
+    /// The time of the event that [`World::advance`] would produce, or `None` if nothing can happen.
+    #[doc(hidden)]
+    pub fn next_event_time(&self) -> Option<Time> {
+        let due = self.earliest_enabled().map(|index| self.pending[index].due);
+        let due = self.automatic_request_before(due).map(|(at, _)| at).or(due);
+        self.next_scripted(due).entry.map(|(at, _)| at).or(due).map(|at| at.max(self.now))
     }
 
     pub fn algorithm(&self) -> &Rc<dyn DynAlgorithm> {
@@ -339,7 +357,7 @@ impl World {
     /// held, paused or slowed down, and on links without a bound, nothing is promised.
     fn exceeded_bound(&self, property: u8) -> Option<Time> {
         let has_slow_process = self.hosts.iter().any(|host| host.percent > 100);
-        if self.obstacle_count > 0 || !self.cuts.is_empty() || has_slow_process {
+        if self.obstacle_count > 0 || !self.cuts.is_empty() || has_slow_process || !self.changed_links().is_empty() {
             return None;
         }
         let (bounded_from, max_delay) = self.plan.bound()?;
@@ -357,10 +375,10 @@ impl World {
         self.violations.iter().any(|violation| violation.property == property)
     }
 
-    /// Whether nothing will ever happen by itself: nothing is pending, and no entry that is left in the script can
-    /// happen.
+    /// Whether nothing will ever happen by itself: nothing is pending, and neither an automatic request nor an entry
+    /// that is left in the script can happen.
     pub fn is_over(&self) -> bool {
-        self.pending.is_empty() && self.script_is_over()
+        self.pending.is_empty() && self.script_is_over() && self.automatic_request_before(None).is_none()
     }
 
     /// Rough size in bytes of a copy of all states and messages in flight, and the number of 8-byte words that were

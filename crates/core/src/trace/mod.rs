@@ -14,6 +14,7 @@ mod recording;
 mod influence;
 mod reorder;
 pub(crate) mod sent;
+pub(crate) mod target;
 
 #[doc(hidden)]
 pub use crate::former::trace::*;

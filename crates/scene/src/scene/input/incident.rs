@@ -107,7 +107,10 @@ impl Incident {
             }
             self.directives.extend(directive.and_then(|directive| match directive {
                 Directive::Wait { micros } => Some((event, format!("{} later", Time(micros.into())))),
-                Directive::LoopStarts | Directive::LoopRepeats => Some((event, directive.caption().to_owned())),
+                Directive::LoopStarts
+                | Directive::LoopRepeats
+                | Directive::Link { .. }
+                | Directive::AutomaticRequests { .. } => Some((event, directive.caption().to_owned())),
                 Directive::Draw(..) | Directive::InitialDraw(..) => None,
             }));
             match liveness.and_then(|property| replayed.after.progress(property)) {
