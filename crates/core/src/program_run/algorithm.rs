@@ -356,6 +356,10 @@ impl DynAlgorithm for ProgramAlgorithm {
         ProcessState::downcast(state).map(|state| self.row_of(state, env.clock)).unwrap_or_default()
     }
 
+    fn declared_role(&self, process: ProcessId) -> Option<u8> {
+        self.setup.role_of(process)
+    }
+
     fn view_spec(&self) -> &'static ViewSpec {
         self.view_spec
     }

@@ -276,6 +276,11 @@ pub trait DynAlgorithm {
     fn client_result(&self, indication: &dyn DynValue) -> Option<Datum> {
         self.wrapped()?.client_result(indication)
     }
+    /// In a program that declares roles, the index of this process's role.
+    #[doc(hidden)]
+    fn declared_role(&self, process: ProcessId) -> Option<u8> {
+        self.wrapped()?.declared_role(process)
+    }
     /// The names of the processes, in order, if they aren't simply letters.
     fn process_names(&self) -> Option<Rc<[String]>> {
         self.wrapped()?.process_names()

@@ -16,6 +16,9 @@ pub struct ViewSpec {
     pub parameters: &'static [(&'static str, &'static str)],
     /// What a variable or a message's field means, in a few words. The popovers show it beside the value.
     pub meanings: &'static [(&'static str, &'static str)],
+    /// The columns of the Network picture from left to right, each with the names of the roles that its processes have
+    /// at the start. The processes with any other role form a circle to the right of the columns.
+    pub tiers: &'static [&'static [&'static str]],
     pub scenarios: &'static [ScenarioView],
     /// The role of a process that has no special one. A crashed process's lane says what it was only for other roles.
     pub plain_role: &'static str,
@@ -31,6 +34,7 @@ impl ViewSpec {
             phases: &[],
             parameters: &[],
             meanings: &[],
+            tiers: &[],
             scenarios: &[],
             plain_role: "process",
             playground: PlaygroundSpec::new(),
@@ -55,6 +59,10 @@ impl ViewSpec {
 
     pub const fn meanings(self, meanings: &'static [(&'static str, &'static str)]) -> ViewSpec {
         ViewSpec { meanings, ..self }
+    }
+
+    pub const fn tiers(self, tiers: &'static [&'static [&'static str]]) -> ViewSpec {
+        ViewSpec { tiers, ..self }
     }
 
     pub const fn scenarios(self, scenarios: &'static [ScenarioView]) -> ViewSpec {
@@ -219,11 +227,22 @@ pub struct MessageLabel {
     pub colored_like: &'static str,
     /// Heartbeats and their replies are the first to be left out when space is short.
     pub is_heartbeat: bool,
+    /// The field whose value the message's capsule shows in the Network picture, if it isn't the first key field.
+    pub capsule_field: &'static str,
 }
 
 impl MessageLabel {
     pub const fn new(kind: &'static str, fields: &'static str) -> MessageLabel {
-        MessageLabel { kind, name: kind, fields, phase: "", is_reply: false, colored_like: "", is_heartbeat: false }
+        MessageLabel {
+            kind,
+            name: kind,
+            fields,
+            phase: "",
+            is_reply: false,
+            colored_like: "",
+            is_heartbeat: false,
+            capsule_field: "",
+        }
     }
 
     /// Labels the message with the paper's name for it.
@@ -241,6 +260,10 @@ impl MessageLabel {
 
     pub const fn like(self, colored_like: &'static str) -> MessageLabel {
         MessageLabel { colored_like, ..self }
+    }
+
+    pub const fn capsule(self, capsule_field: &'static str) -> MessageLabel {
+        MessageLabel { capsule_field, ..self }
     }
 
     pub const fn heartbeat(self) -> MessageLabel {
