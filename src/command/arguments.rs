@@ -234,7 +234,7 @@ pub struct RenderArguments {
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub from: Option<u32>,
     /// Draw the diagram (space-time), the network view (`arena`), both, the Simple view with its narration (watch),
-    /// or the charts of a program's measures.
+    /// the Simple view with a given picture (timeline or network), or the charts of a program's measures.
     #[arg(long, value_parser = one_of(values::VIEWS), default_value = "space-time")]
     pub view: values::PictureView,
     /// Set the color theme. For print, use `greys`.

@@ -16,7 +16,9 @@ use crate::scene::words::sentence;
 use crate::session::page::calm_export::screen_for;
 use crate::session::view::export::{figure_frame_height, figure_heading, figure_with};
 use crate::session::watch::outline::column_choice;
-use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, Zoom, outside};
+use crate::session::{
+    Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Picture, Session, Zoom, outside,
+};
 use crate::sim::PropertyStatus;
 
 use super::arguments::{RenderArguments, TimeDirection};
@@ -25,7 +27,7 @@ use super::error::CommandError;
 use super::outcome::print_stderr;
 use super::picture::FinishedPicture;
 use super::source;
-use super::values::PictureView;
+use super::values::{PictureView, VIEWS};
 
 /// Share of the height that the diagram takes in a picture of both views.
 const DIAGRAM_HEIGHT_SHARE: f32 = 0.63;
@@ -59,8 +61,9 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     };
     let (list, export_options) = match options.view {
         _ if !options.moments.is_empty() => moments_picture(&session, options)?,
+        PictureView::Watch(picture) => calm_picture(session, picture, options)?,
         // Charts have their own function, so they never get here.
-        PictureView::Watch | PictureView::Charts => calm_picture(session, options)?,
+        PictureView::Charts => calm_picture(session, None, options)?,
         PictureView::Tools(views) => {
             let (session, export_options) = lay_out_views(session, views, options, is_counterexample)?;
             let upwards = options.time == TimeDirection::Up;
@@ -122,7 +125,7 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String, bool), Co
     };
     session.view.looks.turned = Some(options.time != TimeDirection::Right);
     session.run.title = document.title.clone();
-    if options.view == PictureView::Watch || !options.moments.is_empty() {
+    if matches!(options.view, PictureView::Watch(_)) || !options.moments.is_empty() {
         // A shipped scenario has its own texts for the start and the end.
         let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         session.run.shipped = shipped.filter(|shipped| shipped.plan == document.plan);
@@ -156,7 +159,11 @@ fn moments_picture(session: &Session, options: &RenderArguments) -> Result<(Disp
 }
 
 /// The calm view, as large as a slide unless another size is asked for.
-fn calm_picture(mut session: Session, options: &RenderArguments) -> Result<(DisplayList, ExportOptions), CommandError> {
+fn calm_picture(
+    mut session: Session,
+    picture: Option<Picture>,
+    options: &RenderArguments,
+) -> Result<(DisplayList, ExportOptions), CommandError> {
     let unsupported = [
         ("--from", options.from.is_some()),
         ("--axis", options.axis.is_some()),
@@ -164,14 +171,15 @@ fn calm_picture(mut session: Session, options: &RenderArguments) -> Result<(Disp
         ("--time", options.time != TimeDirection::Right),
     ];
     if let Some((name, _)) = unsupported.into_iter().find(|(_, is_given)| *is_given) {
+        let view = VIEWS.iter().find(|(_, view)| *view == options.view).map_or("watch", |(name, _)| name);
         return Err(CommandError::Picture(format!(
-            "--view watch doesn't support {name}; remove it, or use --view both"
+            "--view {view} doesn't support {name}; remove it, or use --view both"
         )));
     }
     let defaults = common_options(options);
     let (width, height) = (options.width.unwrap_or(defaults.width), options.height.unwrap_or(defaults.height));
     let export_options = ExportOptions { width, height, ..defaults };
-    session.view.density = Density::Simple;
+    (session.view.density, session.pins.picture) = (Density::Simple, picture);
     Ok((session.calm_figure(&export_options), export_options))
 }
 

@@ -12,7 +12,7 @@ use crate::recorded::{CountingRule, FieldNames, LogicalClock};
 use crate::scene::draw::theme::Theme;
 use crate::scene::drawing::Blanks;
 use crate::scene::input::arrangement::ArenaLayout;
-use crate::session::{EXPORT_SIZE_RANGE, ExportColours, ExportViews};
+use crate::session::{EXPORT_SIZE_RANGE, ExportColours, ExportViews, Picture};
 use crate::sim::{Plan, read_time};
 use crate::sweep::MAX_SEEDS;
 use clap::builder::{PossibleValue, PossibleValuesParser, StringValueParser, TypedValueParser};
@@ -25,8 +25,8 @@ pub const EXPECTED_EVENT: &str = "an event number";
 /// What a picture of a run shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PictureView {
-    /// The calm view with its sentence.
-    Watch,
+    /// The calm view with its sentence, and with this picture or else the run's default.
+    Watch(Option<Picture>),
     /// Pictures of the view “All tools”: the diagram, the arena, or both.
     Tools(ExportViews),
     /// The charts of a program's measures.
@@ -34,11 +34,13 @@ pub enum PictureView {
 }
 
 /// The views of a run by their names.
-pub const VIEWS: [(&str, PictureView); 5] = [
+pub const VIEWS: [(&str, PictureView); 7] = [
     ("space-time", PictureView::Tools(ExportViews::Diagram)),
     ("arena", PictureView::Tools(ExportViews::Arena)),
     ("both", PictureView::Tools(ExportViews::Both)),
-    ("watch", PictureView::Watch),
+    ("watch", PictureView::Watch(None)),
+    ("timeline", PictureView::Watch(Some(Picture::Timeline))),
+    ("network", PictureView::Watch(Some(Picture::Network))),
     ("charts", PictureView::Charts),
 ];
 

@@ -140,11 +140,11 @@ pub(crate) use lecture::edit::MAX_FIELD_CHARS;
 pub(crate) use lecture::place::Bookmark;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
-pub(crate) use message::address;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{ChartsCommand, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{Input, ItemKind, Pane, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
+pub(crate) use message::{Picture, address};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]

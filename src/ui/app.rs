@@ -33,8 +33,8 @@ use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::view::panes::Panes;
 use crate::session::{
-    Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage,
-    QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage, has_algorithm,
+    Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PinMessage, PlaybackMessage,
+    PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage, has_algorithm,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -147,6 +147,9 @@ impl Component for App {
             address::open_algorithm(&mut session, algorithm);
         } else if calm::is_calm(&session) {
             session.update(calm::first_question_message());
+        }
+        if let Some(picture) = address::named_picture() {
+            session.handle(Input::Pin(PinMessage::Picture(picture)));
         }
         let address = Address::new(&session);
         (session.view.looks.code, session.view.looks.theme) = (browser::is_code_docked(), browser::theme());

@@ -7,7 +7,7 @@
 use std::cell::Cell;
 
 use js_sys::Promise;
-use orrery_scene::internal::RunOptions;
+use orrery_scene::internal::{Outline, RunOptions, RunPicture};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -31,6 +31,7 @@ use super::write;
 use crate::document::read_plain_link;
 use crate::embedded::embedded_text;
 use crate::scene::draw::theme::Theme;
+use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
 use crate::session::{ExportOptions, Input, LoadingView, Session, Shown};
@@ -38,11 +39,16 @@ use crate::session::{ExportOptions, Input, LoadingView, Session, Shown};
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
 type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<String, String>;
 
+type PictureFn = fn(&Shown, &SceneInput<'_>, &Outline, &RunOptions, (f32, f32)) -> RunPicture;
+
 /// Functions that show a run in the calm view and keep it in the address.
 #[derive(Clone, Copy)]
 pub struct Watching {
     /// Parts of the page for a run that is watched.
     pub watch_parts: fn(&Session, &Callback<Input>) -> Option<WatchParts>,
+    /// Draws the run as Timeline or as Network, and gives the switch between the two.
+    pub draw_picture: PictureFn,
+    pub picture_switch: fn(&Shown, &Callback<Input>) -> Html,
     /// Finds the glossary's terms in a text.
     pub glossary_terms: fn(&Shown, &str, &Callback<Input>) -> Terms,
     /// Placeholder while the files of a run are fetched.
@@ -130,6 +136,8 @@ fn not_loaded() -> String {
 
 const PLAIN_WATCHING: Watching = Watching {
     watch_parts: watch::watch_parts,
+    draw_picture: Shown::draw_picture,
+    picture_switch: super::calm::picture_switch,
     glossary_terms: watch::glossary_terms,
     loading_page: coming::loading_page,
     write_address: Address::write,

@@ -57,7 +57,7 @@ fn every_process_of_a_ring_or_tree_has_its_place_at_every_step() {
         let run = Watched::new(algorithm, scenario);
         for event in 1..=run.recording.last().min(60) {
             for (screen, size) in SCREENS.into_iter().chain([(Screen::Room, (1920.0, 860.0))]) {
-                let options = RunOptions { screen, shows_shape: true, ..RunOptions::default() };
+                let options = RunOptions { screen, ..RunOptions::default() };
                 let list = picture(&run.input(event as f32), &run.outline, &options, size).list;
                 check(&list, &format!("{algorithm} {scenario}, event {event}, {screen:?} {} px", size.0), &mut found);
             }
@@ -72,7 +72,8 @@ fn a_ring_stays_during_a_question_and_replaces_the_diagram_on_a_phone_only_on_re
     let count = usize::from(run.recording.plan().processes);
     let question = Some(QuestionMarks { stop: 6, ..QuestionMarks::default() });
     let disc_count = |(screen, size), shows_shape| {
-        let options = RunOptions { screen, shows_shape, question: question.clone(), ..RunOptions::default() };
+        let options =
+            RunOptions { screen, has_switch: shows_shape, question: question.clone(), ..RunOptions::default() };
         discs(&picture(&run.input(6.0), &run.outline, &options, size).list).len()
     };
     assert_eq!(

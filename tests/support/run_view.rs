@@ -84,7 +84,7 @@ pub fn faults(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, s
         {
             faults.push(format!("“{text}” is cut"));
         }
-        if options.screen == Screen::Room && *size < 22.0 && !picture.has_shape {
+        if options.screen == Screen::Room && *size < 22.0 {
             faults.push(format!("“{text}” is too small"));
         }
         let covered = words[..index].iter().filter(|other| other.area.intersects(area));

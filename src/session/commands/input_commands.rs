@@ -2,7 +2,9 @@
 //!
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
-use crate::session::message::{Input, Pane, Panel, PanelMessage, ScenarioMessage, SideBySideCommand, WorkMessage};
+use crate::session::message::{
+    Input, Pane, Panel, PanelMessage, Picture, PinMessage, ScenarioMessage, SideBySideCommand, WorkMessage,
+};
 
 /// A command that sends any message, released or not.
 pub struct InputCommand {
@@ -19,6 +21,16 @@ pub fn input_commands() -> Vec<InputCommand> {
             name: "Show the legend",
             synonyms: &["symbols", "colors", "what the arrows mean"],
             input: PanelMessage::Show(Panel::Legend).into(),
+        },
+        InputCommand {
+            name: "Switch to the Network picture",
+            synonyms: &["animation", "messages in flight", "ring", "tree", "topology"],
+            input: Input::Pin(PinMessage::Picture(Picture::Network)),
+        },
+        InputCommand {
+            name: "Switch to the Timeline picture",
+            synonyms: &["space-time diagram", "lanes"],
+            input: Input::Pin(PinMessage::Picture(Picture::Timeline)),
         },
         InputCommand {
             name: "Show this lesson's idea",

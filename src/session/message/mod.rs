@@ -61,8 +61,8 @@ pub use scenario::ScenarioMessage;
 pub use setup::{ExportField, FieldId, LinkField, NewEntryForm, ScriptMessage};
 pub use side_by_side::SideBySideCommand;
 pub use view::{
-    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Pane, Panel, PanelMessage, PinMessage,
-    ViewMessage,
+    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Pane, Panel, PanelMessage, Picture,
+    PinMessage, ViewMessage,
 };
 pub use work::{ItemKind, WorkMessage};
 pub use write::WriteMessage;

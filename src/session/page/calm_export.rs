@@ -1,6 +1,6 @@
 //! Exports the run view as a picture, with its narration and the answers to its question.
 
-use orrery_scene::internal::{RunOptions, Screen, heading, run_view};
+use orrery_scene::internal::{RunOptions, Screen, heading};
 
 use crate::document::full_title;
 use crate::model::ProcessId;
@@ -106,7 +106,7 @@ fn compose(
     let (top, run_height) = (header.height, (height - header.height - footer.height).max(MIN_RUN_HEIGHT));
     let mut input = shown.scene_input(moment, None, 1.0);
     input.selection = Selection::Nothing;
-    let mut run = run_view(&input, &outline_at(shown, input.event), options, (width, run_height)).list;
+    let mut run = shown.draw_picture(&input, &outline_at(shown, input.event), options, (width, run_height)).list;
     if export.clear {
         // The list begins with the rectangles of its background.
         let background_count =

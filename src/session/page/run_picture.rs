@@ -1,7 +1,8 @@
-//! The options of the run view for a question, a lesson, and a run that is watched.
+//! The picture and the options of the run view for a question, a lesson, and a run that is watched.
 
-use orrery_scene::internal::{QuestionMarks, RunOptions, Screen};
+use orrery_scene::internal::{Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view, run_view};
 
+use crate::scene::input::scene_input::SceneInput;
 use crate::session::page::calm_picture::{answer_target, is_playhead_away_from, lesson_cut, question_cut};
 use crate::session::questions::exercise;
 use crate::session::session::Session;
@@ -9,19 +10,59 @@ use crate::session::shown::Shown;
 use crate::session::watch::marks::story_milestones;
 use crate::session::watch::touch::selection_menu;
 use crate::session::watch::view::is_violated_at;
-use crate::session::{Phase, QuestionView};
+use crate::session::{Phase, Picture, QuestionView};
 
 /// A violation is shown with this many of the key steps before it.
 const MAX_CAUSES: usize = 4;
 
+/// A run with more processes than this opens in Network, because its diagram has no lane for most of them.
+const MAX_LANES: u16 = 9;
+
+impl Shown {
+    /// The picture in effect: the one that a question needs, else the user's choice, else the run's default.
+    pub(crate) fn picture(&self) -> Picture {
+        let recording = self.recording();
+        let has_shape = || self.lens.viewpoint().is_none() && recording.world_at(0).shape(None).is_some();
+        let is_large = recording.plan().processes > MAX_LANES && recording.algorithm().recorded().is_none();
+        let (question, chosen) = (self.question_view(), self.pins.picture);
+        // Only the diagram has events and cuts to choose from.
+        let needs_diagram = question
+            .as_ref()
+            .is_some_and(|it| it.cut.is_some() || it.answers.iter().any(|it| answer_target(it).is_some()));
+        match chosen {
+            None if needs_diagram => Picture::Timeline,
+            Some(_) if needs_diagram && !self.has_picture_switch() => Picture::Timeline,
+            Some(Picture::Timeline) if !self.has_picture_switch() && has_shape() => Picture::Network,
+            Some(picture) => picture,
+            None if has_shape() || is_large && self.incident().is_none() => Picture::Network,
+            None => Picture::Timeline,
+        }
+    }
+
+    /// Whether the user can choose the picture. An open question decides by itself.
+    pub(crate) fn has_picture_switch(&self) -> bool {
+        self.reveal_limit().is_none()
+    }
+
+    /// Draws the picture in effect. The page calls this through a table, because Network isn't in its first download.
+    pub(crate) fn draw_picture(
+        &self,
+        input: &SceneInput<'_>,
+        outline: &Outline,
+        options: &RunOptions,
+        size: (f32, f32),
+    ) -> RunPicture {
+        match self.picture() {
+            Picture::Timeline => run_view(input, outline, options, size),
+            Picture::Network => network_view(input, outline, options, size),
+        }
+    }
+}
+
 /// The options for the picture of [`Session::calm_run`].
 pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
     let (shown, pins) = (session.calm_run(), &session.pins);
-    let mut options = RunOptions {
-        pinned_lanes: pins.lanes.clone(),
-        shows_shape: pins.shows_shape,
-        ..guide_options(session, screen)
-    };
+    let mut options = RunOptions { pinned_lanes: pins.lanes.clone(), ..guide_options(session, screen) };
     if session.is_watched() && shown.lens.viewpoint().is_none() {
         add_watch_marks(shown, &mut options);
     }

@@ -86,6 +86,9 @@ impl Stage<'_> {
         self.run_changes.has_other_algorithm |= self.run.entry.card.id != next.run.entry.card.id;
         let (looks, panel) = (self.view.looks.clone().carried_over_to(&next.view.looks), next.view.panel);
         next.view = View { looks, panel, ..self.view.clone() };
+        if self.run.is_placeholder || self.run.entry.card.id == next.run.entry.card.id {
+            next.pins.picture = next.pins.picture.or(self.pins.picture);
+        }
         // A film's range of steps belongs to the old run.
         (next.view.picture.from, next.view.picture.to) = (None, None);
         next.playback.jumps = self.playback.jumps + 1;

@@ -1,6 +1,7 @@
-//! What the user has pinned in the Simple view: extra columns, lanes, and on a phone the ring or tree.
+//! What the user has pinned in the Simple view: extra columns, lanes, and the picture.
 
 use crate::model::ProcessId;
+use crate::session::message::Picture;
 
 /// The most columns, and the most lanes, that can be pinned. Pinning another one unpins the oldest.
 const MAX_PINS: usize = 4;
@@ -12,8 +13,8 @@ pub struct Pins {
     pub columns: Vec<String>,
     /// Processes that keep their lane in a run with too many processes to show them all.
     pub lanes: Vec<ProcessId>,
-    /// On a phone, whether the ring, tree, or grid takes the place of the diagram.
-    pub shows_shape: bool,
+    /// The picture that the user has chosen, or `None` for the run's default.
+    pub picture: Option<Picture>,
 }
 
 impl Pins {

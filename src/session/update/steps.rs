@@ -8,6 +8,7 @@ use crate::session::session::Session;
 use crate::session::shown::DEFAULT_SPEED_INDEX;
 use crate::session::tools;
 use crate::session::view::inspector::selection_sentence;
+use crate::session::view::pins::update_pins;
 use crate::session::watch::marks::record_to_outcome;
 use crate::session::watch::summary::record_seen;
 
@@ -101,6 +102,7 @@ impl Session {
     pub(crate) fn handle(&mut self, input: Input) {
         match input {
             Input::Released(message) => self.update(message),
+            Input::Pin(message) => update_pins(&mut self.stage(), message),
             input => tools::handle(self, input),
         }
     }

@@ -10,7 +10,7 @@ use crate::question::QuestionRef;
 use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
 pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
-use crate::session::{Density, DrawingPanel, Panel, QuestionMessage, RunMessage, Session};
+use crate::session::{Density, DrawingPanel, Panel, Picture, QuestionMessage, RunMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
 use crate::{explore, lab};
@@ -65,6 +65,22 @@ pub fn open_algorithm(session: &mut Session, algorithm: String) {
     let starter = || explore::starter_scenario(&algorithm).map(str::to_owned);
     let scenario = browser::query_parameter("scenario").or_else(starter);
     session.update(RunMessage::Load { algorithm, scenario });
+}
+
+/// The picture in `picture=network` or `picture=timeline`.
+pub fn named_picture() -> Option<Picture> {
+    let named = browser::query_parameter("picture")?;
+    Picture::ALL.into_iter().find(|picture| picture.id() == named)
+}
+
+/// The same relative address, but it names the picture exactly if the user has chosen one.
+fn with_picture(address: &str, picture: Option<Picture>) -> String {
+    let (before_fragment, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
+    let (path, query) = before_fragment.split_once('?').unwrap_or((before_fragment, ""));
+    let named = picture.map(|picture| format!("picture={}", picture.id()));
+    let others = query.split('&').filter(|pair| !pair.is_empty() && !pair.starts_with("picture="));
+    let query = others.chain(named.as_deref()).collect::<Vec<_>>().join("&");
+    format!("{path}{}{query}{fragment}", if query.is_empty() { "" } else { "?" })
 }
 
 /// Entry of the browser's history into which an address is written.
@@ -157,7 +173,8 @@ impl Address {
             let entry = if fragment == browser::fragment() { HistoryEntry::Current } else { entry };
             // Whoever copies the address gives others the view that they see.
             let is_watched = is_calm && (self.is_embedded || needs_view_parameter(&fragment));
-            write_entry(entry, &browser::address_with_view(&fragment, is_watched), None);
+            let address = browser::address_with_view(&fragment, is_watched);
+            write_entry(entry, &with_picture(&address, session.pins.picture.filter(|_| is_calm)), None);
             return fragment;
         }
         if entry == HistoryEntry::New {

@@ -8,6 +8,7 @@ pub mod home;
 mod marks;
 mod sheet;
 mod state;
+mod switch;
 mod top;
 mod vote;
 
@@ -18,6 +19,7 @@ pub use heading::{Terms, heading, heading_under, with_names};
 pub use home::first_question_message;
 pub use marks::POPOVER_ID;
 pub use sheet::CalmPicture;
+pub use switch::picture_switch;
 pub use top::top_bar;
 pub use vote::{card_class, card_name};
 
@@ -33,7 +35,7 @@ use crate::session::page::spoken_state::spoken_state;
 use crate::session::view::arena;
 use crate::session::write::act::is_writing;
 use crate::session::{
-    ActMessage, BranchMessage, Density, Input, Panel, PanelMessage, Phase, PinMessage, PlaybackMessage, QuestionView,
+    ActMessage, BranchMessage, Density, Input, Panel, PanelMessage, Phase, PlaybackMessage, QuestionView,
     SelectionMessage, Session, SessionMessage, Shown, ViewMessage,
 };
 use crate::ui::app::{App, AppMessage};
@@ -72,7 +74,6 @@ pub fn page(
         text if text.is_empty() => text,
         text => state.changes().iter().fold(text, |text, change| format!("{text} {change}.")),
     };
-    let switch_label = if session.pins.shows_shape { "Show diagram" } else { "Show network" };
     // The canvas must survive every render, so each optional part around it is an `if`, which keeps its place.
     // The top bar comes last so that Tab reaches the question first; `static/calm.css` moves it to the top.
     let page = html! {
@@ -90,7 +91,7 @@ pub fn page(
                         if let Some(question) = &question { { answers::cut_handles(question, dispatch) } }
                         { marks::container(link.callback(|_| AppMessage::CalmFocus), dispatch) }
                     </div>
-                    <button type="button" id={sheet::SHAPE_SWITCH_ID} class="boxed shape-switch" onclick={dispatch.reform(|_| Input::Pin(PinMessage::Shape))}>{ switch_label }</button>
+                    if let Some(watching) = tools::watching() { { (watching.picture_switch)(session.calm_run(), dispatch) } }
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
                     { state::hidden_table(&state) }
                     if let Some(card) = question.as_ref().and_then(|question| vote::vote_card(question, dispatch)) { { card } }

@@ -39,8 +39,6 @@ pub const DESCRIPTION_ID: &str = "run-so-far";
 pub const SHEET_ID: &str = "sheet";
 /// Id of the element around the canvas, which scrolls sideways on a phone.
 pub const SCROLLER_ID: &str = "picture";
-/// Id of the button that swaps the diagram with the ring or tree.
-pub const SHAPE_SWITCH_ID: &str = "shape-switch";
 
 /// Canvas of the calm view, with its colours and its animation.
 pub struct CalmPicture {
@@ -129,14 +127,12 @@ impl CalmPicture {
             return;
         }
         let shown = full_session.calm_run();
-        let RunPicture { list, geometry, has_shape, min_width, .. } = self.draw(full_session, size);
+        let RunPicture { list, geometry, min_width, .. } = self.draw(full_session, size);
         (self.playhead_px, self.is_vertical) = (geometry.now, geometry.is_vertical());
         self.surface.show(list, &self.colours, Tone::Panel, browser::pixel_ratio());
         let min_width = if self.is_vertical { min_width } else { 0.0 };
         let lengths = [("--now", geometry.now), ("--picture-width", min_width)];
         browser::set_style(SHEET_ID, &lengths.map(|(name, length)| (name, format!("{length}px"))));
-        let switch_display = if has_shape && self.is_vertical { "flex" } else { "none" };
-        browser::set_style(SHAPE_SWITCH_ID, &[("display", switch_display.to_owned())]);
         self.move_popover(shown, size);
         self.update_description();
         if self.motion.is_animating() {
@@ -175,7 +171,9 @@ impl CalmPicture {
         if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
             (tools.mark_program_events)(shown, &mut options);
         }
-        run_view(&input, &outline(shown), &options, size)
+        let Some(watching) = tools::watching() else { return run_view(&input, &outline(shown), &options, size) };
+        options.has_switch = shown.has_picture_switch();
+        (watching.draw_picture)(shown, &input, &outline(shown), &options, size)
     }
 
     /// Positions the popover beside the selected mark, over the diagram. On a phone, the style sheet places it.
@@ -291,8 +289,14 @@ impl CalmPicture {
 
     /// Says in words what has happened, for those who do not see the picture.
     fn update_description(&mut self) {
-        let events = self.surface.list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Event(_)));
-        let description = events.map(|hit| hit.label.as_str()).collect::<Vec<_>>().join(" ");
+        let hits = &self.surface.list.hits;
+        // Network has no events, so it lists the partition and the messages instead.
+        let has_events = hits.iter().any(|hit| matches!(hit.id, HitTarget::Event(_)));
+        let told = hits.iter().filter(|hit| match hit.id {
+            HitTarget::Seam(_) | HitTarget::Message(_) => !has_events,
+            target => matches!(target, HitTarget::Event(_)),
+        });
+        let description = told.map(|hit| hit.label.as_str()).collect::<Vec<_>>().join(" ");
         if description != self.description {
             browser::set_text(DESCRIPTION_ID, &description);
             self.description = description;

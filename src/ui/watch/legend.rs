@@ -1,6 +1,6 @@
 //! The full legend of the Simple view, of which the strip under the diagram shows only a part.
 
-use orrery_scene::internal::{Screen, run_view};
+use orrery_scene::internal::Screen;
 use yew::prelude::*;
 
 use crate::session::Session;
@@ -51,7 +51,8 @@ const SYMBOLS: [(&str, &[(&str, &str)]); 3] = [
 pub fn legend_panel(session: &Session) -> Html {
     let shown = session.calm_run();
     let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
-    let on_screen = run_view(&input, &outline(shown), &run_options(session, Screen::Laptop), PICTURE_SIZE).legend;
+    let on_screen =
+        shown.draw_picture(&input, &outline(shown), &run_options(session, Screen::Laptop), PICTURE_SIZE).legend;
     html! {
         <div class="run-legend">
             if !on_screen.is_empty() { <h3>{ "At this step" }</h3><p>{ on_screen.join(" · ") }</p> }

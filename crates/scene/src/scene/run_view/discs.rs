@@ -2,11 +2,10 @@
 
 use super::geometry::Geometry;
 use super::options::RunOptions;
-use super::picture::process_grid::role_counts;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
 use super::table::model::{StateTable, TableRow};
-use crate::model::{ProcessId, RoleStyle};
+use crate::model::{ProcessId, Role, RoleStyle};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -18,6 +17,8 @@ use crate::sim::ProcessStatus;
 
 /// The opacity of a process of which nothing is known.
 const UNKNOWN_OPACITY: f32 = 0.45;
+/// The role shown for a crashed process, which has no state to take one from.
+pub const CRASHED: Role = Role { name: "crashed", style: RoleStyle::Retired };
 
 pub fn draw(
     list: &mut DisplayList,
@@ -39,12 +40,9 @@ pub(super) fn draw_processes(
     table: &StateTable,
 ) {
     draw_conflict(list, input, geometry);
-    let about =
-        options.open_question().filter(|question| question.stop <= input.event).and_then(|question| question.about);
     for (row, &(process, across)) in table.rows.iter().zip(&geometry.lanes) {
         let (at, radius) = (geometry.point(geometry.now, across), geometry.disc_radius());
-        // Which of two leaders is stale is often the very question.
-        let is_stale = options.open_question().is_none() && input.is_superseded(&input.world, process);
+        let is_stale = is_stale(input, options, process);
         let description = format!("process {process}{}{}", if row.role.is_empty() { "" } else { ", " }, row.role);
         let lane = geometry.band((0.0, geometry.now), across, geometry.pitch.min(44.0));
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), description.clone());
@@ -53,14 +51,10 @@ pub(super) fn draw_processes(
             let name = geometry.band((0.0, geometry.start() - 8.0), across, geometry.pitch.min(44.0));
             list.hit(HitShape::Rect(name), HitTarget::Process(process.0), description);
         }
-        let is_known = input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process);
-        list.faded(if is_known { 1.0 } else { UNKNOWN_OPACITY }, |list| {
-            draw_process(list, input, process, (at, radius), about == Some(process), geometry.sizes);
-            if input.world.style(process) == RoleStyle::Leader && !row.is_down {
-                let crown = if is_stale { GlyphKind::CrownHollow } else { GlyphKind::Crown };
-                list.glyph(Glyph::new(crown, at - pt(0.0, 1.08 * radius), Tone::Hue(Hue::Amber)).size(radius));
-            }
-        });
+        if input.selection == Selection::Process(process) || input.hover == Some(HitTarget::Process(process.0)) {
+            list.circle(at, 1.3 * radius, None, Some(Stroke::new(Tone::Focus, 2.5)));
+        }
+        draw_process(list, input, options, process, (at, radius), None);
         let target = HitTarget::Process(process.0);
         list.hit(HitShape::Circle(at, radius.max(12.0)), target, sentence::hit(input, target));
     }
@@ -80,12 +74,20 @@ fn draw_now_line(list: &mut DisplayList, options: &RunOptions, geometry: &Geomet
     }
 }
 
+/// The two processes that contradict each other, if the current event violates a property.
+pub fn conflict(input: &SceneInput<'_>) -> Option<(ProcessId, ProcessId)> {
+    let violation = input.world.violations().iter().find(|violation| violation.event == input.event)?;
+    input.world.evidence(violation.property, input.acting_process()).conflict.filter(|_| input.viewpoint().is_none())
+}
+
+/// Whether a leader is marked as stale. Which of two leaders is stale is often the very question.
+pub fn is_stale(input: &SceneInput<'_>, options: &RunOptions, process: ProcessId) -> bool {
+    options.open_question().is_none() && input.is_superseded(&input.world, process)
+}
+
 /// A red line joins the two processes that contradict each other in a violation.
 fn draw_conflict(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry) {
-    let violation = input.world.violations().iter().find(|violation| violation.event == input.event);
-    let conflict =
-        violation.and_then(|violation| input.world.evidence(violation.property, input.acting_process()).conflict);
-    if let Some((one, other)) = conflict.filter(|_| input.viewpoint().is_none())
+    if let Some((one, other)) = conflict(input)
         && let (Some(one), Some(other)) = (geometry.lane(one), geometry.lane(other))
     {
         let stroke = Stroke::new(Tone::Hue(Hue::Red), 5.0);
@@ -157,31 +159,69 @@ fn draw_others(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geomet
     let left = at + pt(geometry.disc_radius() + 16.0 * sizes.scale, 0.0);
     let room = (geometry.table.right() - left.x - 6.0, geometry.pitch - 4.0);
     let block = TextBlock::wrapped(&[Span::new(text, sizes.label(), Tone::Ink1)], room.0).cut_to(room);
-    // The grid has the same counts, so they can be left out.
+    // The Network picture has the same counts, so they can be left out.
     if !block.is_cut {
         block.draw_after(list, left);
     }
 }
 
-/// Draws a process as a disc with its name and the symbol of its fault.
+/// The role by which a process is counted.
+pub fn group_role(input: &SceneInput<'_>, process: ProcessId) -> Role {
+    let state = input.world.host(process).and_then(|host| host.state.as_ref());
+    state.map_or(CRASHED, |state| input.world.algorithm().group_role(&**state))
+}
+
+/// How many of these processes have each role, starting with the most frequent.
+pub fn role_counts(input: &SceneInput<'_>, processes: &[ProcessId]) -> Vec<(Role, u16)> {
+    let mut counts: Vec<(Role, u16)> = Vec::new();
+    for role in processes.iter().map(|process| group_role(input, *process)) {
+        match counts.iter_mut().find(|(other, _)| *other == role) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((role, 1)),
+        }
+    }
+    counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+    counts
+}
+
+/// Draws a process as a disc with its name, its crown, and the symbol of its fault. `tint` colors a plain disc.
 pub fn draw_process(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
+    options: &RunOptions,
     process: ProcessId,
     (at, radius): (Point, f32),
-    is_highlighted: bool,
-    sizes: &Sizes,
+    tint: Option<Hue>,
+) {
+    let is_known = input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process);
+    list.faded(if is_known { 1.0 } else { UNKNOWN_OPACITY }, |list| {
+        draw_disc(list, input, options, process, (at, radius), tint);
+        if input.world.style(process) == RoleStyle::Leader {
+            let crown = if is_stale(input, options, process) { GlyphKind::CrownHollow } else { GlyphKind::Crown };
+            list.glyph(Glyph::new(crown, at - pt(0.0, 1.08 * radius), Tone::Hue(Hue::Amber)).size(radius));
+        }
+    });
+}
+
+pub fn draw_disc(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    process: ProcessId,
+    (at, radius): (Point, f32),
+    tint: Option<Hue>,
 ) {
     let Some(host) = input.world.host(process) else { return };
-    if input.selection == Selection::Process(process) || input.hover == Some(HitTarget::Process(process.0)) {
-        list.circle(at, 1.3 * radius, None, Some(Stroke::new(Tone::Focus, 2.5)));
-    }
+    let question = options.open_question().filter(|question| question.stop <= input.event);
+    let (is_highlighted, sizes) = (question.is_some_and(|it| it.about == Some(process)), Sizes::of(options.screen));
     let is_down = host.status() == ProcessStatus::Crashed;
     let (fill, edge) = match input.world.style(process) {
         _ if is_down => (Tone::Raised, Stroke::new(Tone::Ink2, 1.75).dash(Dash::Of(3.0, 3.0))),
         RoleStyle::Leader => (Tone::Tint(Hue::Amber), Stroke::new(Tone::Hue(Hue::Amber), 2.5)),
         RoleStyle::Holder => (Tone::Tint(Hue::Magenta), Stroke::new(Tone::Hue(Hue::Magenta), 2.5)),
-        _ => (Tone::Canvas, Stroke::new(Tone::Ink0, 1.75)),
+        _ => tint.map_or((Tone::Canvas, Stroke::new(Tone::Ink0, 1.75)), |hue| {
+            (Tone::Tint(hue), Stroke::new(Tone::Hue(hue), 2.5))
+        }),
     };
     list.circle(at, radius, Some(Fill::Solid(if is_highlighted { Tone::Selection } else { fill })), Some(edge));
     let name = abbreviation(&process.to_string());

@@ -9,12 +9,11 @@ use super::geometry::{Geometry, MAX_LANES};
 use super::legend;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
-use super::picture::Overview;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
 use super::table::model::StateTable;
 use super::table::plan::TablePlan;
-use super::{diagram, discs, draw_table, phases};
+use super::{diagram, discs, draw_table, network, phases};
 use crate::model::Set;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitTarget, Stroke};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -74,7 +73,8 @@ impl<'a> Figure<'a> {
                 self.draw(Screen::Laptop, has_shape, (width, sizes.header + rows * pitch + sizes.legend))
             };
             // A ring or a tree gives way to the columns that the author has asked for.
-            let with_shape = Overview::of(&input).map(|_| draw(true, pitch)).filter(|drawn| self.is_complete(drawn));
+            let has_network = lanes > MAX_LANES || input.world.shape(input.acting_process()).is_some();
+            let with_shape = has_network.then(|| draw(true, pitch)).filter(|drawn| self.is_complete(drawn));
             let has_shape = with_shape.is_some();
             let usual = with_shape.unwrap_or_else(|| draw(false, pitch));
             let higher = usual.is_cut.then(|| draw(has_shape, pitch + 16.0)).filter(|drawn| !drawn.is_cut);
@@ -198,12 +198,15 @@ impl<'a> Figure<'a> {
         if input.event < self.last_event() {
             draw_veil(&mut layer, &input, geometry);
         }
-        let (table, is_cut) = draw_table(&mut layer, &input, self.outline, geometry, plan);
+        let (table, is_cut) = draw_table(&mut layer, &input, self.outline, options, geometry, plan);
         discs::draw(&mut layer, &input, options, geometry, &table);
-        if let (Some(overview), Some(area)) = (Overview::of(&input), geometry.shape) {
-            overview.draw(&mut layer, &input, geometry, area);
+        if let Some(area) = geometry.shape {
+            let edge = geometry.table.right();
+            layer.fill_rect(Rect::new(edge, 0.0, geometry.width - edge, geometry.height), Fill::Solid(Tone::Canvas));
+            layer.line(pt(edge, 0.0), pt(edge, geometry.height), Stroke::new(Tone::Hairline, 1.0));
+            network::draw_inset(&mut layer, &input, self.outline, area);
         }
-        phases::draw(&mut layer, &self.outline.phases(input.event), geometry);
+        phases::draw(&mut layer, &self.outline.phases(input.event), geometry, false, true);
         if !geometry.is_vertical() {
             let flag = Rect::centred(pt(geometry.now, 12.0), 52.0, 22.0);
             layer.rect(flag, 4.0, Some(Fill::Solid(Tone::Ink0)), None);

@@ -19,7 +19,7 @@ use crate::sim::StateCell;
 /// Up to this many processes all have a lane. With more, only `ACTIVE_LANES` do, and one last lane sums up the rest.
 pub(super) const MAX_LANES: usize = 9;
 const ACTIVE_LANES: usize = 5;
-/// The side of the square for a ring, a tree, or a grid, on a laptop.
+/// The side of the square in which a guide's figure shows its network.
 const SHAPE_SIDE: f32 = 300.0;
 const MAX_COLUMNS_BESIDE_SHAPE: usize = 3;
 /// On a phone, the margin in which the indexes of a log are written.
@@ -55,6 +55,19 @@ pub struct Geometry {
 
 impl Geometry {
     pub(super) fn new(
+        input: &SceneInput<'_>,
+        outline: &Outline,
+        options: &RunOptions,
+        has_shape: bool,
+        size: (f32, f32),
+    ) -> (Geometry, TablePlan) {
+        let (mut geometry, plan) = Geometry::without_axis(input, outline, options, has_shape, size);
+        geometry.axis = geometry.axis_at(input, outline, options, input.event);
+        (geometry, plan)
+    }
+
+    /// Everything but the positions of the events.
+    pub(super) fn without_axis(
         input: &SceneInput<'_>,
         outline: &Outline,
         options: &RunOptions,
@@ -105,16 +118,15 @@ impl Geometry {
                 .take(MAX_LANES)
                 .collect(),
             mentioned: options.question.as_ref().map_or("", |question| &question.text),
-            max_columns: if has_shape && screen != Screen::Phone { MAX_COLUMNS_BESIDE_SHAPE } else { usize::MAX },
+            max_columns: if has_shape { MAX_COLUMNS_BESIDE_SHAPE } else { usize::MAX },
             pitch,
             sizes,
         };
         let plan = match screen {
             Screen::Card => TablePlan::default(),
-            Screen::Phone => geometry.divide_vertically(&planner, has_shape && options.shows_shape),
+            Screen::Phone => geometry.divide_vertically(&planner),
             Screen::Laptop | Screen::Room => geometry.divide_horizontally(input, outline, &planner, has_shape),
         };
-        geometry.axis = geometry.axis_at(input, outline, options, input.event);
         (geometry, plan)
     }
 
@@ -126,7 +138,7 @@ impl Geometry {
         has_shape: bool,
     ) -> TablePlan {
         let (sizes, bottom) = (self.sizes, self.height - self.sizes.legend);
-        let side = if has_shape { (SHAPE_SIDE * sizes.scale.min(1.2)).min(0.28 * self.width) } else { 0.0 };
+        let side = if has_shape { SHAPE_SIDE.min(0.28 * self.width) } else { 0.0 };
         let min_diagram = if has_shape { 0.88 * sizes.min_diagram } else { sizes.min_diagram }.min(0.48 * self.width);
         let overhang = self.disc_radius() + 18.0 * sizes.scale;
         let room = (self.width - side - min_diagram - overhang).max(80.0);
@@ -151,15 +163,13 @@ impl Geometry {
         plan
     }
 
-    fn divide_vertically(&mut self, planner: &Planner<'_>, shows_shape: bool) -> TablePlan {
+    fn divide_vertically(&mut self, planner: &Planner<'_>) -> TablePlan {
         let (sizes, bottom) = (self.sizes, self.height - self.sizes.legend);
         let min_diagram = sizes.min_diagram.max(0.36 * (bottom - sizes.header));
         let plan = planner.below(self.width, bottom - sizes.header - min_diagram - self.disc_radius());
         self.now = (bottom - plan.extent - self.disc_radius()).max(sizes.header + 40.0).round();
         self.table = Rect::new(0.0, self.now, self.width, (bottom - self.now).max(1.0));
         self.plot = Rect::new(0.0, sizes.header, self.width, self.now - sizes.header);
-        self.shape =
-            shows_shape.then(|| Rect::new(12.0, self.plot.y + 6.0, self.width - 24.0, (self.plot.h - 40.0).max(1.0)));
         plan
     }
 
@@ -307,7 +317,9 @@ fn shown_processes(input: &SceneInput<'_>, options: &RunOptions, span: f32) -> (
         return (all, false);
     }
     let recording = input.recording;
-    let recent = (input.event.saturating_sub(96)..=input.event).rev().filter_map(|event| recording.row(event));
+    // In a live run, the processes that acted last change too quickly.
+    let recent = (input.event.saturating_sub(96)..=input.event).rev().filter(|_| options.clock.is_none());
+    let recent = recent.filter_map(|event| recording.row(event));
     let exchange = recent.flat_map(|row| {
         let receivers = (row.first_sent..row.first_sent + u32::from(row.sent.min(2)))
             .filter_map(|serial| recording.message(serial));

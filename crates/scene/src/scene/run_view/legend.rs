@@ -11,7 +11,7 @@ use super::table::plan::TablePlan;
 use super::table::strips::{ItemForm, is_committed, tint_of};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::path::{Point, Rect, pt, zigzag};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
 
@@ -36,6 +36,20 @@ pub enum Symbol {
     Tint(u32, String),
     Awaited,
     OnDisk,
+    /// A message in the Network picture.
+    Capsule {
+        hue: Hue,
+        is_dot: bool,
+        is_hollow: bool,
+        name: String,
+    },
+    /// The arc of the timer with this name.
+    Timer(Hue, String),
+    /// A tear in the network, with its meaning.
+    Zigzag(&'static str),
+    Line(Stroke, &'static str),
+    /// A remark without a sample.
+    Note(String),
 }
 
 impl Symbol {
@@ -43,7 +57,11 @@ impl Symbol {
         match self {
             Symbol::Messages(_, names) => return names.join(", "),
             Symbol::Tint(_, note) => return format!("entry from {note}"),
-            Symbol::Event(_, _, meaning) => meaning,
+            Symbol::Timer(_, name) if !name.ends_with("timer") && !name.ends_with("timeout") => {
+                return format!("{name} timer");
+            }
+            Symbol::Capsule { name, .. } | Symbol::Timer(_, name) | Symbol::Note(name) => name,
+            Symbol::Event(_, _, meaning) | Symbol::Zigzag(meaning) | Symbol::Line(_, meaning) => *meaning,
             Symbol::Reply => "reply",
             Symbol::Rejection => "rejection",
             Symbol::InFlight => "in flight",
@@ -106,6 +124,20 @@ impl Symbol {
                 list.circle(center, 7.0, None, Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Of(2.5, 2.0))))
             }
             Symbol::OnDisk => draw_disk(list, center, scale),
+            Symbol::Capsule { hue, is_dot, is_hollow, .. } => {
+                let area = Rect::centred(center, if *is_dot { 9.0 } else { 18.0 } * scale, 9.0 * scale);
+                let fill = Fill::Solid(if *is_hollow { Tone::Canvas } else { Tone::Hue(*hue) });
+                list.rect(area, 0.5 * area.h, Some(fill), Some(Stroke::new(Tone::Hue(*hue), 1.25)));
+            }
+            Symbol::Timer(hue, _) => {
+                list.arc(center, 5.5 * scale, 0.0, 0.75, Stroke::new(Tone::Hue(*hue), 2.5).round())
+            }
+            Symbol::Zigzag(_) => {
+                let points = zigzag(pt(center.x, area.y), pt(center.x, area.bottom()), 2.5 * scale, 4.0 * scale);
+                list.polyline(points, Stroke::new(Tone::Hue(Hue::Red), 1.75).round());
+            }
+            Symbol::Line(stroke, _) => list.line(left, left + pt(18.0 * scale, 0.0), *stroke),
+            Symbol::Note(_) => return 0.0,
             _ => {}
         }
         sample.map_or(18.0 * scale, |arrow| {

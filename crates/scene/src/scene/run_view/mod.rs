@@ -28,7 +28,7 @@ pub mod diagram;
 
 mod discs;
 
-mod picture;
+pub mod network;
 
 mod phases;
 
@@ -49,13 +49,13 @@ use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, FontWeight};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
-use crate::sim::StateColumn;
 use crate::trace::Recording;
 use geometry::Geometry;
 use options::{RunOptions, Screen};
 use outline::Outline;
 use table::beside::TableFrame;
-use table::model::{StateTable, table_of};
+use table::live::live_table;
+use table::model::StateTable;
 use table::plan::TablePlan;
 
 /// A drawn run view, with what the page needs in order to put controls on it and to describe it.
@@ -66,8 +66,6 @@ pub struct RunPicture {
     pub table: StateTable,
     /// Every entry of the legend in words, including those that didn't fit.
     pub legend: Vec<String>,
-    /// Whether the run has a ring, a tree, or a grid of all processes.
-    pub has_shape: bool,
     /// On a phone, the width that the lanes need. The page scrolls sideways if the window is narrower.
     pub min_width: f32,
     /// Whether some of the table's text didn't fit.
@@ -80,31 +78,26 @@ pub fn run_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions,
 }
 
 fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width, height): (f32, f32)) -> RunPicture {
-    let overview = picture::Overview::of(input).filter(|_| options.screen != Screen::Card);
-    let (geometry, plan) = Geometry::new(input, outline, options, overview.is_some(), (width, height));
+    let (geometry, plan) = Geometry::new(input, outline, options, false, (width, height));
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
-    let (has_shape, min_width) = (overview.is_some(), geometry.min_width(outline, &plan));
+    let min_width = geometry.min_width(outline, &plan);
     if options.screen == Screen::Card {
         diagram::draw(&mut list, input, outline, options, &geometry);
         let (table, legend) = (StateTable::default(), Vec::new());
-        return RunPicture { list, geometry, table, legend, has_shape, min_width, is_cut: false };
+        return RunPicture { list, geometry, table, legend, min_width, is_cut: false };
     }
-    let (table, is_cut) = draw_table(&mut list, input, outline, &geometry, &plan);
-    let is_swapped = geometry.is_vertical() && geometry.shape.is_some();
-    let symbols = if is_swapped { Vec::new() } else { diagram::draw(&mut list, input, outline, options, &geometry) };
+    let (table, is_cut) = draw_table(&mut list, input, outline, options, &geometry, &plan);
+    let symbols = diagram::draw(&mut list, input, outline, options, &geometry);
     discs::draw(&mut list, input, options, &geometry, &table);
-    if let (Some(overview), Some(area)) = (&overview, geometry.shape) {
-        overview.draw(&mut list, input, &geometry, area);
-    }
     if let Some(fault) = &options.preview {
         diagram::preview::draw(&mut list, input, &geometry, fault);
     }
-    phases::draw(&mut list, &outline.phases(input.event), &geometry);
+    phases::draw(&mut list, &outline.phases(input.event), &geometry, options.has_switch, !options.has_switch);
     let legend = legend::draw(&mut list, symbols, (&table, &plan), &geometry);
     list.line(pt(0.0, 0.5), pt(width, 0.5), Stroke::new(Tone::Hairline, 1.0));
-    RunPicture { list, geometry, table, legend, has_shape, min_width, is_cut }
+    RunPicture { list, geometry, table, legend, min_width, is_cut }
 }
 
 /// Draws the state table, and returns it with whether any of its text had to be cut.
@@ -112,12 +105,11 @@ fn draw_table(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     outline: &Outline,
+    options: &RunOptions,
     geometry: &Geometry,
     plan: &TablePlan,
 ) -> (StateTable, bool) {
-    let processes: Vec<_> = geometry.lanes.iter().map(|(process, _)| *process).collect();
-    let columns: Vec<StateColumn> = plan.columns.iter().map(|planned| planned.column).collect();
-    let table = table_of(input, outline, &processes, &columns);
+    let table = live_table(input, outline, options, geometry, plan);
     let is_cut = if geometry.is_vertical() {
         table::below::draw(list, &table, plan, geometry)
     } else {

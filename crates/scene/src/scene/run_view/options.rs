@@ -35,8 +35,8 @@ pub struct RunOptions {
     pub preview: Option<Fault>,
     /// How much of the scroll that follows a step is still to come, from 1 down to 0.
     pub scroll_lag: f32,
-    /// On a phone, whether the ring, tree, or grid takes the place of the diagram.
-    pub shows_shape: bool,
+    /// Whether the page puts the switch between Timeline and Network at the end of the phase strip.
+    pub has_switch: bool,
     /// For a figure, the first event. The diagram then shows everything from there on, and nothing earlier.
     pub first_event: Option<u32>,
     /// Messages that a figure leaves out, by serial.

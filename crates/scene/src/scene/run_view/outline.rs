@@ -66,7 +66,7 @@ struct FinishedQuorum {
     cell: StateCell,
 }
 
-pub(super) type Fields = Rc<Vec<(&'static str, Value)>>;
+pub type Fields = Rc<Vec<(&'static str, Value)>>;
 
 #[derive(Clone, Default)]
 pub struct Outline {

@@ -1,6 +1,7 @@
 //! Draws the phase strip above the diagram.
 
 use super::geometry::Geometry;
+use super::options::Screen;
 use super::outline::PhaseStrip;
 use super::rich_text::{Span, TextBlock};
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
@@ -16,14 +17,23 @@ enum Piece {
     Current(String),
 }
 
-/// Draws the whole sequence if it fits, and otherwise only the current phase.
-pub fn draw(list: &mut DisplayList, strip: &PhaseStrip, geometry: &Geometry) {
+/// The room for the page's switch between Timeline and Network, with its words and without. `static/watch.css` has
+/// the same widths.
+const SWITCH_WIDTHS: (f32, f32) = (210.0, 92.0);
+
+/// Draws the whole sequence if it fits, and otherwise only the current phase. After it comes the room for the page's
+/// switch, or the direction of time.
+pub fn draw(list: &mut DisplayList, strip: &PhaseStrip, geometry: &Geometry, has_switch: bool, shows_time: bool) {
     let sizes = geometry.sizes;
     let (y, gap) = (0.5 * sizes.header - if geometry.is_vertical() { 0.0 } else { 3.0 }, 10.0 * sizes.scale);
     let end = if geometry.is_vertical() {
         geometry.width - sizes.margin
     } else {
         geometry.now - 1.7 * sizes.label().size - gap
+    } - match geometry.screen {
+        _ if !has_switch => 0.0,
+        Screen::Laptop => SWITCH_WIDTHS.0,
+        _ => SWITCH_WIDTHS.1 * sizes.scale,
     };
     let text_of = |piece: &Piece| match piece {
         Piece::Scope(text) => TextBlock::line([Span::new(text, sizes.body().weight(FontWeight::Label), Tone::Ink0)]),
@@ -54,7 +64,7 @@ pub fn draw(list: &mut DisplayList, strip: &PhaseStrip, geometry: &Geometry) {
         sizes.small(),
         Tone::Ink1,
     )]);
-    if x + time.width() <= end {
+    if shows_time && x + time.width() <= end {
         time.draw_after(list, pt(end - time.width(), y));
     }
 }

@@ -86,7 +86,9 @@ impl Reading {
     /// Like [`Reading::cell`], for any column.
     pub fn cell_or_timer(&self, column: &StateColumn, world: &World, process: ProcessId) -> StateCell {
         match (column.style, world.host(process)) {
-            (ColumnStyle::Timer(names), Some(host)) if self.row.pairs.is_empty() => timer_cell(world, host, names),
+            (ColumnStyle::Timer(names), Some(host)) if self.row.pairs.is_empty() => {
+                timer_cell(world, host, names, world.now())
+            }
             _ => self.cell(column),
         }
     }
@@ -99,11 +101,11 @@ fn handler_env(world: &World, process: ProcessId) -> Option<HandlerEnv> {
 }
 
 /// The time left on the next of these timers. The timer is named unless the column has only one.
-fn timer_cell(world: &World, host: &Host, names: &[&str]) -> StateCell {
+pub fn timer_cell(world: &World, host: &Host, names: &[&str], now: Time) -> StateCell {
     let name_of = |timer: u32| world.algorithm().timer_name(timer);
     let timers = host.timers.iter().filter(|armed| names.is_empty() || names.contains(&name_of(armed.timer)));
     let Some(next) = timers.min_by_key(|armed| armed.due) else { return StateCell::Blank };
-    let (left, whole) = (next.due.since(world.now()), next.due.since(next.set).max(1));
+    let (left, whole) = (next.due.since(now), next.due.since(next.set).max(1));
     let rounded = left.div_ceil(1_000).saturating_mul(1_000);
     let item = CellItem::new(short_duration(rounded)).note(if names.len() == 1 { "" } else { name_of(next.timer) });
     StateCell::Gauge(item, (left.saturating_mul(100) / whole).min(100) as u8)

@@ -15,11 +15,11 @@ use crate::trace::MessageRow;
 /// Only the newest messages are drawn if there are more than this.
 const MAX_ARROWS: usize = 240;
 /// The share of its way that a lost message has come.
-const PROGRESS_AT_LOSS: f32 = 0.6;
+pub const PROGRESS_AT_LOSS: f32 = 0.6;
 
 /// What has become of a message, as far as anyone can know by now.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Fate {
+pub enum Fate {
     InFlight,
     /// It reached its receiver at this event.
     Arrived(u32),
@@ -70,7 +70,7 @@ pub struct Arrow {
 }
 
 /// A loss on a link is recorded at once, but it is shown only when the message should have arrived.
-fn known_fate(input: &SceneInput<'_>, row: &MessageRow) -> Fate {
+pub fn known_fate(input: &SceneInput<'_>, row: &MessageRow) -> Fate {
     if row.ended > input.event || input.is_end_unknown(row) {
         return Fate::InFlight;
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use orrery_core::internal::with_process_names;
 
 use crate::model::Value;
-use crate::scene::run_view::outline::{Outline, declared_label};
+use crate::scene::run_view::outline::{Fields, Outline, declared_label};
 use crate::scene::words::generic::message_name;
 use crate::scene::words::telling::payload_in_flight;
 use crate::sim::Effect;
@@ -46,18 +46,19 @@ pub fn message_summary(recording: &Recording, serial: u32, event: u32) -> String
 }
 
 /// The key fields of a message, the most important first.
-pub(super) fn key_fields(recording: &Recording, outline: &Outline, serial: u32, event: u32) -> Vec<LabelPart> {
+pub fn key_fields(recording: &Recording, outline: &Outline, serial: u32, event: u32) -> Vec<LabelPart> {
     let Some(row) = recording.message(serial) else { return Vec::new() };
+    parts_of(recording, row.kind, &known_fields(recording, outline, serial, event))
+}
+
+/// Like [`message_fields`], but the outline remembers them.
+pub fn known_fields(recording: &Recording, outline: &Outline, serial: u32, event: u32) -> Fields {
+    let read = || Rc::new(message_fields(recording, serial, event));
     // A forgery changes the content at some point, so it isn't remembered.
-    if row.forged {
-        return parts_of(recording, row.kind, &message_fields(recording, serial, event));
+    if recording.message(serial).is_some_and(|row| row.forged) {
+        return read();
     }
-    let mut known = outline.fields.borrow_mut();
-    parts_of(
-        recording,
-        row.kind,
-        known.get_or_insert_with(serial, || Rc::new(message_fields(recording, serial, event))),
-    )
+    outline.fields.borrow_mut().get_or_insert_with(serial, read).clone()
 }
 
 fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) -> Vec<LabelPart> {

@@ -191,7 +191,7 @@ fn draw_run(
     if frame.is_compact {
         for (process, across) in &geometry.lanes {
             let disc = (pt(frame.now, *across), geometry.disc_radius());
-            discs::draw_process(&mut list, input, *process, disc, false, sizes);
+            discs::draw_disc(&mut list, input, options, *process, disc, None);
         }
     } else {
         discs::draw_processes(&mut list, input, options, geometry, &table);

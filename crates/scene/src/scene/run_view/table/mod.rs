@@ -12,6 +12,8 @@ pub mod strips;
 
 pub mod plan;
 
+pub mod live;
+
 pub mod beside;
 
 pub mod below;

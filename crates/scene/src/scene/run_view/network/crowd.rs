@@ -1,0 +1,118 @@
+//! A run with too many processes for discs: each is a dot whose shape tells its role.
+
+use super::layout::MAX_DISCS;
+use super::links::draw_arrowhead;
+use super::{Network, sides};
+use crate::faults::Fault;
+use crate::model::{ProcessId, Role, RoleStyle};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::{SceneInput, Selection};
+use crate::scene::run_view::discs::{CRASHED, draw_process, group_role};
+use crate::scene::run_view::legend::Symbol;
+use crate::scene::words::sentence;
+use crate::sim::EventKind;
+
+/// The golden angle, in turns.
+const SPIRAL_STEP: f32 = 0.381_966;
+/// How a process heard of a rumor is looked for in this many first events.
+const MAX_EVENTS_READ: u32 = 20_000;
+
+/// Places on a sunflower spiral. In a partition, each side has a spiral of its own.
+pub fn places(count: u16, sides: &[usize], frame: Rect) -> Vec<Point> {
+    let side_count = sides::count(sides).max(1);
+    let sizes: Vec<f32> = (0..side_count)
+        .map(|side| if sides.is_empty() { f32::from(count) } else { sides::size(sides, side) as f32 })
+        .collect();
+    let gap = 0.1 * frame.w / (side_count as f32 - 1.0).max(1.0);
+    let width =
+        (frame.w - gap * (side_count - 1) as f32).min(2.2 * frame.h) / sizes.iter().map(|it| it.sqrt()).sum::<f32>();
+    let widths: Vec<f32> = sizes.iter().map(|size| width * size.sqrt()).collect();
+    let left = frame.centre().x - 0.5 * (widths.iter().sum::<f32>() + gap * (side_count - 1) as f32);
+    let mut placed = vec![0.0_f32; side_count];
+    let place = |process: ProcessId| {
+        let side = sides.get(process.index()).copied().unwrap_or(0);
+        let center = left + widths[..side].iter().map(|width| width + gap).sum::<f32>() + 0.5 * widths[side];
+        let at =
+            Point::at_turn((placed[side] * SPIRAL_STEP).fract()) * (0.5 * ((placed[side] + 0.4) / sizes[side]).sqrt());
+        placed[side] += 1.0;
+        pt(center + at.x * widths[side], frame.centre().y + at.y * frame.h.min(1.6 * widths[side]))
+    };
+    ProcessId::all(count).map(place).collect()
+}
+
+/// In a crowd, the processes through which news first reached the selected one, from its source on.
+pub fn path_to_selected(input: &SceneInput<'_>) -> Vec<ProcessId> {
+    let (Selection::Process(selected), true) = (input.selection, input.process_count() > MAX_DISCS) else {
+        return Vec::new();
+    };
+    let (recording, mut path, mut last) = (input.recording, vec![selected], input.event.min(MAX_EVENTS_READ));
+    loop {
+        let informed =
+            recording.rows(0, last).find(|(_, row)| row.process == path[0] && row.role == RoleStyle::Informed);
+        let news =
+            informed.filter(|(_, row)| row.kind == EventKind::Deliver).and_then(|it| recording.message(it.1.message));
+        let Some(news) = news.filter(|news| !path.contains(&news.id.from) && path.len() < 32) else { return path };
+        path.insert(0, news.id.from);
+        last = news.sent;
+    }
+}
+
+impl Network<'_> {
+    pub(super) fn draw_crowd(&mut self, list: &mut DisplayList, path: &[ProcessId]) {
+        let (input, radius) = (self.input, self.layout.radius);
+        for (process, at) in self.layout.discs() {
+            let target = HitTarget::Process(process.0);
+            if self.is_pointed_at(target) {
+                list.circle(at, radius + 4.0, None, Some(Stroke::new(Tone::Focus, 2.5)));
+            }
+            let will_crash = self.options.preview == Some(Fault::Crash { process });
+            draw_dot(list, (at, radius), if will_crash { CRASHED } else { group_role(input, process) });
+            list.hit(HitShape::Circle(at, radius), target, sentence::hit(input, target));
+        }
+        let (stroke, large) = (Stroke::new(Tone::Hue(Hue::Amber), 2.5), 16.0 * self.sizes.scale);
+        for step in path.windows(2) {
+            let way = self.layout.link(step[0], step[1]).inset(large);
+            list.polyline(way.line(0.0, 1.0), stroke);
+            draw_arrowhead(list, (&way, 0.6), stroke.tone, 12.0 * self.sizes.scale);
+            self.explain(Symbol::Line(stroke, "how the news reached the selected process"));
+        }
+        for process in path {
+            let at = self.layout.place(*process);
+            draw_process(list, input, self.options, *process, (at, large), Some(Hue::Amber));
+            self.labels.block(Rect::centred(at, 2.0 * large, 2.0 * large));
+        }
+    }
+}
+
+/// Draws a process so that its shape tells its role, also without colors.
+pub fn draw_dot(list: &mut DisplayList, (at, radius): (Point, f32), role: Role) {
+    let edge = |tone: Tone, share: f32| Some(Stroke::new(tone, (share * radius).max(1.0)));
+    let (fill, edge) = match role.style {
+        _ if role == CRASHED => {
+            return list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(2.2 * radius));
+        }
+        RoleStyle::Leader => {
+            return list.glyph(Glyph::new(GlyphKind::Crown, at, Tone::Hue(Hue::Amber)).size(2.8 * radius));
+        }
+        RoleStyle::Informed => (Tone::Hue(Hue::Green), edge(Tone::Tint(Hue::Green), 0.4)),
+        RoleStyle::Holder => (Tone::Tint(Hue::Magenta), edge(Tone::Hue(Hue::Magenta), 0.4)),
+        RoleStyle::Candidate => {
+            (Tone::Tint(Hue::Blue), edge(Tone::Hue(Hue::Blue), 0.2).map(|it| it.dash(Dash::Candidate)))
+        }
+        RoleStyle::Coordinator => (Tone::Canvas, edge(Tone::Ink0, 0.4)),
+        RoleStyle::Retired => (Tone::Ink2, None),
+        RoleStyle::Plain => (Tone::Canvas, edge(Tone::Ink2, 0.16)),
+    };
+    list.circle(
+        at,
+        if role.style == RoleStyle::Informed { 1.15 } else { 0.85 } * radius,
+        Some(Fill::Solid(fill)),
+        edge,
+    );
+    if role.style == RoleStyle::Retired {
+        list.fill_rect(Rect::centred(at, 0.9 * radius, 0.24 * radius), Fill::Solid(Tone::Canvas));
+    }
+}

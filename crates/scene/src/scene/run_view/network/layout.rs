@@ -1,0 +1,207 @@
+//! Where the processes are: on the algorithm's ring or tree, in columns by role, on a circle, or in a crowd.
+
+use super::ring::Ring;
+use super::sides::{self, Seam};
+use super::{crowd, tree};
+use crate::model::ProcessId;
+use crate::scene::arena::flight_path::FlightPath;
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::sizes::Sizes;
+use crate::sim::Shape;
+
+/// Beyond this many processes, there are no captions and no idle links.
+pub const MAX_CAPTIONED: u16 = 9;
+/// Beyond this many processes, each is only a dot.
+pub const MAX_DISCS: u16 = 30;
+/// A ring with more processes than this is drawn as a crowd.
+const MAX_ON_RING: u16 = 100;
+/// The radius of a disc on a laptop, if there is room.
+const FULL_RADIUS: f32 = 27.0;
+/// A column with more processes than this is split into several.
+const MAX_IN_COLUMN: usize = 6;
+
+#[derive(Default)]
+pub struct Layout {
+    pub area: Rect,
+    /// The center of each process.
+    pub places: Vec<Point>,
+    pub radius: f32,
+    pub is_crowd: bool,
+    pub ring: Option<Ring>,
+    /// The column of each process, or nothing if there are no columns. Those in no column form a circle.
+    pub tiers: Vec<Option<u8>>,
+    /// The side of each process, or nothing if there is no partition.
+    pub sides: Vec<usize>,
+    /// Whether the processes were placed so that each side is together.
+    pub are_sides_together: bool,
+    pub seam: Option<Seam>,
+}
+
+impl Layout {
+    /// In a live run, the processes of a growing tree keep their places on a circle instead of jumping around.
+    pub fn new(
+        input: &SceneInput<'_>,
+        shape: Option<&Shape>,
+        (area, sizes): (Rect, &Sizes),
+        is_live: bool,
+        has_captions: bool,
+    ) -> Layout {
+        let (count, room) = (input.process_count(), area.w.min(area.h).max(1.0));
+        let largest = if count > MAX_CAPTIONED || !has_captions { 0.7 } else { 1.0 } * FULL_RADIUS * sizes.scale;
+        let radius = largest.min(room / if has_captions { 12.5 } else { 18.0 });
+        let mut layout =
+            Layout { area, radius, sides: sides::of(input), is_crowd: count > MAX_DISCS, ..Layout::default() };
+        // Captions go beside the outer discs, or on a narrow screen above and below them.
+        let caption = if has_captions && count <= MAX_CAPTIONED { 6.6 * sizes.label().size } else { 0.0 };
+        let is_narrow = area.w < 4.6 * caption;
+        let rim = 1.4 * radius + 6.0;
+        let margin = if is_narrow { pt(rim + 10.0, rim + sizes.label().size) } else { pt(rim + caption, rim) };
+        let frame =
+            Rect::centred(area.centre(), (area.w - 2.0 * margin.x).max(1.0), (area.h - 2.0 * margin.y).max(1.0));
+        let no_wider = |ratio: f32| Rect::centred(frame.centre(), frame.w.min(ratio * frame.h), frame.h);
+        let tree = shape.and_then(|shape| tree::places(input, shape, is_live, no_wider(2.0)));
+        match (shape, tree) {
+            (Some(Shape::Ring(shape)), _) if count <= MAX_ON_RING => {
+                let ring = Ring::new(shape, area, (radius, sizes));
+                (layout.places, layout.ring) = (ring.places(count), Some(ring));
+            }
+            _ if layout.is_crowd => {
+                layout.places = crowd::places(count, &layout.sides, area.inflate(-16.0 * sizes.scale));
+                layout.are_sides_together = true;
+            }
+            (_, Some(places)) => layout.places = places,
+            _ => {
+                layout.tiers = tiers(input);
+                layout.are_sides_together = layout.tiers.is_empty();
+                layout.places = if layout.tiers.is_empty() {
+                    let circle = circle(usize::from(count), no_wider(if count > 4 { 1.65 } else { 1.45 }));
+                    sides::seats(&layout.sides, circle.len()).into_iter().map(|seat| circle[seat]).collect()
+                } else {
+                    columns(&layout.tiers, no_wider(2.0))
+                };
+            }
+        }
+        layout.radius = match layout.ring.is_none() && layout.is_crowd {
+            true => (0.19 * (area.w * area.h / f32::from(count)).sqrt()).min(10.0 * sizes.scale),
+            false => radius.min(if count > MAX_CAPTIONED { 0.42 } else { 0.36 } * layout.least_distance()),
+        };
+        layout.seam = Seam::between(&layout.sides, &layout.places, layout.radius);
+        layout
+    }
+
+    /// Every disc with its center. On a ring, a process may have several.
+    pub fn discs(&self) -> Vec<(ProcessId, Point)> {
+        let mut discs: Vec<(ProcessId, Point)> = (0..).map(ProcessId).zip(self.places.iter().copied()).collect();
+        discs.extend(self.ring.iter().flat_map(Ring::discs).filter(|(process, at)| self.place(*process) != *at));
+        discs
+    }
+
+    fn least_distance(&self) -> f32 {
+        let (discs, mut least) = (self.discs(), f32::MAX);
+        for (index, (_, at)) in discs.iter().enumerate() {
+            least = discs[..index].iter().fold(least, |least, (_, other)| least.min(at.distance(*other)));
+        }
+        least
+    }
+
+    pub fn place(&self, process: ProcessId) -> Point {
+        self.places.get(process.index()).copied().unwrap_or(self.area.centre())
+    }
+
+    /// How much larger than on a roomy laptop the marks around the discs are.
+    pub fn scale(&self) -> f32 {
+        (self.radius / FULL_RADIUS).max(0.6)
+    }
+
+    /// The radius of a disc with its timer.
+    pub fn outer_radius(&self) -> f32 {
+        self.radius * if self.places.len() > usize::from(MAX_CAPTIONED) { 1.17 } else { 1.3 }
+    }
+
+    /// The link between the centers of two processes. It bends around the others, and it's the same in both directions.
+    pub fn link(&self, from: ProcessId, to: ProcessId) -> FlightPath {
+        let (start, end) = (self.place(from), self.place(to));
+        if let Some(arc) = self.ring.as_ref().and_then(|ring| ring.arc(from, to)) {
+            return arc;
+        }
+        if self.is_crowd {
+            return FlightPath { from: start, to: end, lift: 0.07 * start.distance(end) };
+        }
+        if from > to {
+            return self.link(to, from).reversed();
+        }
+        if self.places.len() > usize::from(MAX_CAPTIONED) && (self.ring.is_some() || self.are_sides_together) {
+            // A link between near neighbors bends inward, so that it clears the discs between them.
+            let (inward, length) = (self.area.centre() - start.lerp(end, 0.5), start.distance(end));
+            let lift = (0.3 * super::dot(inward, (end - start).unit().perp())).clamp(-0.3 * length, 0.3 * length);
+            return FlightPath { from: start, to: end, lift };
+        }
+        let others = self.places.iter().copied().filter(|at| *at != start && *at != end);
+        FlightPath::around(start, end, others, self.outer_radius() + 6.0)
+    }
+}
+
+/// The column of each process, from the algorithm's declaration or from a program's roles.
+fn tiers(input: &SceneInput<'_>) -> Vec<Option<u8>> {
+    let (algorithm, all) = (input.recording.algorithm(), || ProcessId::all(input.process_count()));
+    let declared = algorithm.view_spec().tiers;
+    if declared.is_empty() {
+        let roles: Vec<Option<u8>> = all().map(|process| algorithm.declared_role(process)).collect();
+        let role_count = roles.chunk_by(|one, next| one == next).count();
+        // In a row of single processes, the links would run through each other.
+        return if role_count == 2 || role_count == 3 && roles.len() > 3 { roles } else { Vec::new() };
+    }
+    let start = input.recording.world_at(0);
+    let tier = |process| {
+        let role = start.role(process)?;
+        declared.iter().position(|roles| roles.contains(&role.name)).map(|tier| tier as u8)
+    };
+    let tiers: Vec<Option<u8>> = all().map(tier).collect();
+    if tiers.iter().all(|tier| *tier == tiers[0]) { Vec::new() } else { tiers }
+}
+
+/// Points on an ellipse that touches all sides of the frame, clockwise from the lower left. Two are side by side.
+fn circle(count: usize, frame: Rect) -> Vec<Point> {
+    let first = if count == 2 { 0.75 } else { 0.75 - 0.5 / count as f32 };
+    let points: Vec<Point> = (0..count).map(|index| Point::at_turn(first + index as f32 / count as f32)).collect();
+    let end = |direction: Point| points.iter().map(|at| super::dot(*at, direction)).fold(0.01, f32::max);
+    let (left, right, top) = (end(pt(-1.0, 0.0)), end(pt(1.0, 0.0)), end(pt(0.0, -1.0)));
+    let place = |at: &Point| match count {
+        1 => frame.centre(),
+        _ => pt(frame.x + frame.w * (at.x + left) / (left + right), frame.centre().y + 0.5 * frame.h * at.y / top),
+    };
+    points.iter().map(place).collect()
+}
+
+/// A column for each tier from left to right, and then a circle of the processes that are in none.
+fn columns(tiers: &[Option<u8>], frame: Rect) -> Vec<Point> {
+    let members = |tier: Option<u8>| (0..tiers.len()).filter(|index| tiers[*index] == tier).collect::<Vec<usize>>();
+    let last = tiers.iter().flatten().copied().max().unwrap_or(0);
+    let mut groups: Vec<Vec<usize>> = (0..=last).map(|tier| members(Some(tier))).collect();
+    let others = members(None);
+    let has_circle = others.len() > 2;
+    groups.push(if has_circle { Vec::new() } else { others.clone() });
+    groups.retain(|group| !group.is_empty());
+    let mut places = vec![frame.centre(); tiers.len()];
+    let pitch = frame.w / (groups.len() as f32 + if has_circle { 1.3 } else { -1.0 }).max(1.0);
+    for (column, group) in groups.iter().enumerate() {
+        let x = frame.x + pitch * column as f32;
+        let inward = if x > frame.centre().x + 1.0 { -1.0 } else { 1.0 };
+        let files = group.len().div_ceil(MAX_IN_COLUMN);
+        let height = frame.h * (0.3 * group.len() as f32 + 0.1).min(1.0);
+        for (row, process) in group.iter().enumerate() {
+            let along = if group.len() > 1 { 2.0 * row as f32 / (group.len() - 1) as f32 - 1.0 } else { 0.0 };
+            // The ends of a long column bend inward, so that the links along it can be seen.
+            let bow = if group.len() > 2 { 0.2 * along * along } else { 0.0 };
+            let indent = (bow + 0.4 * (row % files) as f32 / files as f32) * pitch * inward;
+            places[*process] = pt(x + indent, frame.centre().y + 0.5 * height * along);
+        }
+    }
+    if has_circle {
+        let left = frame.x + pitch * groups.len() as f32;
+        let seats = circle(others.len(), Rect { x: left, w: frame.right() - left, ..frame });
+        others.iter().zip(seats).for_each(|(process, seat)| places[*process] = seat);
+    }
+    places
+}

@@ -1,0 +1,180 @@
+//! Draws the links, with a mark on each one that is cut, slow, or lossy.
+
+use super::Network;
+use super::flights::Flight;
+use super::layout::MAX_CAPTIONED;
+use crate::faults::Fault;
+use crate::model::ProcessId;
+use crate::scene::arena::flight_path::FlightPath;
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::{Path, Rect, pt, zigzag};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::sim::{Shape, TreeLinkKind};
+
+/// Between columns, a link is drawn if one of this many first messages has used it.
+const MAX_MESSAGES_READ: u32 = 500;
+/// In a crowd, at most this many cut links are marked.
+const MAX_MARKED_IN_CROWD: usize = 64;
+
+type Ends = (ProcessId, ProcessId);
+
+impl Network<'_> {
+    pub(super) fn draw_links(&mut self, list: &mut DisplayList, flights: &[Flight]) {
+        let (mut marks, previewed) = (Vec::new(), self.previewed_sides());
+        for ((one, other), kind) in self.links(flights) {
+            let path = self.layout.link(one, other).inset(self.layout.outer_radius());
+            let is_cut = |from: ProcessId, to: ProcessId| {
+                let is_previewed = matches!(self.options.preview, Some(Fault::Cut { from: a, to: b, both })
+                    if (a, b) == (from, to) || both && (b, a) == (from, to));
+                let will_be_apart = previewed.get(from.index()) != previewed.get(to.index());
+                self.input.viewpoint().is_none() && self.input.world.is_cut(from, to) || is_previewed || will_be_apart
+            };
+            let cuts = (is_cut(one, other), is_cut(other, one));
+            let (line, change) = (path.line(0.0, 1.0), self.change_text((one, other)));
+            let target = HitTarget::Link(one.0.min(other.0), one.0.max(other.0));
+            if self.is_pointed_at(HitTarget::Link(one.0, other.0))
+                || self.is_pointed_at(HitTarget::Link(other.0, one.0))
+            {
+                list.faded(0.2, |list| list.polyline(line.clone(), Stroke::new(Tone::Focus, 14.0).round()));
+            }
+            let stroke = match kind {
+                _ if cuts == (true, true) => Stroke::new(Tone::Hairline, 1.4).dash(Dash::Of(1.5, 5.0)),
+                _ if !change.is_empty() => {
+                    list.polyline(line.clone(), Stroke::new(Tone::Tint(Hue::Amber), 18.0));
+                    Stroke::new(Tone::Hue(Hue::Amber), 1.5).dash(Dash::Flight)
+                }
+                TreeLinkKind::Parent | TreeLinkKind::Branch => Stroke::new(Tone::Ink2, 2.0),
+                TreeLinkKind::Lazy => Stroke::new(Tone::Ink2, 1.25).dash(Dash::Of(5.0, 5.0)),
+                TreeLinkKind::Unused => Stroke::new(Tone::Hairline, 1.4),
+            };
+            list.polyline(line.clone(), stroke);
+            if kind == TreeLinkKind::Parent {
+                draw_arrowhead(list, (&path, 1.0), Tone::Ink1, 11.0 * self.sizes.scale);
+            }
+            let state = match cuts {
+                (true, true) => " is cut".to_owned(),
+                (true, false) => format!(" is cut from {one} to {other}"),
+                (false, true) => format!(" is cut from {other} to {one}"),
+                _ if change.is_empty() => String::new(),
+                _ => format!(": {change}"),
+            };
+            let sentence = format!("The link between {one} and {other}{state}.");
+            let corners: &[f32] = if path.lift == 0.0 { &[0.0, 1.0] } else { &[0.0, 0.3, 0.7, 1.0] };
+            for piece in corners.windows(2) {
+                let (from, to) = (path.at(piece[0]), path.at(piece[1]));
+                list.hit(HitShape::Segment(from, to), target, sentence.clone());
+                self.labels.avoid(from, to);
+            }
+            marks.push((path, cuts, change, (one, other)));
+        }
+        for (path, cuts, change, (one, other)) in marks {
+            let has_islands = self.layout.seam.is_some() || self.layout.are_sides_together;
+            let is_between_islands =
+                has_islands && self.layout.sides.get(one.index()) != self.layout.sides.get(other.index());
+            if cuts != (false, false) && !is_between_islands {
+                self.draw_cut(list, &path, cuts);
+            } else if cuts == (false, false) {
+                let label = TextBlock::line([Span::new(change, self.sizes.heading(), Tone::TextHue(Hue::Amber))]);
+                self.draw_label(list, &label, (path.at(0.5), pt(16.0, 16.0)), path.direction(0.5).perp());
+            }
+        }
+    }
+
+    /// The links that are drawn: those of the layout, and any other one that is in use, selected, or faulty.
+    fn links(&self, flights: &[Flight]) -> Vec<(Ends, TreeLinkKind)> {
+        let (input, layout, world) = (self.input, &self.layout, &self.input.world);
+        let (count, mut links) = (input.process_count(), Vec::<(Ends, TreeLinkKind)>::new());
+        let mut add = |ends: Ends, kind: TreeLinkKind| {
+            let is_known = links
+                .iter()
+                .any(|(known, _)| *known == ends || *known == (ends.1, ends.0) && kind != TreeLinkKind::Parent);
+            if ends.0 != ends.1 && !is_known {
+                links.push((ends, kind));
+            }
+        };
+        let unused = TreeLinkKind::Unused;
+        match &self.shape {
+            _ if layout.is_crowd => {}
+            Some(Shape::Tree(tree)) => tree.links.iter().for_each(|link| add(link.ends, link.kind)),
+            Some(Shape::Ring(ring)) if ring.one_way => {
+                let successors = ring.nodes.iter().zip(ring.nodes.iter().cycle().skip(1));
+                successors.for_each(|(node, next)| add((node.process, next.process), TreeLinkKind::Parent));
+            }
+            None if count <= MAX_CAPTIONED => {
+                let tier = |process: ProcessId| layout.tiers.get(process.index()).copied().flatten();
+                let next_tier = |own: u8| layout.tiers.iter().flatten().copied().filter(|other| *other > own).min();
+                for (one, other) in ProcessId::all(count).flat_map(|one| ProcessId::all(count).map(move |it| (one, it)))
+                {
+                    if tier(one).and_then(next_tier) == tier(other) && world.has_link(one, other) {
+                        add((one, other), unused);
+                    }
+                }
+                let sent = (0..world.serials().min(MAX_MESSAGES_READ)).filter(|_| !layout.tiers.is_empty());
+                sent.filter_map(|serial| input.recording.message(serial))
+                    .for_each(|row| add((row.id.from, row.id.to), unused));
+            }
+            _ => {}
+        }
+        if !layout.is_crowd && (count <= MAX_CAPTIONED || flights.len() <= usize::from(count)) {
+            flights.iter().for_each(|flight| add((flight.row.id.from, flight.row.id.to), unused));
+        }
+        if let Some(HitTarget::Link(from, to)) = input.selection.hit() {
+            add((ProcessId(from), ProcessId(to)), unused);
+        }
+        if input.viewpoint().is_none() {
+            // A partition cuts many links that aren't drawn otherwise, and its islands already show that.
+            let has_islands = !layout.sides.is_empty() && (layout.seam.is_some() || layout.are_sides_together);
+            let cuts = world.cuts().take(if layout.is_crowd { MAX_MARKED_IN_CROWD } else { usize::MAX });
+            let is_single = |(from, to, _): &(ProcessId, ProcessId, u32)| match layout.sides.is_empty() {
+                true => true,
+                false if has_islands || count <= MAX_CAPTIONED => {
+                    layout.sides[from.index()] == layout.sides[to.index()]
+                }
+                false => false,
+            };
+            cuts.filter(is_single).for_each(|(from, to, _)| add((from, to), unused));
+            world.link_changes().for_each(|(from, to, _)| add((from, to), unused));
+        }
+        links
+    }
+
+    /// How a link differs from the plan, such as "3× slower". It's empty for most links.
+    fn change_text(&self, (one, other): Ends) -> String {
+        let changes = [self.input.world.link_change(one, other), self.input.world.link_change(other, one)];
+        let text = |(factor, loss): (u8, u8)| match (factor, loss) {
+            _ if self.input.viewpoint().is_some() => String::new(),
+            (..=1, 0) => String::new(),
+            (_, 0) => format!("{factor}× slower"),
+            (..=1, _) => format!("{loss}% loss"),
+            _ => format!("{factor}× slower, {loss}% loss"),
+        };
+        let [forward, backward] = changes.map(|change| text((change.delay_factor, change.loss_percent)));
+        if forward == backward {
+            return forward;
+        }
+        let directed = [(forward, other), (backward, one)].into_iter().filter(|(text, _)| !text.is_empty());
+        directed.map(|(text, to)| format!("{text} to {to}")).collect::<Vec<_>>().join("; ")
+    }
+
+    /// Draws a tear across a link. If only one direction is cut, an arrowhead runs into it.
+    fn draw_cut(&mut self, list: &mut DisplayList, path: &FlightPath, (forward, backward): (bool, bool)) {
+        let (scale, red) = (self.sizes.scale, Tone::Hue(Hue::Red));
+        let (at, across) = (path.at(0.42), path.direction(0.42).unit().perp() * (11.0 * scale));
+        list.polyline(zigzag(at - across, at + across, 3.0 * scale, 5.5 * scale), Stroke::new(red, 2.0).round());
+        if forward != backward {
+            let (way, gap) = if forward { (*path, 0.42) } else { (path.reversed(), 0.58) };
+            draw_arrowhead(list, (&way, gap - 5.0 / way.from.distance(way.to).max(20.0)), red, 10.0 * scale);
+        }
+        self.labels.block(Rect::centred(at, 12.0 * scale, 12.0 * scale));
+        self.explain(Symbol::Zigzag("cut link"));
+    }
+}
+
+/// Draws an arrowhead of this length whose tip is at this share of a path.
+pub fn draw_arrowhead(list: &mut DisplayList, (path, share): (&FlightPath, f32), tone: Tone, length: f32) {
+    let (tip, along) = (path.at(share), path.direction(share).unit());
+    let (back, side) = (tip - along * length, along.perp() * (0.42 * length));
+    list.fill_path(Path::polygon(&[back - side, tip, back + side]), Fill::Solid(tone));
+}

@@ -1,0 +1,270 @@
+//! Draws the messages: capsules and dots with their trails, the ripple of an arrival, and the cross of a loss.
+
+use super::Network;
+use super::flights::{Flight, Stage};
+use crate::faults::Fault;
+use crate::model::ReplyVerdict;
+use crate::scene::arena::flight_path::FlightPath;
+use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::{Path, Point, Rect, pt};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::diagram::message_text::{key_fields, known_fields};
+use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::outline::declared_label;
+use crate::scene::run_view::rich_text::{Span, TextBlock, text_width};
+use crate::scene::words::generic::message_name;
+use crate::scene::words::sentence;
+use crate::trace::MessageRow;
+
+const MAX_CAPSULE_CHARS: usize = 11;
+/// With more messages than this on screen, only the current one is a capsule.
+const MAX_CAPSULES: usize = 40;
+/// The legend names the kinds of this many of the newest messages, so that it doesn't flicker in a live run.
+const MAX_EXPLAINED: u32 = 120;
+/// A flight that takes less than this many seconds can't be followed, so its link glows instead.
+const MIN_FLIGHT_SECONDS: f32 = 0.1;
+
+impl Network<'_> {
+    fn hue(&self, row: &MessageRow) -> Hue {
+        if row.forged && self.input.viewpoint().is_none() { Hue::Red } else { self.palette.hue(row) }
+    }
+
+    fn is_too_fast(&self) -> bool {
+        let typical = self.input.recording.plan().network.delay.typical_micros() as f32;
+        self.options.clock.is_some_and(|clock| typical < MIN_FLIGHT_SECONDS * clock.micros_per_second as f32)
+    }
+
+    /// Whether the user or the current step singles a message out.
+    fn is_singled_out(&self, flight: &Flight) -> bool {
+        flight.is_current || self.is_pointed_at(HitTarget::Message(flight.serial))
+    }
+
+    /// The text of a message's capsule, or `None` if it's only a dot.
+    fn capsule_text(&self, flight: &Flight, count: usize) -> Option<String> {
+        let (recording, row) = (self.input.recording, &flight.row);
+        let is_routine =
+            self.palette.is_heartbeat(row) && (self.palette.is_idle_reply(row) || !self.palette.is_reply(row));
+        if !self.is_singled_out(flight) && (is_routine || self.layout.is_crowd || count > MAX_CAPSULES) {
+            return None;
+        }
+        let (algorithm, event) = (recording.algorithm(), self.input.event);
+        let name = message_name(&**algorithm, row.kind);
+        let parts = key_fields(recording, self.outline, flight.serial, event);
+        let first: String = parts.first().into_iter().flatten().map(|(text, _)| text.as_str()).collect();
+        let field = declared_label(recording, row.kind).map_or("", |label| label.capsule_field);
+        let fields = known_fields(recording, self.outline, flight.serial, event);
+        let declared = fields.iter().find(|(other, _)| *other == field).map(|(_, value)| value.to_string());
+        let detail = match (declared, row.sign) {
+            (Some(value), _) => value.trim_matches(['[', ']']).to_owned(),
+            (None, Some(sign)) => algorithm.verdict(row.kind, sign).to_owned(),
+            (None, None) => first.clone(),
+        };
+        let short = algorithm.kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
+        let forms = [format!("{name} {detail}"), name.to_owned(), detail, first, short.to_owned()];
+        let fitting = forms.into_iter().find(|text| (1..=MAX_CAPSULE_CHARS).contains(&text.chars().count()));
+        fitting.map(|text| text.trim_end().to_owned())
+    }
+
+    /// The way of a message whose mark has this size: to the right of its link, and clear of both discs.
+    fn way(&self, row: &MessageRow, size: Point) -> FlightPath {
+        let (layout, outer) = (&self.layout, self.layout.outer_radius());
+        if row.id.from == row.id.to {
+            let at = layout.place(row.id.from);
+            let beside =
+                at + pt(if at.x > layout.area.centre().x { -1.0 } else { 1.0 } * (outer + 0.5 * size.x + 2.0), 0.0);
+            return FlightPath { from: beside, to: beside, lift: 0.0 };
+        }
+        let link = layout.link(row.id.from, row.id.to);
+        let along = (link.to - link.from).unit();
+        let way = link.inset(outer + 0.5 * (along.x.abs() * (size.x - size.y) + size.y) + 2.0);
+        let right = along.perp() * if layout.is_crowd { 0.0 } else { 7.0 * layout.scale() };
+        FlightPath { from: way.from + right, to: way.to + right, ..way }
+    }
+
+    /// Draws what lies under the discs: the trails, the ripples, and the highlight of the current message.
+    pub(super) fn draw_trails(&self, list: &mut DisplayList, flights: &[Flight]) {
+        let (layout, scale, is_too_fast) = (&self.layout, self.layout.scale(), self.is_too_fast());
+        for flight in flights {
+            let (row, tone) = (&flight.row, Tone::Hue(self.hue(&flight.row)));
+            let link = || layout.link(row.id.from, row.id.to).inset(layout.outer_radius());
+            if is_too_fast {
+                list.faded(0.12, |list| list.polyline(link().line(0.0, 1.0), Stroke::new(tone, 5.0 * scale)));
+                continue;
+            }
+            if flight.is_current && row.id.from != row.id.to {
+                let line = self.way(row, Point::default()).line(0.0, flight.progress);
+                list.faded(0.7, |list| list.polyline(line, Stroke::new(Tone::Selection, 10.0 * scale).round()));
+            }
+            if let Stage::Arrived(age) = flight.stage
+                && age < 1.0
+                && !self.palette.is_heartbeat(row)
+            {
+                let (radius, stroke) = (layout.outer_radius() + 18.0 * scale * age, Stroke::new(tone, 3.0 * scale));
+                list.faded(0.55 * (1.0 - age), |list| list.circle(layout.place(row.id.to), radius, None, Some(stroke)));
+            }
+        }
+    }
+
+    pub(super) fn draw_messages(&mut self, list: &mut DisplayList, flights: &[Flight]) {
+        let (font, scale, is_too_fast) = (self.sizes.heading(), self.layout.scale(), self.is_too_fast());
+        let (mut marks, mut named, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+        let is_drawn = |flight: &&Flight| flight.stage == Stage::Moving && !is_too_fast || flight.is_current;
+        let count = flights.iter().filter(is_drawn).count();
+        let singled_out = flights.iter().filter(is_drawn).filter(|flight| self.is_singled_out(flight));
+        let others = flights.iter().filter(is_drawn).filter(|flight| !self.is_singled_out(flight));
+        for flight in singled_out.chain(others).collect::<Vec<&Flight>>() {
+            let text = self.capsule_text(flight, count);
+            let dot = pt(10.0, 10.0) * scale;
+            let size = text.as_ref().map_or(dot, |text| pt(text_width(text, font) + 1.1 * font.size, 1.7 * font.size));
+            let way = self.way(&flight.row, size);
+            let area = Rect::centred(way.at(flight.progress), size.x, size.y);
+            // If two capsules would overlap, the newer one becomes a dot.
+            let text = text.filter(|_| self.labels.is_free(&area.inflate(-4.0)));
+            if text.is_some() {
+                self.labels.block(area);
+            }
+            let width = if text.is_some() { 6.0 } else { 3.5 } * scale;
+            draw_trail(list, (&way, flight.progress), (width, 0.5 * size.x + 14.0 * width), self.hue(&flight.row));
+            marks.push((flight, area, text, way.direction(flight.progress).perp()));
+        }
+        // Capsules go on top of the dots.
+        for (flight, area, ..) in marks.iter().filter(|mark| mark.2.is_none()) {
+            self.draw_mark(list, flight, Rect::centred(area.centre(), 10.0 * scale, 10.0 * scale), None);
+        }
+        for (flight, area, text, right) in marks.iter().filter(|mark| mark.2.is_some() || self.is_singled_out(mark.0)) {
+            if text.is_some() {
+                self.draw_mark(list, flight, *area, text.as_deref());
+            }
+            let name = message_name(&**self.input.recording.algorithm(), flight.row.kind);
+            let lacks_name = !text.as_ref().is_some_and(|text| text.starts_with(name));
+            let is_first = !named.contains(&name);
+            named.push(name);
+            let label = self.message_label(flight, (lacks_name && is_first).then_some(name));
+            labels.extend(self.is_whole.then_some((label, *area, *right)));
+        }
+        for (label, area, right) in &labels {
+            self.draw_label(list, label, (area.centre(), pt(0.5 * area.w + 6.0, 0.5 * area.h + 4.0)), *right);
+        }
+        for flight in flights.iter().filter(|flight| !flight.is_current && !is_too_fast) {
+            if let Stage::Lost(age) = flight.stage {
+                self.draw_cross(list, self.way(&flight.row, Point::default()).at(flight.progress), age);
+            }
+        }
+    }
+
+    /// The text beside a message: its name if that is given, and its key fields if it's singled out.
+    fn message_label(&self, flight: &Flight, name: Option<&str>) -> TextBlock {
+        let (sizes, tone) = (self.sizes, Tone::TextHue(self.hue(&flight.row)));
+        let name = TextBlock::line(name.map(|name| Span::new(name, sizes.heading(), tone)));
+        if !self.is_singled_out(flight) {
+            return name;
+        }
+        let mut spans = Vec::new();
+        for part in key_fields(self.input.recording, self.outline, flight.serial, self.input.event).iter().take(2) {
+            spans.extend((!spans.is_empty()).then(|| Span::new(" · ", sizes.small(), Tone::Ink1)));
+            let tone = |is_value: bool| if is_value { Tone::Ink0 } else { Tone::Ink1 };
+            spans.extend(part.iter().map(|(text, is_value)| Span::new(text, sizes.small(), tone(*is_value))));
+        }
+        name.above(TextBlock::wrapped(&spans, 14.0 * sizes.small().size))
+    }
+
+    /// Draws a capsule with this text, or else a dot. A reply is hollow.
+    fn draw_mark(&self, list: &mut DisplayList, flight: &Flight, area: Rect, text: Option<&str>) {
+        let (row, at, target) = (&flight.row, area.centre(), HitTarget::Message(flight.serial));
+        let (hue, is_hollow, font) = (self.hue(row), self.palette.is_reply(row), self.sizes.heading());
+        if self.is_pointed_at(target) {
+            list.faded(0.2, |list| {
+                list.rect(area.inflate(8.0), 0.5 * area.h + 8.0, Some(Fill::Solid(Tone::Focus)), None)
+            });
+        }
+        let solid = if text.is_some() { Tone::TextHue(hue) } else { Tone::Hue(hue) };
+        let (fill, edge) = if is_hollow { (Tone::Canvas, Tone::Hue(hue)) } else { (solid, Tone::Canvas) };
+        list.rect(
+            area,
+            0.5 * area.h,
+            Some(Fill::Solid(fill)),
+            Some(Stroke::new(edge, if is_hollow { 1.75 } else { 1.0 })),
+        );
+        if let Some(text) = text {
+            let tone = if is_hollow { solid } else { Tone::Canvas };
+            list.text(Text::new(text, at + pt(0.0, font.baseline_offset()), font, tone).middle());
+        }
+        let corner = pt(area.right(), area.y);
+        let will_be_lost = match &self.options.preview {
+            Some(Fault::Crash { process }) => row.id.to == *process,
+            Some(Fault::Drop { message }) => row.id == *message,
+            _ => false,
+        };
+        if matches!(flight.stage, Stage::Lost(_)) || will_be_lost && flight.stage == Stage::Moving {
+            self.draw_cross(list, corner, 0.0);
+        } else if flight.is_held || row.sign == Some(ReplyVerdict::No) && text.is_some() {
+            let (kind, size) =
+                (if flight.is_held { GlyphKind::Pause } else { GlyphKind::Minus }, 12.0 * self.sizes.scale);
+            list.circle(corner, 0.6 * size, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Hue(hue), 1.25)));
+            list.glyph(Glyph::new(kind, corner, solid).size(size));
+        }
+        let sentence = match flight.stage {
+            // The usual sentence would say when the message will arrive.
+            Stage::Moving => {
+                let title = sentence::message_title(self.input.recording, row);
+                format!("{title} from {} to {}, in flight.", row.id.from, row.id.to)
+            }
+            _ => sentence::message(self.input, flight.serial),
+        };
+        list.hit(if text.is_some() { HitShape::Rect(area) } else { HitShape::Circle(at, 10.0) }, target, sentence);
+    }
+
+    /// Draws the cross of a loss, which fades as `age` goes from 0 to 1.
+    fn draw_cross(&self, list: &mut DisplayList, at: Point, age: f32) {
+        let scale = self.layout.scale();
+        list.faded(1.0 - age * age, |list| {
+            list.circle(at, (10.0 + 8.0 * age) * scale, Some(Fill::Solid(Tone::Tint(Hue::Red))), None);
+            list.glyph(Glyph::new(GlyphKind::Lost, at, Tone::Hue(Hue::Red)).size(18.0 * scale));
+        });
+    }
+
+    /// Adds the kinds of message to the legend, and says what the picture leaves out.
+    pub(super) fn explain_messages(&mut self, flights: &[Flight]) {
+        let (recording, sent) = (self.input.recording, self.input.world.serials());
+        let recent = (sent.saturating_sub(MAX_EXPLAINED)..sent).filter(|_| self.options.clock.is_some());
+        let on_screen = flights.iter().map(|flight| &flight.row);
+        let mut kinds: Vec<&MessageRow> = Vec::new();
+        for row in on_screen.chain(recent.filter_map(|serial| recording.message(serial))) {
+            if let Err(index) = kinds.binary_search_by(|known| known.kind.cmp(&row.kind)) {
+                kinds.insert(index, row);
+            }
+        }
+        for row in kinds.iter().filter(|row| !self.palette.is_reply(row)).copied().collect::<Vec<_>>() {
+            let (is_heartbeat, name) =
+                (self.palette.is_heartbeat(row), message_name(&**recording.algorithm(), row.kind));
+            // A heartbeat may go by the name of another kind, from which the legend has to tell it apart.
+            let own_name = recording.algorithm().kinds().get(usize::from(row.kind)).map_or(name, |kind| kind.name);
+            let name = if is_heartbeat { own_name } else { name }.to_owned();
+            let (hue, is_dot) = (self.hue(row), is_heartbeat || self.layout.is_crowd);
+            self.explain(Symbol::Capsule { hue, is_dot, is_hollow: false, name });
+        }
+        if kinds.iter().any(|row| self.palette.is_reply(row)) && !self.layout.is_crowd {
+            self.explain(Symbol::Capsule { hue: Hue::Slate, is_dot: false, is_hollow: true, name: "reply".to_owned() });
+        }
+        if self.options.clock.is_none() && flights.iter().any(|flight| matches!(flight.stage, Stage::Lost(_))) {
+            self.explain(Symbol::Event(GlyphKind::Lost, Tone::Hue(Hue::Red), "lost"));
+        }
+        if self.layout.is_crowd {
+            self.explain(Symbol::Note("Replies are hidden at this size.".to_owned()));
+        }
+        if let stride @ 2.. = self.sample_stride() {
+            self.explain(Symbol::Note(format!("Only 1 in {stride} messages is shown.")));
+        }
+    }
+}
+
+/// Draws a tapering trail behind a message. Three layers on top of each other make it fade toward its end.
+fn draw_trail(list: &mut DisplayList, (way, progress): (&FlightPath, f32), (width, length): (f32, f32), hue: Hue) {
+    let share = (length / way.from.distance(way.to).max(1.0)).min(progress);
+    let (head, side) = (way.at(progress), way.direction(progress).unit().perp() * width);
+    for reach in [1.0, 0.7, 0.45].into_iter().filter(|_| share > 0.0 && way.from != way.to) {
+        let trail = Path::polygon(&[way.at(progress - share * reach), head + side, head - side]);
+        list.faded(0.16, |list| list.fill_path(trail, Fill::Solid(Tone::Hue(hue))));
+    }
+}

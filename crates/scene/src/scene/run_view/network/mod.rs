@@ -1,0 +1,185 @@
+//! The Network picture: the processes, their links, and the messages in flight at one moment.
+//!
+//! It takes the place of the diagram, beside the same state table. The picture depends only on the run up to the
+//! current event and on the time, so scrubbing, playback, and exported video agree.
+
+// In reading order. (Empty lines keep rustfmt from sorting them.)
+
+mod sides;
+
+mod layout;
+
+mod ring;
+
+mod tree;
+
+mod links;
+
+mod processes;
+
+mod crowd;
+
+mod flights;
+
+mod messages;
+
+mod table;
+
+use orrery_core::internal::with_process_names;
+
+use super::legend::{self, Symbol};
+use super::options::RunOptions;
+use super::outline::Outline;
+use super::rich_text::TextBlock;
+use super::sizes::Sizes;
+use super::table::model::StateTable;
+use super::{RunPicture, phases};
+use crate::model::ProcessId;
+use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, HitTarget, Stroke};
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::text::LabelPlacer;
+use crate::scene::draw::theme::Tone;
+use crate::scene::input::palette::Palette;
+use crate::scene::input::scene_input::SceneInput;
+use crate::sim::Shape;
+use layout::Layout;
+
+/// The height of the strip above the network, where the page puts its controls. It is scaled like the symbols.
+const CONTROLS_HEIGHT: f32 = 44.0;
+
+/// Draws the network and the state table at this width and height. The outline must cover the current step.
+pub fn network_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
+    with_process_names(input.recording.process_names(), || draw(input, outline, options, size))
+}
+
+fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width, height): (f32, f32)) -> RunPicture {
+    let path = crowd::path_to_selected(input);
+    let (geometry, plan) = table::lay_out(input, outline, options, &path, (width, height));
+    let mut list = DisplayList::new(width, height);
+    list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
+    list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
+    let (table, is_cut) = table::draw(&mut list, input, outline, options, &geometry, &plan);
+    let mut network = Network::new(input, outline, options, geometry.plot, true);
+    network.draw(&mut list, &table, &path);
+    if options.clock.is_none() {
+        phases::draw(&mut list, &outline.phases(input.event), &geometry, options.has_switch, false);
+    }
+    let legend = legend::draw(&mut list, network.symbols, (&table, &plan), &geometry);
+    list.line(pt(0.0, 0.5), pt(width, 0.5), Stroke::new(Tone::Hairline, 1.0));
+    RunPicture { list, geometry, table, legend, min_width: 0.0, is_cut }
+}
+
+/// Draws a small network beside the table of a guide's figure. The figure's lanes already name the roles.
+pub(super) fn draw_inset(list: &mut DisplayList, input: &SceneInput<'_>, outline: &Outline, area: Rect) {
+    Network::new(input, outline, &RunOptions::default(), area, false).draw(list, &StateTable::default(), &[]);
+}
+
+/// What every layer of the network is drawn from.
+struct Network<'a> {
+    input: &'a SceneInput<'a>,
+    outline: &'a Outline,
+    options: &'a RunOptions,
+    sizes: &'static Sizes,
+    palette: Palette<'a>,
+    /// The algorithm's ring or tree. No single process knows the whole structure, so its own view has none.
+    shape: Option<Shape>,
+    layout: Layout,
+    /// Whether this is the whole picture, and not an inset.
+    is_whole: bool,
+    labels: LabelPlacer,
+    /// What the legend has to explain.
+    symbols: Vec<Symbol>,
+}
+
+impl<'a> Network<'a> {
+    fn new(
+        input: &'a SceneInput<'a>,
+        outline: &'a Outline,
+        options: &'a RunOptions,
+        area: Rect,
+        is_whole: bool,
+    ) -> Network<'a> {
+        let sizes = Sizes::of(options.screen);
+        let shape = input.viewpoint().is_none().then(|| input.world.shape(input.acting_process())).flatten();
+        let layout = Layout::new(input, shape.as_ref(), (area, sizes), options.clock.is_some(), is_whole);
+        let (palette, labels) = (Palette::of(input), LabelPlacer::new(1.0));
+        Network { input, outline, options, sizes, palette, shape, layout, is_whole, labels, symbols: Vec::new() }
+    }
+
+    /// Draws the layers from back to front. `path` is how a rumor reached the selected process.
+    fn draw(&mut self, list: &mut DisplayList, table: &StateTable, path: &[ProcessId]) {
+        let flights = self.flights();
+        self.explain_messages(&flights);
+        if !self.layout.is_crowd {
+            for (_, at) in self.layout.discs() {
+                self.labels.block(Rect::centred(at, 2.0 * self.layout.radius, 2.0 * self.layout.radius));
+            }
+        }
+        self.draw_islands(list);
+        self.draw_ring(list);
+        self.draw_links(list, &flights);
+        self.draw_trails(list, &flights);
+        if self.layout.is_crowd {
+            self.draw_crowd(list, path);
+        } else {
+            self.draw_processes(list, table);
+        }
+        self.draw_keys(list);
+        self.draw_messages(list, &flights);
+    }
+
+    fn explain(&mut self, symbol: Symbol) {
+        if !self.symbols.contains(&symbol) {
+            self.symbols.push(symbol);
+        }
+    }
+
+    /// Whether this is selected or under the pointer.
+    fn is_pointed_at(&self, target: HitTarget) -> bool {
+        self.input.hover == Some(target) || self.input.selection.hit() == Some(target)
+    }
+
+    /// Writes a label beside a mark that reaches `clearance` from its center in x and y. It goes in the free direction
+    /// that crosses the fewest links, as close to `toward` as possible. Returns its area, if there was room.
+    fn draw_label(
+        &mut self,
+        list: &mut DisplayList,
+        label: &TextBlock,
+        (center, clearance): (Point, Point),
+        toward: Point,
+    ) -> Option<Rect> {
+        let (width, height, bounds) = (label.width(), label.height(), self.layout.area.inflate(4.0));
+        let place = |eighths: f32| {
+            let direction = toward.unit().rotated(eighths * std::f32::consts::FRAC_PI_4);
+            let edge = pt(direction.x * clearance.x, direction.y * clearance.y);
+            let side = pt((1.6 * direction.x).clamp(-1.0, 1.0) * width, (1.6 * direction.y).clamp(-1.0, 1.0) * height);
+            Rect::centred(center + edge + side * 0.5, width, height)
+        };
+        let is_inside = |area: &Rect| {
+            area.x >= bounds.x
+                && area.y >= bounds.y
+                && area.right() <= bounds.right()
+                && area.bottom() <= bounds.bottom()
+        };
+        let places: Vec<Rect> =
+            [0.0, 2.0, -2.0, 1.0, -1.0, 3.0, -3.0, 4.0].into_iter().map(place).filter(is_inside).collect();
+        let area = places[self.labels.place_clear(if width > 0.0 { &places } else { &[] })?];
+        let (x, anchor) = match area.centre().x - center.x {
+            offset if offset > 0.4 * width => (area.x, Anchor::Start),
+            offset if offset < -0.4 * width => (area.right(), Anchor::End),
+            _ => (area.centre().x, Anchor::Middle),
+        };
+        let first = list.items.len();
+        label.draw(list, pt(x, area.y), anchor);
+        for item in &mut list.items[first..] {
+            if let DrawItem::Text(text) = item {
+                text.halo = Some(Tone::Canvas);
+            }
+        }
+        Some(area)
+    }
+}
+
+fn dot(one: Point, other: Point) -> f32 {
+    one.x * other.x + one.y * other.y
+}

@@ -1,0 +1,174 @@
+//! Draws the processes as discs, each with its main timer as an arc and its role as a caption.
+
+use super::Network;
+use super::layout::MAX_CAPTIONED;
+use crate::faults::Fault;
+use crate::model::{ProcessId, RoleStyle};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::{Point, pt};
+use crate::scene::draw::text::FontWeight;
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_stale};
+use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::table::model::{StateTable, TableRow};
+use crate::scene::words::sentence;
+use crate::sim::{ArmedTimer, ColumnStyle, EventKind, Shape, StateCell, ViewSpec};
+
+/// The color of a timer is taken from this many first events.
+const MAX_EVENTS_READ: u32 = 600;
+/// A value that is longer than this is left to the table.
+const MAX_VALUE_CHARS: usize = 20;
+
+impl Network<'_> {
+    pub(super) fn draw_processes(&mut self, list: &mut DisplayList, table: &StateTable) {
+        let (input, radius, outer) = (self.input, self.layout.radius, self.layout.outer_radius());
+        if let Some((one, other)) = conflict(input) {
+            let stroke = Stroke::new(Tone::Hue(Hue::Red), 3.5);
+            list.polyline(self.layout.link(one, other).inset(outer).line(0.0, 1.0), stroke.dash(Dash::Gaps));
+            for process in [one, other] {
+                list.circle(self.layout.place(process), outer + 6.0, Some(Fill::Solid(Tone::Tint(Hue::Red))), None);
+            }
+        }
+        let discs = self.layout.discs();
+        for &(process, at) in &discs {
+            let target = HitTarget::Process(process.0);
+            if self.is_pointed_at(target) {
+                list.faded(0.2, |list| list.circle(at, outer + 8.0, Some(Fill::Solid(Tone::Focus)), None));
+            }
+            self.draw_timer(list, process, at);
+            draw_process(list, input, self.options, process, (at, radius), self.tint(process));
+            if self.options.preview == Some(Fault::Crash { process }) {
+                list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(1.5 * radius));
+            }
+            list.hit(HitShape::Circle(at, outer), target, sentence::hit(input, target));
+        }
+        for (process, at) in discs {
+            let offset = at - self.layout.area.centre();
+            let toward = match self.layout.ring {
+                Some(_) => offset,
+                None => pt(if offset.x < -1.0 { -1.0 } else { 1.0 }, 0.0),
+            };
+            let gap = outer + if self.layout.sides.is_empty() { 7.0 } else { 14.0 };
+            let row = table.rows.iter().find(|row| row.process == process).filter(|_| at == self.layout.place(process));
+            let lines = self.caption((process, at), row, table);
+            // Where space is short, a caption loses its last lines.
+            for count in (1..=lines.len()).rev() {
+                let caption = lines[..count].iter().cloned().fold(TextBlock::default(), TextBlock::above);
+                if self.draw_label(list, &caption, (at, pt(gap, gap - 4.0)), toward).is_some() {
+                    break;
+                }
+            }
+        }
+    }
+
+    fn is_known(&self, process: ProcessId) -> bool {
+        self.input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process)
+    }
+
+    /// The color of a role that the diagram doesn't color.
+    pub(super) fn tint(&self, process: ProcessId) -> Option<Hue> {
+        tint_of(self.input.world.style(process))
+    }
+
+    /// The timer that is due next among those of the table, or among all if the table has none.
+    fn main_timer(&self, process: ProcessId) -> Option<ArmedTimer> {
+        let (world, algorithm) = (&self.input.world, self.input.world.algorithm());
+        let declared = algorithm.view_spec().columns.iter().find_map(|column| match column.style {
+            ColumnStyle::Timer(names) => Some(names),
+            _ => None,
+        });
+        // The timers of a recorded run stand for later events, and a question may be about which timer fires first.
+        let is_secret = algorithm.recorded().is_some() || declared.is_none() && self.options.open_question().is_some();
+        let names = declared.unwrap_or_default();
+        let timers =
+            world.host(process).filter(|_| self.is_whole && self.is_known(process) && !is_secret)?.timers.iter();
+        let is_main = |armed: &&ArmedTimer| names.is_empty() || names.contains(&algorithm.timer_name(armed.timer));
+        timers.filter(is_main).min_by_key(|armed| armed.due).copied()
+    }
+
+    /// Draws the time that is left on the main timer, in the color of the message that such a timer first sent.
+    fn draw_timer(&mut self, list: &mut DisplayList, process: ProcessId, at: Point) {
+        let Some(timer) = self.main_timer(process) else { return };
+        let (recording, algorithm) = (self.input.recording, self.input.world.algorithm());
+        let name = algorithm.timer_name(timer.timer);
+        let mut rows = recording.rows(0, self.input.event.min(MAX_EVENTS_READ)).map(|(_, row)| row);
+        let fired =
+            rows.find(|row| row.kind == EventKind::Fire && row.sent > 0 && algorithm.timer_name(row.timer) == name);
+        let hue =
+            fired.and_then(|row| recording.message(row.first_sent)).map_or(Hue::Blue, |row| self.palette.hue(row));
+        let left = timer.due.since(self.now()) as f32 / timer.due.since(timer.set).max(1) as f32;
+        let (radius, width) = (self.layout.outer_radius(), (0.14 * self.layout.radius).min(4.0));
+        list.circle(at, radius, None, Some(Stroke::new(Tone::Raised, width)));
+        if left > 0.0 {
+            list.arc(at, radius, 0.0, left.min(0.999), Stroke::new(Tone::Hue(hue), width).round());
+        }
+        self.explain(Symbol::Timer(hue, name.to_owned()));
+    }
+
+    /// The lines beside a disc: its name if the disc has only a part of it, its role, and one fact about its state.
+    fn caption(&self, (process, at): (ProcessId, Point), row: Option<&TableRow>, table: &StateTable) -> Vec<TextBlock> {
+        let (input, sizes) = (self.input, self.sizes);
+        let of_shape = match &self.shape {
+            Some(Shape::Tree(tree)) => tree.labels.iter().find(|(other, _)| *other == process).map(|it| it.1.as_str()),
+            _ => self.layout.ring.as_ref().and_then(|ring| ring.label_at(at)),
+        };
+        let mut lines = Vec::new();
+        let mut add = |text: &str, weight: FontWeight, tone: Tone| {
+            let spans = [Span::new(text, sizes.label().weight(weight), tone)];
+            lines.extend((!text.is_empty()).then(|| TextBlock::wrapped(&spans, 8.5 * sizes.label().size)));
+        };
+        let name = process.to_string();
+        let has_long_name = abbreviation(&name) != name && input.process_count() <= 2 * MAX_CAPTIONED;
+        if has_long_name {
+            add(&name, FontWeight::Strong, Tone::Ink0);
+        }
+        let Some(row) = row.filter(|_| input.process_count() <= MAX_CAPTIONED && self.is_known(process)) else {
+            add(of_shape.unwrap_or_default(), FontWeight::Label, Tone::Ink1);
+            return lines;
+        };
+        let hue = match input.world.style(process) {
+            _ if row.is_down => Some(Hue::Red),
+            RoleStyle::Leader => Some(Hue::Amber),
+            RoleStyle::Holder => Some(Hue::Magenta),
+            style => tint_of(style),
+        };
+        let host = input.world.host(process);
+        let is_faulty = row.is_down || host.is_some_and(|host| host.paused || host.is_byzantine());
+        let is_stale = is_stale(input, self.options, process) && !row.role.contains("stale");
+        let role = if row.role == ViewSpec::new().plain_role { "" } else { &row.role };
+        let (weight, plain) = (if hue.is_some() { FontWeight::Strong } else { FontWeight::Label }, Tone::Ink0);
+        let tone = hue.map_or(if has_long_name { Tone::Ink1 } else { plain }, Tone::TextHue);
+        add(&format!("{}{role}", if is_stale { "stale " } else { "" }), weight, tone);
+        let fact = match of_shape.filter(|label| !role.ends_with(label)) {
+            _ if is_faulty => row.role_note.clone(),
+            Some(label) => label.to_owned(),
+            None => first_value(row, table).unwrap_or_else(|| row.role_note.clone()),
+        };
+        add(&fact, FontWeight::Text, Tone::Ink1);
+        lines
+    }
+}
+
+pub fn tint_of(style: RoleStyle) -> Option<Hue> {
+    match style {
+        RoleStyle::Candidate => Some(Hue::Blue),
+        RoleStyle::Informed => Some(Hue::Green),
+        _ => None,
+    }
+}
+
+/// The first cell of a row with its heading, such as "term 2", if it's short.
+fn first_value(row: &TableRow, table: &StateTable) -> Option<String> {
+    let in_column = table.columns.first().map(|first| first.column.short_heading).zip(row.cells.first());
+    let (heading, cell) = row.pairs.first().map(|(name, cell)| (*name, cell)).or(in_column)?;
+    let value = match &cell.content {
+        StateCell::Value(item) if !item.value.is_empty() => item.value.clone(),
+        StateCell::Slots(_) => cell.content.to_string(),
+        _ => return None,
+    };
+    let is_number = value.starts_with(|first: char| first.is_ascii_digit() || first == '[' || first == '(');
+    let text = format!("{heading}{} {value}", if is_number || heading.is_empty() { "" } else { ":" });
+    (text.chars().count() <= MAX_VALUE_CHARS).then(|| text.trim_start().to_owned())
+}

@@ -1,0 +1,183 @@
+//! An algorithm's ring: the places of its nodes, its keys, and the fingers across it.
+
+use std::f32::consts::PI;
+
+use super::links::draw_arrowhead;
+use super::{Network, dot};
+use crate::model::ProcessId;
+use crate::scene::arena::flight_path::FlightPath;
+use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, Stroke};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::sizes::Sizes;
+use crate::sim::{RingNode, RingShape, Shape};
+
+/// The number of rounds in which nodes that are too close are pushed apart.
+const RELAXATION_ROUNDS: usize = 60;
+/// The most messages that are drawn as the route of a lookup.
+const MAX_ROUTE_LENGTH: usize = 12;
+
+pub struct Ring {
+    center: Point,
+    /// Half of the width and half of the height.
+    radii: Point,
+    /// The nodes in ring order, each with its angle in turns from the top.
+    nodes: Vec<(RingNode, f32)>,
+    position_count: f32,
+    is_one_way: bool,
+}
+
+impl Ring {
+    /// The largest ring that fits with discs of this radius and their labels.
+    pub fn new(shape: &RingShape, area: Rect, (radius, sizes): (f32, &Sizes)) -> Ring {
+        let rim = 1.4 * radius + 6.0;
+        let half_height = (0.5 * area.h - rim).max(1.0);
+        let half_width = (0.5 * area.w - rim - 1.6 * sizes.label().size).clamp(1.0, 1.45 * half_height);
+        let radii = pt(half_width, half_height.min(1.2 * half_width));
+        let position_count = shape.position_count.max(1) as f32;
+        let mut nodes: Vec<(RingNode, f32)> = Vec::new();
+        for node in &shape.nodes {
+            let index = nodes.partition_point(|(other, _)| other.position <= node.position);
+            nodes.insert(index, (node.clone(), node.position as f32 / position_count));
+        }
+        let min_gap = (1.45 * radius / PI / radii.x.min(radii.y)).min(0.999 / nodes.len().max(1) as f32);
+        for step in (0..RELAXATION_ROUNDS * nodes.len()).filter(|_| shape.nodes.len() > 1) {
+            let (index, next) = (step % nodes.len(), (step + 1) % nodes.len());
+            let missing = (min_gap - (nodes[next].1 + if next == 0 { 1.0 } else { 0.0 } - nodes[index].1)).max(0.0);
+            nodes[index].1 -= 0.5 * missing;
+            nodes[next].1 += 0.5 * missing;
+        }
+        Ring { center: area.centre(), radii, nodes, position_count, is_one_way: shape.one_way }
+    }
+
+    fn at(&self, turn: f32) -> Point {
+        let direction = Point::at_turn(turn);
+        self.center + pt(direction.x * self.radii.x, direction.y * self.radii.y)
+    }
+
+    pub fn discs(&self) -> impl Iterator<Item = (ProcessId, Point)> + '_ {
+        self.nodes.iter().map(|(node, turn)| (node.process, self.at(*turn)))
+    }
+
+    /// The label of the node at this point.
+    pub fn label_at(&self, at: Point) -> Option<&str> {
+        self.nodes.iter().find(|(_, turn)| self.at(*turn) == at).map(|(node, _)| node.label.as_str())
+    }
+
+    /// The place of each process's first node. The processes that have none are inside the ring.
+    pub fn places(&self, process_count: u16) -> Vec<Point> {
+        let first_node = |process| self.discs().find(|(other, _)| *other == process).map(|(_, at)| at);
+        let places: Vec<Option<Point>> = ProcessId::all(process_count).map(first_node).collect();
+        let (inside_count, mut placed) = (places.iter().filter(|place| place.is_none()).count(), 0.0);
+        let mut inside = || {
+            placed += 1.0;
+            self.center.lerp(self.at(placed / inside_count as f32 - 0.25), if inside_count > 1 { 0.5 } else { 0.0 })
+        };
+        places.into_iter().map(|place| place.unwrap_or_else(&mut inside)).collect()
+    }
+
+    /// On a one-way ring, the arc between two processes that are neighbors.
+    pub fn arc(&self, from: ProcessId, to: ProcessId) -> Option<FlightPath> {
+        let clockwise = |from: ProcessId, to: ProcessId| {
+            let index = self.nodes.iter().position(|(node, _)| node.process == from).filter(|_| self.is_one_way)?;
+            let (begin, (next, end)) = (self.nodes[index].1, &self.nodes[(index + 1) % self.nodes.len()]);
+            let (start, stop) = (self.at(begin), self.at(*end));
+            let apex = self.at(begin + 0.5 * (end + 1.0 - begin).fract());
+            let lift = dot(apex - start, (stop - start).unit().perp());
+            (next.process == to).then_some(FlightPath { from: start, to: stop, lift })
+        };
+        clockwise(from, to).or_else(|| clockwise(to, from).map(FlightPath::reversed))
+    }
+
+    /// The angle of a position, between the angles of the nodes before and after it.
+    fn turn_of(&self, position: u32) -> f32 {
+        let share = position as f32 / self.position_count;
+        let (count, after) = (self.nodes.len(), self.nodes.partition_point(|(node, _)| node.position < position));
+        if count == 0 {
+            return share;
+        }
+        let known = |index: usize, laps: f32| {
+            let (node, turn) = &self.nodes[index % count];
+            pt(node.position as f32 / self.position_count + laps, turn + laps)
+        };
+        let begin = known(after + count - 1, if after == 0 { -1.0 } else { 0.0 });
+        let end = known(after, if after == count { 1.0 } else { 0.0 });
+        begin.lerp(end, (share - begin.x) / (end.x - begin.x).max(1e-6)).y
+    }
+
+    /// The clockwise line between two angles.
+    fn line(&self, from: f32, to: f32) -> Vec<Point> {
+        let sweep = 1.0 - (from + 2.0 - to).fract();
+        (0..=64u8).map(|step| self.at(from + sweep * f32::from(step) / 64.0)).collect()
+    }
+}
+
+impl Network<'_> {
+    /// Draws the ring of a hash space, the arc of a sought key's owner, and the way of the current lookup.
+    pub(super) fn draw_ring(&mut self, list: &mut DisplayList) {
+        let (Some(ring), Some(Shape::Ring(shape))) = (&self.layout.ring, &self.shape) else { return };
+        if shape.one_way {
+            return;
+        }
+        list.polyline(ring.line(0.0, 0.0), Stroke::new(Tone::Ink2, 2.0).round());
+        // These belong to the process that acted last, which changes too quickly in a live run.
+        if self.options.clock.is_some() {
+            return;
+        }
+        let owner = shape.keys.iter().filter(|key| key.is_sought).find_map(|key| key.owner);
+        if let Some(index) = ring.nodes.iter().position(|(node, _)| Some(node.process) == owner) {
+            let arc = ring.line(ring.nodes[(index + ring.nodes.len() - 1) % ring.nodes.len()].1, ring.nodes[index].1);
+            list.polyline(arc.clone(), Stroke::new(Tone::Tint(Hue::Green), 11.0));
+            list.polyline(arc, Stroke::new(Tone::Hue(Hue::Green), 2.5));
+        }
+        let recording = self.input.recording;
+        let way = |from, to| self.layout.link(from, to).inset(self.layout.outer_radius());
+        for (actor, finger) in shape.fingers.iter().filter_map(|finger| Some((self.input.acting_process()?, *finger))) {
+            list.polyline(way(actor, finger).line(0.0, 1.0), Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight));
+        }
+        let mut event = self.input.event;
+        for _ in 0..MAX_ROUTE_LENGTH {
+            let handled = recording.row(event).and_then(|row| recording.message(row.message));
+            let Some(message) = handled.filter(|message| message.sent < event) else { break };
+            let (way, tone) = (way(message.id.from, message.id.to), self.palette.tone(message));
+            list.polyline(way.line(0.0, 0.97), Stroke::new(tone, 1.75));
+            draw_arrowhead(list, (&way, 1.0), tone, 10.0 * self.sizes.scale);
+            event = message.sent;
+        }
+        if !shape.fingers.is_empty() {
+            self.explain(Symbol::Line(Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight), "finger"));
+        }
+    }
+
+    /// Draws each key as a diamond. A sought key is labeled with its position, and any other one also with its owners.
+    pub(super) fn draw_keys(&mut self, list: &mut DisplayList) {
+        let (Some(ring), Some(Shape::Ring(shape))) = (&self.layout.ring, &self.shape) else { return };
+        let (size, green, mut labels) = (22.0 * self.sizes.scale, Tone::Hue(Hue::Green), Vec::new());
+        let clearance = self.layout.radius + 0.4 * size;
+        for (index, key) in shape.keys.iter().enumerate() {
+            if shape.keys[..index].iter().any(|other| other.position == key.position) {
+                continue;
+            }
+            let on_ring = ring.at(ring.turn_of(key.position));
+            let inward = (ring.center - on_ring).unit();
+            let is_covered = ring.discs().any(|(_, at)| at.distance(on_ring) < clearance);
+            let at = on_ring + inward * if is_covered { clearance + 4.0 } else { 0.0 };
+            list.glyph(Glyph::new(GlyphKind::Change, at, green).size(size));
+            self.labels.block(Rect::centred(at, 0.5 * size, 0.5 * size));
+            let owners = shape.keys.iter().filter(|other| other.position == key.position).filter_map(|key| key.owner);
+            let owners: Vec<String> = owners.map(|owner| owner.to_string()).collect();
+            let (text, font) = match key.is_sought {
+                true => (format!("key {}", key.position), self.sizes.heading()),
+                false => (format!("{}: {}", key.position, owners.join(", ")), self.sizes.label()),
+            };
+            labels.push((TextBlock::line([Span::new(text, font, Tone::TextHue(Hue::Green))]), at, inward));
+        }
+        for (label, at, inward) in labels {
+            self.draw_label(list, &label, (at, pt(0.45, 0.45) * size), inward);
+            self.explain(Symbol::Event(GlyphKind::Change, green, "key"));
+        }
+    }
+}

@@ -1,0 +1,170 @@
+//! The state table beside the network, or on a phone under it. Each row starts with the disc of its process.
+//!
+//! A table that has no room for every process first counts how many have each role.
+
+use super::CONTROLS_HEIGHT;
+use super::crowd::draw_dot;
+use super::layout::MAX_DISCS;
+use super::processes::tint_of;
+use crate::model::ProcessId;
+use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::{Rect, pt};
+use crate::scene::draw::theme::Tone;
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::discs::{draw_process, role_counts};
+use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::options::{RunOptions, Screen};
+use crate::scene::run_view::outline::Outline;
+use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::sizes::Sizes;
+use crate::scene::run_view::table::beside::{self, TableFrame};
+use crate::scene::run_view::table::live::live_table;
+use crate::scene::run_view::table::model::{StateTable, wanted_columns};
+use crate::scene::run_view::table::plan::{Planner, TablePlan};
+
+/// The number of roles that are counted above the rows.
+const COUNT_LINES: usize = 4;
+/// On a phone, the height of a row, and the share of the picture that the table may take.
+const PHONE_PITCH: f32 = 38.0;
+const PHONE_TABLE_SHARE: f32 = 0.46;
+/// The least width of a table that counts roles, on a laptop.
+const MIN_COUNTS_WIDTH: f32 = 230.0;
+
+/// The height of the counts above the rows. A phone has them on two lines.
+fn counts_height(geometry: &Geometry) -> f32 {
+    let lines = if geometry.is_vertical() { COUNT_LINES / 2 } else { COUNT_LINES };
+    geometry.others.map_or(0.0, |_| (lines as f32 + 0.4) * 1.9 * geometry.sizes.label().size)
+}
+
+/// Divides the picture. The plot is the area of the network, and the lanes are the rows of the table.
+///
+/// On a wide screen, the table stays where the diagram has it. `path` lists processes that should have a row.
+pub fn lay_out(
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    path: &[ProcessId],
+    (width, height): (f32, f32),
+) -> (Geometry, TablePlan) {
+    let (mut geometry, mut plan) = Geometry::without_axis(input, outline, options, false, (width, height));
+    let (sizes, bottom) = (geometry.sizes, height - geometry.sizes.legend);
+    let is_vertical = geometry.is_vertical();
+    if is_vertical || geometry.others.is_some() {
+        let (count, tallest) = (input.lanes().len(), if is_vertical { PHONE_TABLE_SHARE * bottom } else { bottom });
+        let header = table_sizes(&geometry).header;
+        let fits_all = is_vertical && header + count as f32 * 0.72 * PHONE_PITCH <= tallest;
+        geometry.others = (!fits_all).then_some(0.0);
+        let room = (tallest - header - counts_height(&geometry)).max(1.0);
+        let rows = if fits_all { count } else { (room / (PHONE_PITCH * sizes.scale)) as usize }.clamp(1, count.max(1));
+        geometry.pitch = (room / rows as f32).min(if is_vertical { PHONE_PITCH } else { 60.0 * sizes.scale });
+        let table_height = header + counts_height(&geometry) + rows as f32 * geometry.pitch;
+        if is_vertical {
+            geometry.now = (bottom - table_height).round();
+            geometry.table = Rect::new(0.0, geometry.now, width, bottom - geometry.now);
+        } else {
+            geometry.now = geometry.now.min(width - MIN_COUNTS_WIDTH * sizes.scale).max(0.4 * width).round();
+            geometry.table = Rect::new(geometry.now, 0.0, width - geometry.now, bottom);
+        }
+        let first = geometry.table.y + header + counts_height(&geometry) + 0.5 * geometry.pitch;
+        let middles = (0..rows).map(|row| first + row as f32 * geometry.pitch);
+        geometry.lanes = listed(input, options, (&geometry, path), rows).into_iter().zip(middles).collect();
+        let (columns, room) = (wanted_columns(input, outline), geometry.table.right() - first_column(&geometry));
+        let pairs = outline.samples.pairs.iter().take(rows).collect();
+        let mentioned = options.question.as_ref().map_or("", |question| &question.text);
+        let (pitch, sizes) = (geometry.pitch, table_sizes(&geometry));
+        plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, pitch, sizes }.beside(room);
+    }
+    let (past, top) = (geometry.past(), CONTROLS_HEIGHT * sizes.scale);
+    let right = if is_vertical { 6.0 } else { geometry.disc_radius() + 8.0 };
+    geometry.plot = Rect::new(6.0, top, (past.w - right - 6.0).max(1.0), (past.h - top - 6.0).max(1.0));
+    (geometry, plan)
+}
+
+/// The processes that get a row, in their usual order. A path keeps its own order.
+fn listed(
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    (geometry, path): (&Geometry, &[ProcessId]),
+    count: usize,
+) -> Vec<ProcessId> {
+    if path.len() > 1 {
+        return path[path.len().saturating_sub(count)..].to_vec();
+    }
+    let selected = match input.selection.hit() {
+        Some(HitTarget::Process(process)) => Some(ProcessId(process)),
+        _ => None,
+    };
+    let acting = input.acting_process().filter(|_| options.clock.is_none());
+    let (mut all, mut listed) = (input.lanes(), Vec::new());
+    let named = selected.into_iter().chain(acting).chain(options.pinned_lanes.iter().copied());
+    for process in named.chain(geometry.lanes.iter().map(|(process, _)| *process)).chain(all.iter().copied()) {
+        if listed.len() < count && !listed.contains(&process) {
+            listed.push(process);
+        }
+    }
+    all.retain(|process| listed.contains(process));
+    all
+}
+
+/// A phone's table has rows here, so it needs the taller heading of a laptop.
+fn table_sizes(geometry: &Geometry) -> &'static Sizes {
+    if geometry.is_vertical() { Sizes::of(Screen::Laptop) } else { geometry.sizes }
+}
+
+/// The center of the discs from left to right. They are on the edge of the table, as they are beside the diagram.
+fn disc_x(geometry: &Geometry) -> f32 {
+    if geometry.is_vertical() { geometry.sizes.margin + geometry.disc_radius() } else { geometry.now }
+}
+
+fn first_column(geometry: &Geometry) -> f32 {
+    disc_x(geometry) + geometry.disc_radius() + 10.0 * geometry.sizes.scale
+}
+
+/// Draws the table, and returns it with whether any of its text had to be cut.
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    geometry: &Geometry,
+    plan: &TablePlan,
+) -> (StateTable, bool) {
+    let (past, sizes, counts) = (geometry.past(), table_sizes(geometry), counts_height(geometry));
+    list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), Stroke::new(Tone::Hairline, 1.0));
+    if counts > 0.0 {
+        draw_counts(list, input, geometry);
+    }
+    let table = live_table(input, outline, options, geometry, plan);
+    let rows: Vec<f32> = geometry.lanes.iter().map(|(_, middle)| *middle).collect();
+    let area = Rect { y: geometry.table.y + counts, h: geometry.table.h - counts, ..geometry.table };
+    let frame = TableFrame { area, left: first_column(geometry), rows: &rows, pitch: geometry.pitch, sizes };
+    let is_cut = beside::draw(list, &table, plan, &frame);
+    for &(process, middle) in &geometry.lanes {
+        let (at, radius) = (pt(disc_x(geometry), middle), geometry.disc_radius());
+        let tint = tint_of(input.world.style(process)).filter(|_| input.process_count() <= MAX_DISCS);
+        draw_process(list, input, options, process, (at, radius), tint);
+        list.hit(HitShape::Circle(at, radius), HitTarget::Cell(process.0, 0), format!("the state of {process}"));
+    }
+    (table, is_cut)
+}
+
+/// Says how many processes have each role. One process's view knows no roles but its own.
+fn draw_counts(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry) {
+    let (sizes, area, size) = (geometry.sizes, geometry.table, geometry.sizes.label().size);
+    let per_line: u8 = if geometry.is_vertical() { 2 } else { 1 };
+    let (left, width) = (area.x + 1.8 * size, (area.w - 1.8 * size) / f32::from(per_line));
+    let counts = if input.viewpoint().is_some() { Vec::new() } else { role_counts(input, &input.lanes()) };
+    for ((role, count), index) in counts.into_iter().take(COUNT_LINES).zip(0u8..) {
+        let at =
+            pt(left + width * f32::from(index % per_line), area.y + (f32::from(index / per_line) + 0.7) * 1.9 * size);
+        draw_dot(list, (at, 0.55 * size), role);
+        let spans = [
+            Span::new(format!("{count} "), sizes.heading(), Tone::Ink0),
+            Span::new(role.name, sizes.label(), Tone::Ink0),
+        ];
+        let room = width - 1.6 * size;
+        TextBlock::wrapped(&spans, room).cut_to((room, 0.0)).draw_after(list, at + pt(1.2 * size, 0.0));
+    }
+    let y = area.y + counts_height(geometry);
+    list.line(pt(area.x, y), pt(area.right(), y), Stroke::new(Tone::Hairline, 1.0));
+}

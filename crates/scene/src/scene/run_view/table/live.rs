@@ -1,0 +1,64 @@
+//! The state table of a picture. With a live clock, its timers keep draining, and a change stays marked for a second.
+
+use super::model::{StateTable, TableCell, table_of};
+use super::plan::TablePlan;
+use crate::model::{ProcessId, Time};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::options::{LiveClock, RunOptions};
+use crate::scene::run_view::outline::Outline;
+use crate::scene::run_view::rows::{Reading, timer_cell};
+use crate::sim::{ColumnStyle, StateCell, StateColumn};
+
+/// The planned columns for the processes that have a lane.
+pub fn live_table(
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    geometry: &Geometry,
+    plan: &TablePlan,
+) -> StateTable {
+    let processes: Vec<ProcessId> = geometry.lanes.iter().map(|(process, _)| *process).collect();
+    let columns: Vec<StateColumn> = plan.columns.iter().map(|planned| planned.column).collect();
+    let mut table = table_of(input, outline, &processes, &columns);
+    if let Some(clock) = options.clock {
+        follow_clock(&mut table, input, clock);
+    }
+    table
+}
+
+fn follow_clock(table: &mut StateTable, input: &SceneInput<'_>, clock: LiveClock) {
+    let (recording, world) = (input.recording, &input.world);
+    let second_ago = Time(clock.now.0.saturating_sub(clock.micros_per_second));
+    // When a message takes less than a tenth of a second, nearly every cell would flash.
+    let flashes = 10 * recording.plan().network.delay.typical_micros() >= clock.micros_per_second;
+    let earlier = flashes.then(|| recording.world_at(recording.last_event_before(second_ago).min(input.event)));
+    for row in &mut table.rows {
+        // These marks belong to a single step, which goes by too quickly.
+        row.is_acting = false;
+        let before = earlier.as_ref().and_then(|earlier| Reading::of(earlier, row.process, world.true_time()));
+        let before = before.filter(|_| !row.is_down);
+        let mark = |cell: &mut TableCell, was: Option<StateCell>| {
+            let marked = TableCell::new(std::mem::take(&mut cell.content), was);
+            *cell = TableCell { awaited: std::mem::take(&mut cell.awaited), ..marked };
+        };
+        for (cell, column) in row.cells.iter_mut().zip(&table.columns) {
+            let was = match (column.column.style, world.host(row.process)) {
+                (ColumnStyle::Timer(names), Some(host)) if matches!(cell.content, StateCell::Gauge(..)) => {
+                    cell.content = timer_cell(world, host, names, clock.now);
+                    None
+                }
+                _ => before.as_ref().map(|before| before.cell(&column.column)),
+            };
+            // A cell that isn't part of this process's own state was blank there all along.
+            let is_own = |was: &StateCell| {
+                *was != StateCell::Blank || column.note == column.column.note && column.column.counted_kinds.is_empty()
+            };
+            mark(cell, was.filter(is_own));
+        }
+        for (name, cell) in &mut row.pairs {
+            let was = before.as_ref().and_then(|before| before.row.pairs.iter().find(|(other, _)| other == name));
+            mark(cell, was.map(|(_, was)| was.clone()));
+        }
+    }
+}
