@@ -40,6 +40,7 @@ pub use crate::sim::directive::Directive;
 pub use crate::sim::linearizable::{RETRY, operands, with_linearizability};
 pub use crate::sim::link_change::LinkChange;
 pub use crate::sim::play::{default_interval_ms, main_offer, playground_plan, typical_delay};
+pub use crate::sim::state_row::QuorumGoal;
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};
 pub use crate::trace::chosen::chosen_element;

@@ -57,7 +57,7 @@ mod settings_assumption;
 mod running;
 mod stack;
 mod stack_cards;
-mod state_row;
+pub(crate) mod state_row;
 mod row_holdings;
 mod step;
 pub(crate) mod stored;

@@ -22,6 +22,19 @@ pub struct StateRow {
     pub cells_about: Vec<(&'static str, ProcessId, StateCell)>,
     /// The names of the cells and pairs that survive a crash, although they aren't named after a stored variable.
     pub on_disk: Vec<&'static str>,
+    #[doc(hidden)]
+    pub goal: Option<QuorumGoal>,
+    #[doc(hidden)]
+    pub remembered: String,
+}
+
+/// What a process is collecting a quorum for. See [`StateRow::waits_to`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QuorumGoal {
+    pub action: String,
+    pub column: &'static str,
+    pub noun: &'static str,
+    pub voters: Vec<ProcessId>,
 }
 
 impl StateRow {
@@ -49,6 +62,25 @@ impl StateRow {
     pub fn about(mut self, column: &'static str, cells: impl IntoIterator<Item = (ProcessId, StateCell)>) -> StateRow {
         self.cells_about.extend(cells.into_iter().map(|(process, cell)| (column, process, cell)));
         self.cell(column, None)
+    }
+
+    /// Says what the process can do once the quorum in `column` is complete, such as "commit x=3", or `None` if it
+    /// isn't waiting. `voters` are the processes that can be counted, with their name in the plural. If faults put the
+    /// quorum out of reach, the headline reads "B can’t commit x=3, because it reaches only 2 of 5 servers."
+    pub fn waits_to(
+        self,
+        action: Option<impl Into<String>>,
+        column: &'static str,
+        (noun, voters): (&'static str, impl IntoIterator<Item = ProcessId>),
+    ) -> StateRow {
+        let goal = |action: String| QuorumGoal { action, column, noun, voters: voters.into_iter().collect() };
+        StateRow { goal: action.map(Into::into).map(goal), ..self }
+    }
+
+    /// Names the most important thing on the process's disk, such as "its vote for B". If the disk is lost, the
+    /// headline says that the process has forgotten it.
+    pub fn remembers(self, remembered: Option<String>) -> StateRow {
+        StateRow { remembered: remembered.unwrap_or_default(), ..self }
     }
 }
 

@@ -24,6 +24,13 @@ pub(super) fn token_row(state: State, has_token: bool, idle_role: &str) -> State
     StateRow::new(if has_token { "token holder" } else { idle_role }).cell("state", StateCell::value(state.label()))
 }
 
+/// The row of a process that needs a reply from every other one, which it counts in `column`.
+pub(super) fn everyone_row(state: State, env: &LocalEnv, column: &'static str) -> StateRow {
+    let others = ProcessId::all(env.process_count).filter(|other| *other != env.me);
+    let goal = (state == State::Wanted).then_some("enter the critical section");
+    permission_row(state, "process").waits_to(goal, column, ("other processes", others))
+}
+
 /// The other processes that `env.me` no longer waits for, as a quorum that needs all of them.
 pub(super) fn heard_from(env: &LocalEnv, awaiting: &Set<ProcessId>) -> StateCell {
     let heard = ProcessId::all(env.process_count).filter(|other| *other != env.me && !awaiting.contains(other));

@@ -57,7 +57,11 @@ fn coordinator_row(coordinator: &Coordinator, participant_count: u16) -> StateRo
     let records = (1..=log.latest_transaction).map(|number| (number, log.phase(number)));
     let has_votes = voting_on.is_some() || !voted_yes.is_empty() || !voted_no.is_empty();
     let votes = has_votes.then(|| StateCell::quorum(voted_yes, (participant_count, participant_count), ""));
+    let participants = ProcessId::all(participant_count + 1).filter(|process| *process != COORDINATOR);
+    let decision = log.outcome(log.latest_transaction).map(|outcome| Phase::Decided(outcome).name());
     StateRow::new("coordinator")
+        .waits_to(voting_on.map(|_| "commit"), "voted yes", ("participants", participants))
+        .remembers(decision.map(|decision| format!("that it {decision}")))
         .cell("State", state)
         .cell("log", log_cell(records))
         .cell("voted yes", votes)
@@ -73,7 +77,12 @@ fn participant_row(cohort: &Cohort, options: &Options) -> StateRow {
     };
     let records = cohort.log.records.iter().map(|(&number, &phase)| (number, phase));
     let written = records.filter(|&(_, phase)| phase != Phase::Prepared || !options.no_force_prepared);
-    StateRow::new("participant").cell("State", state).cell("log", log_cell(written))
+    let remembered = cohort.log.records.values().next_back().and_then(|phase| match phase {
+        Phase::Init => None,
+        Phase::Prepared => Some("that it voted yes".to_owned()),
+        Phase::Decided(_) => Some(format!("that it {}", phase.name())),
+    });
+    StateRow::new("participant").remembers(remembered).cell("State", state).cell("log", log_cell(written))
 }
 
 /// The latest record of each transaction, newest first.

@@ -70,7 +70,13 @@ pub(super) fn state_row(process: &MultiPaxos, env: &LocalEnv, _: &Options) -> St
     };
     let last = log.keys().next_back().copied().unwrap_or(0);
     let executed = process.executed.0.iter().map(|command| CellItem::new(command.what.text()));
+    let goal = match &process.leadership {
+        Leading::No => None,
+        Leading::Preparing { .. } => Some("become the leader".to_owned()),
+        Leading::Yes { votes, .. } => votes.keys().next().map(|slot| format!("commit slot {slot}")),
+    };
     StateRow::new(role)
+        .waits_to(goal, "Quorum", ("acceptors", ProcessId::all(env.process_count)))
         .cell("log", StateCell::log((1..=last).map(entry), process.committed))
         .cell("executed", StateCell::queue(executed))
         .cell("Quorum", quorum)

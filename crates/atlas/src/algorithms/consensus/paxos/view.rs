@@ -86,7 +86,16 @@ pub(super) fn state_row(process: &Paxos, env: &LocalEnv, options: &Options) -> S
         .most_voted_fast_value()
         .zip(quorums.fast_votes)
         .map(|((value, voters), needed)| StateCell::quorum(voters.iter(), (needed, total), format!("value {value}")));
-    row.cell("own", process.own.map(StateCell::value))
+    let goal = process.attempt.as_ref().filter(|_| process.chosen.is_none()).map(|_| "get a value chosen");
+    let has_promises =
+        process.attempt.as_ref().is_some_and(|attempt| attempt.promises.len() >= usize::from(quorums.promises));
+    let remembered = match process.stable.accepted {
+        Some(vote) => Some(format!("that it accepted {}", vote.value)),
+        None => process.stable.promised.map(|ballot| format!("its promise for ballot {ballot}")),
+    };
+    row.waits_to(goal, if has_promises { "votes" } else { "promises" }, ("acceptors", ProcessId::all(total)))
+        .remembers(remembered)
+        .cell("own", process.own.map(StateCell::value))
         .cell("accepted", accepted.unwrap_or_else(|| StateCell::value("none")))
         .cell("promises", promises)
         .cell("votes", classic_votes.or(fast_votes))

@@ -93,7 +93,12 @@ fn replica_row(replica: &Replica, me: ProcessId, options: &Options) -> StateRow 
     let changes = replica.view_changes.iter().last().filter(|(next, _)| **next > view || replica.is_changing_view);
     let changes =
         changes.map(|(next, senders)| StateCell::quorum(senders.keys(), (needed, total), format!("view {next}")));
-    row.cell("numbers", StateCell::log((1..=last).map(entry), executed))
+    let (goal, column) = match current.filter(|(_, slot)| !slot.is_committed) {
+        _ if replica.is_changing_view => (Some("complete the view change".to_owned()), "View changes"),
+        waiting => (waiting.map(|(_, slot)| format!("commit {}", entry_text(slot.request))), "Commits"),
+    };
+    row.waits_to(goal, column, ("replicas", ProcessId::all(total)))
+        .cell("numbers", StateCell::log((1..=last).map(entry), executed))
         .cell("Prepares", quorum(&replica.prepares, (prepares_needed, total - 1)))
         .cell("Commits", quorum(&replica.commits, (needed, total)))
         .cell("View changes", changes)

@@ -159,8 +159,23 @@ pub(super) fn state_row(server: &Raft, env: &LocalEnv, options: &Options) -> Sta
         (ServerRole::Follower, None) => "no leader".to_owned(),
         _ => String::new(),
     };
+    let (goal, column) = match server.role {
+        ServerRole::Follower => (None, ""),
+        ServerRole::PreCandidate | ServerRole::Candidate => (Some("win the election".to_owned()), "votes"),
+        ServerRole::Leader => {
+            let commit = || format!("commit {}", words::entry_text(server, last_index));
+            ((last_index > server.commit_index).then(commit), "Acknowledged")
+        }
+    };
+    let vote = server.voted_for.map(|candidate| match candidate == env.me {
+        true => "its vote for itself".to_owned(),
+        false => format!("its vote for {candidate}"),
+    });
+    let log = (last_index > 0).then(|| "its log".to_owned());
     StateRow::new(server.role.role().name)
         .note(note)
+        .waits_to(goal, column, ("servers", group.servers()))
+        .remembers([vote, log].into_iter().flatten().reduce(|vote, log| format!("{vote} and {log}")))
         .cell("log", StateCell::Log { first, entries, committed: server.commit_index })
         .cell("votes", votes.map(|subject| quorum(&|member| server.votes.contains(&member), subject)))
         .cell("Acknowledged", acknowledged)

@@ -117,7 +117,7 @@ fn x_of(server: &Raft) -> u32 {
 }
 
 /// The command at this index, or the index if the command has no short form.
-fn entry_text(server: &Raft, index: u32) -> String {
+pub(super) fn entry_text(server: &Raft, index: u32) -> String {
     match server.log.get(index).map(Command::decode) {
         Some(Command::Write(x) | Command::Repeat(x)) => format!("x={x}"),
         Some(Command::Members { .. }) | None => format!("entry {index}"),

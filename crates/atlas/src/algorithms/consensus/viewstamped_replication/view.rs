@@ -83,7 +83,13 @@ pub(super) fn state_row(process: &ViewstampedReplication, _: &LocalEnv, _: &Opti
         Status::Recovering => ("recovering", Some(StateCell::quorum(replica.heard.iter(), majority, "responses"))),
     };
     let entry = |command: &Command| CellItem::new(command.what.text()).note(format!("from {}", command.client));
+    let goal = match replica.status {
+        Status::Normal => replica.log.0.last().map(|command| format!("commit {}", command.what.text())),
+        Status::ViewChange => Some("start the new view".to_owned()),
+        Status::Recovering => Some("recover".to_owned()),
+    };
     StateRow::new(role)
+        .waits_to(goal, "Quorum", ("replicas", ProcessId::all(majority.1)))
         .cell("log", StateCell::log(replica.log.0.iter().map(entry), replica.commit))
         .cell("Quorum", quorum)
 }

@@ -81,7 +81,14 @@ pub(super) fn state_row(process: &Zab, env: &LocalEnv, _: &Options) -> StateRow 
         }
     };
     let entry = |entry: &Transaction| CellItem::new(entry.command.what.text()).note(entry.zxid()).tint(entry.epoch);
-    row.cell("history", StateCell::log(process.stable.history.iter().map(entry), process.delivered))
+    let goal = match (&process.phase, process.stable.history.last()) {
+        (Phase::Leading { established: true, .. }, last) => last
+            .filter(|_| process.delivered < process.history_len())
+            .map(|last| format!("commit {}", last.command.what.text())),
+        _ => Some("establish a new epoch".to_owned()),
+    };
+    row.waits_to(goal, "Quorum", ("servers", ProcessId::all(env.process_count)))
+        .cell("history", StateCell::log(process.stable.history.iter().map(entry), process.delivered))
         .cell("Quorum", quorum)
 }
 

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, heard_from, permission_row};
+use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, everyone_row, heard_from};
 
 impl Appearance for LamportMutex {
     const TAKEAWAY: &'static str =
@@ -41,7 +41,7 @@ impl Appearance for LamportMutex {
 
     fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
         let heard = (self.state != State::Released).then(|| heard_from(env, &self.awaiting));
-        permission_row(self.state, "process").cell("Heard from", heard)
+        everyone_row(self.state, env, "Heard from").cell("Heard from", heard)
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {

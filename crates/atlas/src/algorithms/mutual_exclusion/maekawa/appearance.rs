@@ -51,6 +51,11 @@ impl Appearance for Maekawa {
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
         let (size, has_request) = (self.quorum.len() as u16, self.state != State::Released);
         permission_row(self.state, "voter")
+            .waits_to(
+                Some("enter the critical section"),
+                "locked",
+                ("voters in its quorum", self.quorum.iter().copied()),
+            )
             .cell("locked", has_request.then(|| StateCell::quorum(&self.locked, (size, size), "")))
             .cell("failed", has_request.then(|| StateCell::list(&self.failed)))
     }

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, REQUESTING, heard_from, permission_row};
+use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, REQUESTING, everyone_row, heard_from};
 
 impl Appearance for RicartAgrawala {
     const TAKEAWAY: &'static str =
@@ -40,7 +40,7 @@ impl Appearance for RicartAgrawala {
 
     fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
         let stamp = self.stamp.filter(|_| self.state != State::Released);
-        permission_row(self.state, "process")
+        everyone_row(self.state, env, "Replies")
             .cell("stamp", StateCell::or_none(stamp.map(|stamp| stamp.to_value())))
             .cell("Replies", stamp.map(|_| heard_from(env, &self.awaiting)))
     }

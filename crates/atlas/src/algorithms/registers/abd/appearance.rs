@@ -55,7 +55,13 @@ impl Appearance for Abd {
             Phase::Spread { acks, .. } => (None, Some(StateCell::quorum(acks, size, ""))),
         };
         let role = if *request == Request::Read { "reader" } else { "writer" };
-        StateRow::new(role).note("and replica").cell("replies", replies).cell("acks", acks)
+        let goal = if *request == Request::Read { "finish the read" } else { "finish the write" };
+        let column = if acks.is_some() { "acks" } else { "replies" };
+        StateRow::new(role)
+            .note("and replica")
+            .waits_to(Some(goal), column, ("replicas", ProcessId::all(env.process_count)))
+            .cell("replies", replies)
+            .cell("acks", acks)
     }
 
     fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {

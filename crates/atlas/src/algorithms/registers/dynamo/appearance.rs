@@ -73,7 +73,7 @@ impl Appearance for Dynamo {
         Role { name, style }
     }
 
-    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
+    fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
         let context = clock_value(&self.context).to_string();
         let last_read = self.last_read.as_ref().map(Siblings::values);
         let row = match self.is_replica {
@@ -93,7 +93,15 @@ impl Appearance for Dynamo {
             let subject = if operation.task == Task::Get { "read" } else { "write" };
             StateCell::quorum(operation.answers.keys(), (operation.quorum_size, operation.replica_count), subject)
         });
-        row.cell("store", self.is_replica.then_some(store))
+        let goal = self.operations.values().next_back().filter(|operation| !operation.has_replied);
+        let goal =
+            goal.map(|operation| if operation.task == Task::Get { "finish the read" } else { "finish the write" });
+        // With a sloppy quorum, any node can stand in for a replica.
+        let (noun, count) = if options.sloppy { ("nodes", env.process_count) } else { ("replicas", options.replicas) };
+        let stored = self.stable.store.iter().next_back().map(|version| display_value(&version.value));
+        row.waits_to(goal, "answered", (noun, ProcessId::all(count)))
+            .remembers(stored.map(|value| format!("the value {value}")))
+            .cell("store", self.is_replica.then_some(store))
             .cell("hints", (!self.is_replica).then(|| StateCell::versions(hints)))
             .cell("answered", replies)
             .cell("context", last_read.map(|values| StateCell::noted(values, context)))
