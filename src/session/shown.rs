@@ -130,7 +130,7 @@ pub(super) struct Caches {
     pub diagram: DiagramCache,
     /// Lattice of global states, keyed by playhead, branch and length of the recording.
     pub global_states: StatesCache,
-    /// How the shown branch and its parent end.
+    /// How the shown branch ends.
     pub endings: EndingCache,
     /// The phases and the table's sizes for the run view.
     pub outline: OutlineCache,

@@ -15,6 +15,7 @@ pub use crate::scene::run_view::heading::{heading, split_names};
 pub use crate::scene::run_view::key_steps::{KeyStep, key_steps};
 pub use crate::scene::run_view::moments::{StatePanel, moments, state_legend, state_panel};
 pub use crate::scene::run_view::network::network_view;
+pub use crate::scene::run_view::news::outcome::outcome_of_move;
 pub use crate::scene::run_view::options::{Cut, CutKind, LiveClock, QuestionMarks, RunOptions, Screen};
 pub use crate::scene::run_view::outline::{ColumnChoice, Outline, PhaseStrip};
 pub use crate::scene::run_view::stacked::clock::SharedClock;
@@ -23,5 +24,6 @@ pub use crate::scene::run_view::table::model::{StateTable, TableCell, TableColum
 pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
 pub use crate::scene::words::generic::message_name;
 pub use crate::scene::words::incident::{incident_heading, violation_heading};
+pub use crate::scene::words::moves::{is_move, is_wait, moves_up_to};
 pub use crate::scene::words::narration::{narration, narration_in};
 pub use crate::scene::words::symbols::sign_meaning;

@@ -7,6 +7,7 @@ use crate::session::page::calm_picture::{answer_target, is_playhead_away_from, l
 use crate::session::questions::exercise;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
+use crate::session::watch::changed::change_up_to;
 use crate::session::watch::marks::story_milestones;
 use crate::session::watch::touch::selection_menu;
 use crate::session::watch::view::is_violated_at;
@@ -93,11 +94,10 @@ pub(crate) fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
     options.kept_in_view.extend(events_to_keep(shown));
 }
 
-/// The user's change until its outcome is reached, and the key steps that led to a violation.
+/// The user's latest change until its outcome is reached, and the key steps that led to a violation.
 fn events_to_keep(shown: &Shown) -> Vec<u32> {
     let event = shown.playback.event;
-    let change = shown.run.branches.get(shown.run.branch).parent.map(|(_, shared)| shared + 1);
-    let change = change.filter(|change| (change + 1..=shown.story_end()).contains(&event));
+    let change = change_up_to(shown, event).filter(|change| (change + 1..=shown.story_end()).contains(&event));
     let mut causes = if is_violated_at(shown, event) { story_milestones(shown) } else { Vec::new() };
     causes.retain(|cause| (1..event).contains(cause));
     causes.into_iter().rev().take(MAX_CAUSES).chain(change).collect()

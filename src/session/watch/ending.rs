@@ -1,15 +1,17 @@
 //! How a run ends, found by playing a copy of it until it is quiet.
 //!
-//! Many runs never end, because heartbeats or retries go on. An [`Ending`] therefore says how far it can be trusted, and
-//! it only reports what stayed the same throughout the last stretch that was played.
+//! Many runs never end, because heartbeats or retries go on. An [`Ending`] therefore picks the step at which the outcome
+//! of a change can be seen, and it only describes the run up to that step.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
+
+use orrery_scene::internal::outcome_of_move;
 
 use crate::faults::When;
 use crate::model::{ProcessId, RoleStyle, Time, digest_of};
 use crate::session::cache::Cache;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
-use crate::session::watch::changed::last_change_of;
 use crate::session::watch::marks::last_key_event;
 use crate::sim::{LivenessProgress, ScriptEntryStatus, Step, World};
 use crate::trace::Recording;
@@ -27,11 +29,9 @@ const BUSY_PLAY_EVENTS: u32 = 4 * RECORDED_AHEAD;
 
 /// Why playing ahead stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stop {
-    /// Nothing will ever happen again by itself.
+enum Stop {
+    /// Nothing will happen again by itself.
     Over,
-    /// Everything that could still happen is paused, held, or waiting at a cut.
-    Stalled,
     /// Only routine events go on, such as heartbeats.
     Quiet,
     /// The run was still changing at a limit.
@@ -40,29 +40,28 @@ pub(super) enum Stop {
 
 /// The end of a run, as far as it was played.
 pub(in crate::session) struct Ending {
-    pub(super) stop: Stop,
+    stop: Stop,
+    change: u32,
     /// The event at which the outcome is shown.
     pub(super) shown_at: u32,
     /// The copy of the run that was played.
-    pub(super) recording: Recording,
+    recording: Recording,
     /// The last state that was reached.
-    pub(super) world: Rc<World>,
+    world: Rc<World>,
     /// Earlier states of the last stretch. There are none if the run has stopped.
     samples: Vec<Rc<World>>,
+    outcome: OnceCell<(String, String)>,
 }
 
-/// Endings of the shown branch and of its parent. The key identifies a run by its plan, its decisions, and its newest
-/// change. The address of the plan can't be reused while the cached recording holds on to it.
-#[derive(Default)]
-pub(in crate::session) struct EndingCache([Cache<(usize, u64, u32), Ending>; 2]);
+/// The key identifies a run by its plan, its decisions, and its newest change. The address of the plan can't be reused
+/// while the cached recording holds on to it.
+pub(in crate::session) type EndingCache = Cache<(usize, u64, u32), Ending>;
 
-/// How a branch ends. That doesn't depend on how far it has been recorded.
-pub(super) fn ending_of(shown: &Shown, branch: usize) -> Rc<Ending> {
-    let recording = &shown.run.branches.get(branch).recording;
-    let change = last_change_of(shown, branch).unwrap_or(0);
+/// How the shown run ends after its newest change. That doesn't depend on how far it has been recorded.
+pub(super) fn ending_of(shown: &Shown, change: u32) -> Rc<Ending> {
+    let recording = shown.recording();
     let key = (Rc::as_ptr(recording.plan()).addr(), digest_of(&recording.decisions()), change);
-    let cache = &shown.caches.endings.0[usize::from(branch == shown.run.branch)];
-    cache.get_or_compute(key, || Ending::of(recording.clone(), change))
+    shown.caches.endings.get_or_compute(key, || Ending::of(recording.clone(), change))
 }
 
 impl Ending {
@@ -90,7 +89,7 @@ impl Ending {
             if !recording.record_to(world.events() + 1) {
                 // A recording also stops at its own limits, where the run could go on.
                 if !World::clone(&world).advance(&mut Step::default()) {
-                    stop = if world.is_over() { Stop::Over } else { Stop::Stalled };
+                    stop = Stop::Over;
                     samples.clear();
                 }
                 break;
@@ -106,7 +105,7 @@ impl Ending {
                 break;
             }
         }
-        let mut ending = Ending { stop, shown_at: change, recording, world, samples };
+        let mut ending = Ending { stop, change, shown_at: change, recording, world, samples, outcome: OnceCell::new() };
         ending.shown_at = ending.outcome_event(change);
         ending
     }
@@ -118,7 +117,7 @@ impl Ending {
             return violation.event;
         }
         let latest = match self.stop {
-            Stop::Over | Stop::Stalled => return last,
+            Stop::Over => return last,
             Stop::Quiet => last,
             Stop::Busy => last.min(change + BUSY_PLAY_EVENTS),
         };
@@ -126,8 +125,11 @@ impl Ending {
         let mut world =
             World::clone(&self.recording.world_at(key_event.unwrap_or(latest.min(change + RECORDED_AHEAD))));
         // The other processes may take a few more events to learn what was decided.
-        let (leaders, mut step) = (self.leaders(), Step::default());
-        let reached: Vec<u8> = self.properties().filter(|property| self.reaches(*property)).collect();
+        let (leaders, mut step) = (leaders_in(&self.world), Step::default());
+        let leaders = self.samples.iter().all(|sample| leaders_in(sample) == leaders).then_some(leaders);
+        // In a busy run, a liveness property may be true only between one request and the next.
+        let comes_true = |index: &u8| self.samples.iter().chain([&self.world]).any(|world| is_reached(world, *index));
+        let reached: Vec<u8> = (0..=u8::MAX).take(world.algorithm().properties().len()).filter(comes_true).collect();
         let shows_outcome = |world: &World| {
             leaders.as_ref().is_none_or(|leaders| *leaders == leaders_in(world))
                 && reached.iter().all(|property| is_reached(world, *property))
@@ -136,35 +138,10 @@ impl Ending {
         world.events() - 1
     }
 
-    /// Whether the last state is the one that the run stays in. On links that lose messages or have no bound on
-    /// delays, chance can upset a quiet run at any time.
-    pub(super) fn is_final(&self) -> bool {
-        match self.stop {
-            Stop::Over | Stop::Stalled => true,
-            Stop::Quiet => self.world.plan().bound().is_some() && !self.world.uses_randomness(),
-            Stop::Busy => false,
-        }
-    }
-
-    /// Indices of all properties.
-    pub(super) fn properties(&self) -> impl Iterator<Item = u8> {
-        (0..self.world.algorithm().properties().len()).filter_map(|index| u8::try_from(index).ok())
-    }
-
-    /// Whether a liveness property comes true. In a busy run it may be true only between one request and the next.
-    pub(super) fn reaches(&self, property: u8) -> bool {
-        self.samples.iter().chain([&self.world]).any(|world| is_reached(world, property))
-    }
-
-    /// What `read` finds at the end, unless that kept changing during the last stretch.
-    pub(super) fn settled<T: PartialEq>(&self, read: impl Fn(&World) -> T) -> Option<T> {
-        let last = read(&self.world);
-        self.samples.iter().all(|sample| read(sample) == last).then_some(last)
-    }
-
-    /// The processes that lead at the end, unless that kept changing.
-    pub(super) fn leaders(&self) -> Option<Vec<ProcessId>> {
-        self.settled(leaders_in)
+    /// The headline and the second line at the step that shows the outcome.
+    pub(super) fn outcome(&self) -> &(String, String) {
+        self.outcome
+            .get_or_init(|| outcome_of_move(&self.recording, self.change.min(self.shown_at).max(1), self.shown_at))
     }
 }
 

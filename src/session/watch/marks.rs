@@ -22,17 +22,12 @@ const ROLE_CHANGE_WEIGHT: u8 = 3;
 /// Longest playback from one milestone to the next, in seconds.
 const MAX_PLAY_SECONDS: f32 = 5.0;
 
-/// Story of the shown run, as long as nobody has changed it.
-pub(in crate::session) fn shown_story(shown: &Shown) -> Option<Story> {
-    story_of(shown, shown.run.branch)
-}
-
-/// Story of a branch. Only the first branch of a shipped scenario has one, and only while it is still the run that
+/// Story of the shown run. Only the first branch of a shipped scenario has one, and only while it is still the run that
 /// the story describes: with other settings or an earlier action, it may end differently.
-pub(super) fn story_of(shown: &Shown, branch: usize) -> Option<Story> {
-    let shipped = shown.run.shipped.as_ref().filter(|_| branch == 0)?;
+pub(in crate::session) fn shown_story(shown: &Shown) -> Option<Story> {
+    let shipped = shown.run.shipped.as_ref().filter(|_| shown.run.branch == 0)?;
     let story = explore::story(shown.run.entry.card.id, shipped.id)?;
-    let recording = &shown.run.branches.get(branch).recording;
+    let recording = shown.recording();
     let is_untouched = recording.decisions().iter().all(|decision| decision.after >= story.ends_at);
     (is_untouched && follows_plan(recording, &shipped.plan)).then_some(story)
 }
@@ -41,8 +36,8 @@ impl Shown {
     /// Event at which the story ends. In a changed run it is the one that shows the outcome of the change, and in any
     /// other run without a story it is the last interesting event.
     pub(in crate::session) fn story_end(&self) -> u32 {
-        if last_change(self).is_some() {
-            return ending_of(self, self.run.branch).shown_at;
+        if let Some(change) = last_change(self) {
+            return ending_of(self, change).shown_at;
         }
         let recording = self.recording();
         match shown_story(self) {

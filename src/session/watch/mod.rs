@@ -2,8 +2,8 @@
 
 pub(in crate::session) mod changed;
 pub(in crate::session) mod ending;
+pub(crate) mod live;
 pub(crate) mod marks;
-pub(in crate::session) mod outcome;
 pub(crate) mod outline;
 pub(in crate::session) mod summary;
 pub(crate) mod touch;

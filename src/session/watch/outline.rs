@@ -12,6 +12,7 @@ use crate::trace::Decision;
 /// Everything that an outline depends on. A plan and its decisions determine a run.
 struct Key {
     plan: Rc<Plan>,
+    branch: usize,
     decisions: Vec<Decision>,
     /// The last event that may be revealed.
     limit: Option<u32>,
@@ -30,6 +31,7 @@ pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
     ColumnChoice {
         scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario).map(str::to_owned),
         pinned: shown.pins.columns.clone(),
+        follows_moves: shown.incident().is_none(),
         ..ColumnChoice::default()
     }
 }
@@ -41,19 +43,37 @@ pub(crate) fn outline(shown: &Shown) -> Ref<'_, Outline> {
 
 /// Like [`outline`], for a picture of another event than the current one.
 pub(crate) fn outline_at(shown: &Shown, event: u32) -> Ref<'_, Outline> {
-    let (recording, cache, choice) = (shown.recording(), &shown.caches.outline, column_choice(shown));
-    let (limit, known_events) = (shown.reveal_limit(), shown.lens.viewpoint().map(|_| recording.len()));
-    let is_current = cache.key.borrow().as_ref().is_some_and(|key| {
-        let is_same_run = Rc::ptr_eq(&key.plan, recording.plan()) && key.decisions == recording.decisions();
-        is_same_run && (key.limit, key.known_events) == (limit, known_events)
-    });
-    let until = limit.unwrap_or_else(|| if shown.is_watched() { shown.story_end() } else { event });
+    let until = shown.reveal_limit().unwrap_or_else(|| if shown.is_watched() { shown.story_end() } else { event });
+    outline_up_to(shown, event, until)
+}
+
+/// The outline that covers `event`, and the events up to `until` unless they are too many.
+pub(super) fn outline_up_to(shown: &Shown, event: u32, until: u32) -> Ref<'_, Outline> {
+    let cache = &shown.caches.outline;
     // A caller may hold the outline already, and then it is up to date.
     if let Ok(mut outline) = cache.outline.try_borrow_mut() {
-        if !is_current || *outline.choice() != choice {
-            let (plan, decisions) = (recording.plan().clone(), recording.decisions().to_vec());
-            cache.key.replace(Some(Key { plan, decisions, limit, known_events }));
-            *outline = Outline::of(recording, &choice, 0);
+        let (recording, choice, mut key) = (shown.recording(), column_choice(shown), cache.key.borrow_mut());
+        let (branch, decisions) = (shown.run.branch, recording.decisions());
+        let (limit, known_events) = (shown.reveal_limit(), shown.lens.viewpoint().map(|_| recording.len()));
+        let is_same_view = |key: &&mut Key| {
+            Rc::ptr_eq(&key.plan, recording.plan())
+                && (key.branch, key.limit, key.known_events) == (branch, limit, known_events)
+                && *outline.choice() == choice
+        };
+        match key.as_mut().filter(is_same_view) {
+            // A branch only changes at its end, so this is enough to know that nothing has changed.
+            Some(key) if key.decisions.len() == decisions.len() && key.decisions.last() == decisions.last() => {}
+            Some(key) => {
+                let shared = key.decisions.iter().zip(decisions).take_while(|(old, new)| old == new).count();
+                let first_changes = [key.decisions.get(shared), decisions.get(shared)].into_iter().flatten();
+                outline.forget_after(first_changes.map(|decision| decision.after).min().unwrap_or(0));
+                key.decisions = decisions.to_vec();
+            }
+            None => {
+                let (plan, decisions) = (recording.plan().clone(), decisions.to_vec());
+                *key = Some(Key { plan, branch, decisions, limit, known_events });
+                *outline = Outline::of(recording, &choice, 0);
+            }
         }
         outline.cover(recording, event, until);
     }

@@ -12,7 +12,8 @@ use crate::session::message::{
     PlaybackMessage, QuestionMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage,
 };
 use crate::session::shown::Shown;
-use crate::session::watch::changed::{OriginalRunView, change_summary, original_view, outcome_of_change};
+use crate::session::watch::changed::{OriginalRunView, change_summary, change_up_to, original_view, outcome_of_change};
+use crate::session::watch::live::{is_news, live_text};
 use crate::session::watch::marks::{opening_step, shown_story, timeline};
 use crate::session::watch::outline::outline;
 use crate::session::watch::summary::{SummaryView, is_summary_due, summary_view};
@@ -78,7 +79,9 @@ fn described_step(shown: &Shown) -> u32 {
         return event;
     }
     let (start, end, outline) = (opening_step(shown), shown.story_end(), outline(shown));
-    (0..=event).rfind(|step| [0, start, end].contains(step) || !outline.is_routine(*step)).unwrap_or(event)
+    let is_changed = change_up_to(shown, event).is_some();
+    let is_told = |step: u32| !outline.is_routine(step) || is_changed && is_news(shown, step);
+    (0..=event).rfind(|step| [0, start, end].contains(step) || is_told(*step)).unwrap_or(event)
 }
 
 /// The headline and the second line of a run without a question.
@@ -107,9 +110,12 @@ pub(in crate::session) fn watched_text_at(shown: &Shown, event: u32) -> (String,
             return (shown.subject(), rule.to_owned());
         }
         Some(story) if event == story.ends_at => Some(story.ending.to_owned()),
-        None if event == shown.story_end() && !is_violated_at(shown, event) => outcome_of_change(shown),
         _ => None,
     };
+    if conclusion.is_none() && incident.is_none() && change_up_to(shown, event).is_some() {
+        let is_end = event == shown.story_end() && !is_violated_at(shown, event);
+        return is_end.then(|| outcome_of_change(shown)).flatten().unwrap_or_else(|| live_text(shown, event));
+    }
     let mut step = shown.narration(event);
     if let Some(incident) = incident.filter(|incident| incident.turning_point() == Some(event)) {
         step.reason = format!("This step makes “{}” false. {}", incident.name, step.reason).trim_end().to_owned();

@@ -70,7 +70,7 @@ impl<'a> FigureBlock<'a> {
             hidden_messages.extend(serials.iter().copied());
         }
         let only = each_item(&fields, "state", mistakes, |name| column(recording, name, last));
-        let choice = ColumnChoice { scenario: Some(scenario.value.to_owned()), only, pinned: Vec::new() };
+        let choice = ColumnChoice { scenario: Some(scenario.value.to_owned()), only, ..ColumnChoice::default() };
         let outline = Outline::of(recording, &choice, last);
         let (lanes, broken) = (LaneOrder::of(&lanes, recording.plan().processes), fields.get("break"));
         Some(FigureBlock {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Directive, with_process_names};
+use orrery_core::internal::{Directive, RETRY, with_process_names};
 
 use super::scene_input::SceneInput;
 use crate::model::{ProcessId, Time};
@@ -40,6 +40,8 @@ pub struct ClientCall {
     pub end: Option<u32>,
     /// "returns 0", once it has returned.
     pub outcome: String,
+    /// The value that it has returned, if it has one.
+    pub result: Option<i64>,
     /// Tells apart several operations that are under way at one process.
     number: Option<u64>,
 }
@@ -122,7 +124,7 @@ impl Incident {
                 _ => {}
             }
             self.note_fields(&replayed.after, if event == first { 0 } else { row.first_sent });
-            self.note_calls(recording, (event, row), &replayed);
+            note_calls(&mut self.calls, recording, event, &replayed);
             quiet.extend(is_quiet(row, &replayed).then_some(event));
         }
         for event in quiet.into_iter().rev() {
@@ -143,36 +145,6 @@ impl Incident {
                 let fields = fields.iter().map(|(name, value)| format!("{name}={value}"));
                 self.fields.push((message.serial, fields.collect()));
             }
-        }
-    }
-
-    fn note_calls(&mut self, recording: &Recording, (event, row): (u32, &EventRow), replayed: &ReplayedEvent) {
-        let (algorithm, process, step) = (recording.algorithm(), row.process, &replayed.step);
-        let indications = step.effects.list.iter().take(step.done).filter_map(|entry| match &entry.effect {
-            Effect::Indicate { indication, .. } => Some(&**indication),
-            _ => None,
-        });
-        if let Some(Action::Request { offer, argument, .. }) = recording.act(event)
-            && row.kind == EventKind::Request
-            && !row.has(flags::IGNORED)
-            && algorithm.call(*offer, *argument).is_some()
-        {
-            let number = indications.clone().find_map(|indication| algorithm.operation(indication));
-            self.calls.push(ClientCall { process, start: event, end: None, outcome: String::new(), number });
-        }
-        for indication in indications {
-            let caller = (process, algorithm.operation(indication), None);
-            if let Some(ClientResponse::Ends(result)) = algorithm.answer(indication)
-                && let Some(call) = self.calls.iter_mut().find(|call| (call.process, call.number, call.end) == caller)
-            {
-                call.end = Some(event);
-                call.outcome = result.map_or("returns".to_owned(), |value| format!("returns {value}"));
-            }
-        }
-        if row.kind == EventKind::Crash || row.has(flags::CRASHED) {
-            // These operations never return, so a later answer must not be taken for theirs.
-            let open = self.calls.iter_mut().filter(|call| call.process == process && call.end.is_none());
-            open.for_each(|call| call.end = Some(event));
         }
     }
 
@@ -220,6 +192,46 @@ impl Incident {
     /// Makes the pictures of this input show their run as a counterexample.
     pub fn show_in(self: Rc<Incident>, input: &mut SceneInput<'_>) {
         input.ruler.incident = Some(self);
+    }
+}
+
+/// Adds the operation that begins in this event, and ends those that return in it.
+pub(in crate::scene) fn note_calls(
+    calls: &mut Vec<ClientCall>,
+    recording: &Recording,
+    event: u32,
+    replayed: &ReplayedEvent,
+) {
+    let (algorithm, step) = (recording.algorithm(), &replayed.step);
+    let (row, process) = (&step.row, step.row.process);
+    let indications = step.effects.list.iter().take(step.done).filter_map(|entry| match &entry.effect {
+        Effect::Indicate { indication, .. } => Some(&**indication),
+        _ => None,
+    });
+    if let Some(Action::Request { offer, argument, .. }) = recording.act(event)
+        && row.kind == EventKind::Request
+        && !row.has(flags::IGNORED)
+        && algorithm.call(*offer, *argument).is_some()
+    {
+        let number = indications.clone().find_map(|indication| algorithm.operation(indication));
+        // A retry belongs to the operation that it repeats, and gets no answer of its own.
+        if number != Some(RETRY) {
+            calls.push(ClientCall { process, start: event, end: None, outcome: String::new(), result: None, number });
+        }
+    }
+    for indication in indications {
+        let caller = (process, algorithm.operation(indication), None);
+        if let Some(ClientResponse::Ends(result)) = algorithm.answer(indication)
+            && let Some(call) = calls.iter_mut().find(|call| (call.process, call.number, call.end) == caller)
+        {
+            (call.end, call.result) = (Some(event), result);
+            call.outcome = result.map_or("returns".to_owned(), |value| format!("returns {value}"));
+        }
+    }
+    if row.kind == EventKind::Crash || row.has(flags::CRASHED) {
+        // These operations never return, so a later answer must not be taken for theirs.
+        let open = calls.iter_mut().filter(|call| call.process == process && call.end.is_none());
+        open.for_each(|call| call.end = Some(event));
     }
 }
 

@@ -10,6 +10,9 @@ use crate::trace::Recording;
 
 /// More stops than this would be tiresome, and wouldn't fit on the timeline.
 const MAX_KEY_STEPS: usize = 12;
+/// In a run that is longer than any story, only the latest `RECENT_EVENTS` are searched.
+const MAX_STORY_EVENTS: u32 = 10_000;
+const RECENT_EVENTS: u32 = 1_000;
 
 /// A stop on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +23,7 @@ pub struct KeyStep {
 
 /// Why a step is a key step. If there are too many, the first of these reasons are given up first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Importance {
+pub(super) enum Importance {
     RoleChange,
     NewPhase,
     Repair,
@@ -41,7 +44,8 @@ impl Importance {
 pub fn key_steps(recording: &Recording, outline: &Outline, (start, end): (u32, u32)) -> Vec<KeyStep> {
     let mut found: Vec<(Importance, KeyStep)> = Vec::new();
     let mut told: Set<String> = Set::new();
-    let is_narrated = !recording.algorithm().view_spec().messages.is_empty();
+    let end = end.min(outline.last());
+    let start = if end > MAX_STORY_EVENTS { start.max(end - RECENT_EVENTS) } else { start };
     with_process_names(recording.process_names(), || {
         for (event, row) in recording.rows(start + 1, end) {
             let Some(step) = outline.step(event) else { break };
@@ -53,8 +57,7 @@ pub fn key_steps(recording: &Recording, outline: &Outline, (start, end): (u32, u
                 && outline.step(event - 1).is_none_or(|earlier| earlier.phases != step.phases)
                 && told.insert(format!("{}: {}", step.phases.scope, step.phases.current));
             let phase = is_new_phase.then(|| (Importance::NewPhase, phase_label(step)));
-            let news =
-                if step.key.is_empty() && !is_narrated { unnarrated_news(row, step) } else { declared_news(row, step) };
+            let news = news_of(recording, row, step);
             let repeats_phase = |label: &String| {
                 found
                     .last()
@@ -107,7 +110,11 @@ fn disturbance(row: &EventRow, step: &StepNote) -> Option<(Importance, String)> 
     })
 }
 
-fn declared_news(row: &EventRow, step: &StepNote) -> Option<(Importance, String)> {
+/// The label that the algorithm gives a key event, or that follows from the event if it doesn't narrate its steps.
+pub(super) fn news_of(recording: &Recording, row: &EventRow, step: &StepNote) -> Option<(Importance, String)> {
+    if step.key.is_empty() && recording.algorithm().view_spec().messages.is_empty() {
+        return unnarrated_news(row, step);
+    }
     let importance = if row.has(flags::VIOLATION) { Importance::Violation } else { Importance::News };
     (!step.key.is_empty()).then(|| (importance, step.key.clone()))
 }

@@ -20,6 +20,8 @@ pub mod key_steps;
 
 pub mod table;
 
+pub mod news;
+
 mod time_axis;
 
 pub mod geometry;

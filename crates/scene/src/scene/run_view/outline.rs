@@ -8,11 +8,14 @@ use std::rc::Rc;
 
 use orrery_core::internal::with_process_names;
 
+use super::key_steps::news_of;
+use super::news::{News, ReadStep, Reporter};
 use super::rows::Reading;
 use super::table::model::former_role;
 use super::table::samples::Samples;
-use crate::model::{Map, ProcessId, ReplyVerdict, Value, interned};
+use crate::model::{Map, ProcessId, ReplyVerdict, RoleStyle, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
+use crate::scene::words::moves::is_wait;
 use crate::scene::words::narration::narrate_replayed;
 use crate::scene::words::sentence;
 use crate::sim::{EventKind, EventRow, MessageLabel, Narration, StateCell, StateColumn, flags};
@@ -23,6 +26,8 @@ const MAX_READ_AT_ONCE: u32 = 1_500;
 const LOOKBACK: u32 = 300;
 /// Sizes are sampled from at most this many processes when an outline starts.
 const MAX_SAMPLED_PROCESSES: u16 = 32;
+/// A change to a cell counts as a consequence of a move for this many events.
+const CONSEQUENCE_EVENTS: u32 = 200;
 
 /// Which columns to show instead of the algorithm's usual ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,6 +38,8 @@ pub struct ColumnChoice {
     pub only: Vec<String>,
     /// Variables that the user has added as columns.
     pub pinned: Vec<String>,
+    /// Whether a column is added when the user's move or its consequences change it.
+    pub follows_moves: bool,
 }
 
 /// Where a step is in its sequence of phases.
@@ -55,15 +62,15 @@ pub(super) struct StepNote {
     pub key: String,
     pub is_routine: bool,
     pub compared: Vec<(ProcessId, &'static str, Option<u32>)>,
+    news: Option<Rc<News>>,
 }
 
-/// A quorum that its process has forgotten, or a blank cell if the process has crashed since.
+/// The quorums that a process has forgotten in one column, each with its event. A blank cell clears the last one.
 #[derive(Clone, Debug)]
-struct FinishedQuorum {
-    event: u32,
+struct FinishedQuorums {
     process: ProcessId,
     column: &'static str,
-    cell: StateCell,
+    cells: Vec<(u32, StateCell)>,
 }
 
 pub type Fields = Rc<Vec<(&'static str, Value)>>;
@@ -74,7 +81,10 @@ pub struct Outline {
     first: u32,
     steps: Vec<StepNote>,
     pub(super) samples: Samples,
-    finished_quorums: Vec<FinishedQuorum>,
+    finished_quorums: Vec<FinishedQuorums>,
+    /// The crashes, including those before the first step from which a process hasn't recovered by then.
+    crashes: Vec<(u32, ProcessId)>,
+    reporter: Reporter,
     /// The fields of the messages that were labeled, by serial.
     pub(super) fields: RefCell<Map<u32, Fields>>,
     pub(super) timestamps: RefCell<TimestampCache>,
@@ -88,6 +98,26 @@ impl Outline {
         outline
     }
 
+    /// The outline of exactly the events from `first` to `last`.
+    pub(super) fn between(recording: &Recording, first: u32, last: u32) -> Outline {
+        let mut outline = Outline { first, ..Outline::default() };
+        recording.rows(first, last).for_each(|(event, row)| outline.read(recording, event, row));
+        outline
+    }
+
+    /// Forgets the steps after this event, because the run now goes on differently. The columns keep their sizes.
+    pub fn forget_after(&mut self, event: u32) {
+        if event + 1 >= self.first + self.steps.len() as u32 {
+            return;
+        }
+        self.steps.truncate((event + 1).saturating_sub(self.first) as usize);
+        for quorums in &mut self.finished_quorums {
+            quorums.cells.truncate(quorums.cells.partition_point(|(at, _)| *at <= event));
+        }
+        self.crashes.retain(|(at, _)| *at <= event);
+        (self.fields, self.timestamps, self.reporter) = Default::default();
+    }
+
     pub fn choice(&self) -> &ColumnChoice {
         &self.choice
     }
@@ -98,8 +128,12 @@ impl Outline {
         let next = self.first + self.steps.len() as u32;
         if self.steps.is_empty() || current < self.first || current > next + MAX_READ_AT_ONCE {
             let first = if current > MAX_READ_AT_ONCE { current - LOOKBACK } else { 0 }.max(recording.first());
-            *self = Outline { choice: self.choice.clone(), first, ..Outline::default() };
-            self.samples = Samples::new(chosen_columns(recording, &self.choice));
+            // Columns only grow, so that the now line doesn't move back and forth in a long run.
+            let samples = match self.samples.roles.is_empty() {
+                true => Samples::new(chosen_columns(recording, &self.choice)),
+                false => std::mem::take(&mut self.samples),
+            };
+            *self = Outline { choice: self.choice.clone(), first, samples, ..Outline::default() };
         }
         let last = until.min(self.first + MAX_READ_AT_ONCE).max(current).min(recording.last());
         with_process_names(recording.process_names(), || {
@@ -118,22 +152,40 @@ impl Outline {
         self.step(event).is_some_and(|step| step.is_routine)
     }
 
+    /// The words for this event, if it is a move, the consequence of one, or a key event.
+    pub fn news(&self, event: u32) -> Option<&News> {
+        self.step(event)?.news.as_deref()
+    }
+
+    /// The last event that the outline covers.
+    pub(super) fn last(&self) -> u32 {
+        (self.first + self.steps.len() as u32).saturating_sub(1)
+    }
+
     pub(super) fn step(&self, event: u32) -> Option<&StepNote> {
         self.steps.get(event.checked_sub(self.first)? as usize)
     }
 
-    /// The last quorum that a process had finished and forgotten by this event.
-    pub(super) fn finished_quorum(&self, event: u32, process: ProcessId, column: &str) -> StateCell {
-        let mut earlier = self.finished_quorums.iter().rev().skip_while(|quorum| quorum.event > event);
-        let found = earlier.find(|quorum| quorum.process == process && quorum.column == column);
-        found.map(|quorum| quorum.cell.clone()).unwrap_or_default()
+    /// The last crash of a process that is down at this event.
+    pub(super) fn crash_of(&self, recording: &Recording, process: ProcessId, event: u32) -> Option<u32> {
+        let known = self.crashes.iter().rfind(|(at, crashed)| *crashed == process && *at <= event);
+        let is_own_crash =
+            |at: &u32| *at <= event && recording.row(*at).is_some_and(|row| row.process == process && is_crash(row));
+        let known = known.filter(|_| event <= self.last()).map(|(at, _)| *at);
+        known.or_else(|| recording.interesting().iter().copied().rfind(is_own_crash))
     }
 
-    /// The quorum that a process finishes and forgets in exactly this event.
-    pub(super) fn quorum_finished_at(&self, event: u32, process: ProcessId, column: &str) -> Option<StateCell> {
-        let first = self.finished_quorums.partition_point(|quorum| quorum.event < event);
-        let mut at_event = self.finished_quorums[first..].iter().take_while(|quorum| quorum.event == event);
-        at_event.find(|quorum| quorum.process == process && quorum.column == column).map(|quorum| quorum.cell.clone())
+    /// The last quorum that a process had finished and forgotten by this event, and the event at which it did.
+    pub(super) fn finished_quorum(&self, event: u32, process: ProcessId, column: &str) -> Option<&(u32, StateCell)> {
+        let quorums = self.finished_quorums.iter().find(|known| known.process == process && known.column == column)?;
+        quorums.cells[..quorums.cells.partition_point(|(at, _)| *at <= event)].last()
+    }
+
+    fn finish_quorum(&mut self, event: u32, process: ProcessId, column: &'static str, cell: StateCell) {
+        match self.finished_quorums.iter_mut().find(|known| known.process == process && known.column == column) {
+            Some(known) => known.cells.push((event, cell)),
+            None => self.finished_quorums.push(FinishedQuorums { process, column, cells: vec![(event, cell)] }),
+        }
     }
 
     fn read(&mut self, recording: &Recording, event: u32, row: &EventRow) {
@@ -145,47 +197,94 @@ impl Outline {
         let earlier = earlier.unwrap_or(PhaseStrip { sequence: first_sequence, ..PhaseStrip::default() });
         let phases = if is_routine { earlier } else { next_phases(recording, row, &narration, earlier) };
         let timestamp = own_stamp(recording, event).map(|(_, text)| text);
+        let read = |process: ProcessId| {
+            [&replayed.before, &replayed.after].map(|world| Reading::of(world, process, replayed.after.true_time()))
+        };
         if self.steps.is_empty() {
             for process in ProcessId::all(recording.plan().processes.min(MAX_SAMPLED_PROCESSES)) {
-                self.sample(recording, event, process, &replayed);
+                let readings = read(process);
+                let crash = readings[1].is_none().then(|| self.crash_of(recording, process, event)).flatten();
+                self.crashes.extend(crash.map(|crash| (crash, process)));
+                self.sample(recording, event, process, &replayed, &readings);
             }
-        } else if let Some(process) = row.at_process() {
-            self.sample(recording, event, process, &replayed);
         }
-        let Narration { caption, key, compared, counted, .. } = narration;
-        let finished = |(column, cell)| FinishedQuorum { event, process: row.process, column, cell };
-        self.finished_quorums.extend(counted.into_iter().map(finished));
-        let (is_timestamp, caption) = (timestamp.is_some(), timestamp.unwrap_or(caption));
-        self.steps.push(StepNote { phases, caption, is_timestamp, key, is_routine, compared });
+        let readings = read(row.process);
+        if row.at_process().is_some() && !self.steps.is_empty() {
+            self.sample(recording, event, row.process, &replayed, &readings);
+        }
+        self.crashes.extend(is_crash(row).then_some((event, row.process)));
+        for (column, cell) in &narration.counted {
+            self.finish_quorum(event, row.process, column, cell.clone());
+        }
+        let mut step = StepNote {
+            phases,
+            is_timestamp: timestamp.is_some(),
+            caption: timestamp.unwrap_or_else(|| narration.caption.clone()),
+            key: narration.key.clone(),
+            is_routine: is_routine || is_wait(recording, event) && self.choice.follows_moves,
+            ..StepNote::default()
+        };
+        let [mut before, after] = readings;
+        if row.kind == EventKind::Recover {
+            before = Reading::after_recovery(&replayed.before, row.process);
+        }
+        let (before, after) = (before.as_ref(), after.as_ref());
+        let key = news_of(recording, row, &step).map(|(_, label)| label);
+        let read = ReadStep { recording, event, replayed: &replayed, narration: &narration, before, after, key };
+        step.news = self.reporter.read(&read).map(Rc::new);
+        if let (Some(moved), Some(before), Some(after)) = (self.reporter.latest_move, before, after)
+            && self.choice.follows_moves
+            && (event == moved || !is_routine && event <= moved + CONSEQUENCE_EVENTS)
+        {
+            self.samples.add_changed(recording.algorithm().view_spec().columns, [before, after], event == moved);
+        }
+        self.steps.push(StepNote { compared: narration.compared, ..step });
     }
 
-    fn sample(&mut self, recording: &Recording, event: u32, process: ProcessId, replayed: &ReplayedEvent) {
-        let time = replayed.after.true_time();
-        let before = Reading::of(&replayed.before, process, time);
-        let after = Reading::of(&replayed.after, process, time);
-        if let Some(after) = &after {
+    fn sample(
+        &mut self,
+        recording: &Recording,
+        event: u32,
+        process: ProcessId,
+        replayed: &ReplayedEvent,
+        [before, after]: &[Option<Reading>; 2],
+    ) {
+        let row = &replayed.step.row;
+        if let Some(after) = after {
             self.samples.add(&replayed.after, process, before.as_ref(), after);
-        } else if replayed.step.row.has(flags::CRASHED)
+        } else if row.has(flags::CRASHED)
             && let Some(stored) = Reading::after_recovery(&replayed.after, process)
         {
             // A process that crashes in the middle of a step may have stored something that no state has shown.
             self.samples.add(&replayed.after, process, None, &stored);
         }
-        if let (Some(before), None) = (&before, &after) {
+        if let (Some(before), None) = (before, after) {
             self.samples.add_role("crashed", former_role(recording, &before.row.role));
         }
-        let columns = self.samples.columns.iter().map(|samples| samples.column);
-        for column in columns.filter(|column| !column.counted_kinds.is_empty()) {
-            let cell = match (before.as_ref().map(|before| before.cell(&column)), &after) {
-                (Some(_), None) => StateCell::Blank,
-                (Some(quorum @ StateCell::Quorum { .. }), Some(after)) if after.cell(&column) == StateCell::Blank => {
-                    with_last_reply(quorum, &column, recording, &replayed.step.row)
+        for index in 0..self.samples.columns.len() {
+            let column = self.samples.columns[index].column;
+            let Some(before) = before.as_ref().filter(|_| !column.counted_kinds.is_empty()) else { continue };
+            let cell = match (before.cell(&column), after) {
+                (_, None) => StateCell::Blank,
+                (quorum @ StateCell::Quorum { .. }, Some(after)) if after.cell(&column) == StateCell::Blank => {
+                    let finished = with_last_reply(quorum.clone(), &column, recording, row);
+                    // The tally of a role that the process has lost, such as a deposed leader's, is out of date.
+                    let has_lost_role = row.has(flags::ROLE)
+                        && matches!(replayed.before.style(process), RoleStyle::Leader | RoleStyle::Candidate)
+                        && row.role == RoleStyle::Plain
+                        && row.badge > 0;
+                    let is_completed = finished != quorum && row.mark.is_some();
+                    if has_lost_role && !is_completed { StateCell::Blank } else { finished }
                 }
                 _ => continue,
             };
-            self.finished_quorums.push(FinishedQuorum { event, process, column: column.name, cell });
+            self.finish_quorum(event, process, column.name, cell);
         }
     }
+}
+
+fn is_crash(row: &EventRow) -> bool {
+    row.kind == EventKind::Crash || row.has(flags::CRASHED)
 }
 
 /// The quorum with the sender of the message that this event handled, if that message counts toward it.

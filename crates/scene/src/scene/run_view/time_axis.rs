@@ -10,6 +10,7 @@ use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
+use crate::scene::words::moves::{is_wait, moves_up_to};
 use crate::sim::{DeliveryStatus, EventKind, EventRow};
 use crate::trace::{MessageRow, Recording};
 
@@ -119,7 +120,9 @@ impl AxisPlanner<'_> {
         let first = self.options.first_event.unwrap_or(now.saturating_sub(LOOKBACK).min(first_named));
         let rows = self.input.recording.rows(first, now);
         let events: Vec<(u32, &EventRow)> = rows
-            .filter(|(event, row)| named.contains(event) && self.is_on_a_lane(row) || self.is_drawn(*event, row))
+            .filter(|(event, row)| {
+                named.contains(event) && self.is_on_a_lane(*event, row) || self.is_drawn(*event, row)
+            })
             .collect();
         let fits = |axis: &TimeAxis, event: u32| {
             axis.events.first().is_none_or(|(oldest, _)| *oldest <= event && axis.distance(event) <= self.room)
@@ -151,8 +154,11 @@ impl AxisPlanner<'_> {
         })
     }
 
-    fn is_on_a_lane(&self, row: &EventRow) -> bool {
-        row.kind != EventKind::CrashArmed && self.input.shows(row) && row.at_process().is_none_or(self.has_lane)
+    fn is_on_a_lane(&self, event: u32, row: &EventRow) -> bool {
+        // Only in a counterexample is it worth pointing out that time passes.
+        let is_unmarked = row.kind == EventKind::CrashArmed
+            || self.input.incident().is_none() && is_wait(self.input.recording, event);
+        !is_unmarked && self.input.shows(row) && row.at_process().is_none_or(self.has_lane)
     }
 
     /// Replies to heartbeats that change nothing are left out, except where a cut has to pass between all events.
@@ -164,7 +170,7 @@ impl AxisPlanner<'_> {
             is_idle_reply && self.options.cuts.is_empty()
                 || is_hidden(row.message) && self.input.recording.sent_between(event, event).all(is_hidden)
         });
-        self.is_on_a_lane(row) && !is_hidden
+        self.is_on_a_lane(event, row) && !is_hidden
     }
 
     fn is_omitted(&self, event: u32, row: &EventRow, omission: Omission, now: u32) -> bool {
@@ -193,6 +199,9 @@ impl AxisPlanner<'_> {
             }
         }
         named.retain(|event| *event <= now && event + MAX_KEPT_AGE >= now);
+        // The user's moves scroll out of view, but they are never folded away.
+        let first = named.first().copied().filter(|_| self.input.incident().is_none()).unwrap_or(now);
+        named.extend(moves_up_to(recording, now).take_while(|moved| *moved > first));
         named
     }
 

@@ -33,7 +33,7 @@ pub(super) fn message_noun(name: &str) -> String {
     }
 }
 
-fn noun_of_kind(recording: &Recording, kind: u16) -> String {
+pub(in crate::scene) fn noun_of_kind(recording: &Recording, kind: u16) -> String {
     message_noun(message_name(&**recording.algorithm(), kind))
 }
 
@@ -94,12 +94,18 @@ fn directive_of(recording: &Recording, event: u32) -> Option<Directive> {
 }
 
 /// "A, B, and C", or "7 processes".
-fn names(processes: &[ProcessId]) -> String {
-    match processes {
-        [one] => one.to_string(),
-        [one, other] => format!("{one} and {other}"),
-        [first @ .., last] if processes.len() <= MAX_NAMED => format!("{}, and {last}", sentence::names(first)),
-        _ => format!("{} processes", processes.len()),
+pub(in crate::scene) fn names(processes: &[ProcessId]) -> String {
+    match processes.len() {
+        1..=MAX_NAMED => listed(&processes.iter().map(ProcessId::to_string).collect::<Vec<_>>()),
+        count => format!("{count} processes"),
+    }
+}
+
+/// "x", "x and y", or "x, y, and z".
+pub(in crate::scene) fn listed(items: &[String]) -> String {
+    match items {
+        [first @ .., last] if items.len() > 2 => format!("{}, and {last}", first.join(", ")),
+        _ => items.join(" and "),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::recorded;
-use crate::sim::{ColumnStyle, EventKind, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, World, flags};
+use crate::sim::{ColumnStyle, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, World};
 use crate::trace::Recording;
 
 /// The columns for a log that records no state.
@@ -210,7 +210,10 @@ impl TableReader<'_> {
         let (world, event) = (&self.input.world, self.input.event);
         let content = |reading: &Reading, column: &StateColumn, event: u32| match reading.cell(column) {
             StateCell::Blank if reading.row.pairs.is_empty() => self.derived_cell(process, column, event),
-            cell => self.outline.quorum_finished_at(event, process, column.name).unwrap_or(cell),
+            cell => {
+                let finished = self.outline.finished_quorum(event, process, column.name);
+                finished.filter(|(at, _)| *at == event).map_or(cell, |(_, finished)| finished.clone())
+            }
         };
         let cell = |column: &StateColumn| match column.style {
             ColumnStyle::Timer(_) => TableCell::new(reading.cell_or_timer(column, world, process), None),
@@ -244,7 +247,8 @@ impl TableReader<'_> {
     fn derived_cell(&self, process: ProcessId, column: &StateColumn, event: u32) -> StateCell {
         let recording = self.input.recording;
         if recording.algorithm().recorded().is_none() {
-            return self.outline.finished_quorum(event, process, column.name);
+            let finished = self.outline.finished_quorum(event, process, column.name);
+            return finished.map(|(_, cell)| cell.clone()).unwrap_or_default();
         }
         let order = recording.causal_order();
         let lane = order.events_of(process);
@@ -294,11 +298,7 @@ impl TableReader<'_> {
     /// A crashed process keeps the cells that are on its disk. The others read "lost".
     fn crashed_row(&self, process: ProcessId) -> TableRow {
         let (recording, world) = (self.input.recording, &self.input.world);
-        let is_crash = |event: &&u32| {
-            let row = recording.row(**event).filter(|row| row.process == process && **event <= self.input.event);
-            row.is_some_and(|row| row.kind == EventKind::Crash || row.has(flags::CRASHED))
-        };
-        let crash = recording.interesting().iter().rfind(is_crash).copied();
+        let crash = self.outline.crash_of(recording, process, self.input.event);
         let last_world = crash.map(|crash| recording.world_at(crash.saturating_sub(1)));
         let last = last_world.as_ref().and_then(|last| Reading::of(last, process, last.true_time()));
         let Some(last) = last else {

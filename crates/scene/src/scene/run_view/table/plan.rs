@@ -5,13 +5,13 @@
 
 use super::cells::{PADDING, Room, cell_picture, pairs_picture};
 use super::model::TableCell;
-use super::samples::{ColumnSamples, Pairs};
+use super::samples::{ColumnSamples, Pairs, Relevance};
 use super::strips::{ItemForm, is_strip, item_text};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::Anchor;
 use crate::scene::run_view::rich_text::text_width;
 use crate::scene::run_view::sizes::Sizes;
-use crate::sim::{StateCell, StateColumn};
+use crate::sim::{ColumnStyle, StateCell, StateColumn};
 
 /// The widths that a column of text is offered in turn, until its cells fit.
 const TEXT_WIDTHS: [f32; 4] = [150.0, 210.0, 280.0, 380.0];
@@ -87,7 +87,15 @@ impl Planner<'_> {
             samples.is_pinned || heading.len() > 2 && mentioned.contains(&heading.to_lowercase())
         };
         let mut order: Vec<usize> = (0..self.columns.len()).rev().collect();
-        order.sort_by_key(|index| is_needed(&self.columns[*index]));
+        // The columns that the user has added or changed shouldn't push out the timers or the most important column.
+        let is_changed =
+            self.columns.iter().any(|samples| samples.is_pinned || samples.relevance != Relevance::Unaffected);
+        order.sort_by_key(|index| match &self.columns[*index] {
+            samples if is_needed(samples) => 4_u8,
+            samples if samples.relevance == Relevance::ChangedByLatestMove => 3,
+            samples if is_changed && (*index == 0 || matches!(samples.column.style, ColumnStyle::Timer(_))) => 2,
+            samples => u8::from(samples.relevance == Relevance::Affected),
+        });
         order
     }
 

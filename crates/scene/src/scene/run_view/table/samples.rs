@@ -2,7 +2,7 @@
 
 use crate::model::{ProcessId, Set};
 use crate::scene::run_view::rows::Reading;
-use crate::sim::{CellItem, StateCell, StateColumn, World};
+use crate::sim::{CellItem, ColumnStyle, StateCell, StateColumn, World};
 
 const MAX_COLUMNS: usize = 5;
 /// A program or a log gets this many columns, chosen from at most `MAX_CANDIDATES` variables.
@@ -11,6 +11,17 @@ const MAX_CANDIDATES: usize = 32;
 /// Texts are compared by their length, which only estimates their width, so several are kept.
 const SAMPLE_COUNT: usize = 4;
 const MAX_ROLES: usize = 32;
+/// Moves add at most this many columns.
+const MAX_ADDED_COLUMNS: usize = 4;
+
+/// What the user's moves have to do with a column, starting with the least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Relevance {
+    Unaffected,
+    /// An earlier move or the consequences of a move have changed it.
+    Affected,
+    ChangedByLatestMove,
+}
 
 #[derive(Clone, Debug)]
 pub struct ColumnSamples {
@@ -23,7 +34,10 @@ pub struct ColumnSamples {
     /// The greatest number of entries, or the greatest index in a log.
     pub max_length: u32,
     pub is_kept_by_another: bool,
+    pub relevance: Relevance,
     has_changed: bool,
+    /// Whether the column is only shown because of a move.
+    is_added: bool,
 }
 
 pub type Pairs = Vec<(&'static str, StateCell)>;
@@ -41,8 +55,17 @@ pub struct Samples {
 
 impl ColumnSamples {
     pub fn new(column: StateColumn, is_pinned: bool) -> ColumnSamples {
-        let (cells, items) = (Vec::new(), Vec::new());
-        ColumnSamples { column, is_pinned, cells, items, max_length: 0, is_kept_by_another: false, has_changed: false }
+        ColumnSamples {
+            column,
+            is_pinned,
+            cells: Vec::new(),
+            items: Vec::new(),
+            max_length: 0,
+            is_kept_by_another: false,
+            relevance: Relevance::Unaffected,
+            has_changed: false,
+            is_added: false,
+        }
     }
 
     pub fn add(&mut self, cell: StateCell, was: Option<StateCell>) {
@@ -99,6 +122,32 @@ impl Samples {
         }
     }
 
+    /// Takes note of the columns that a move or one of its consequences has changed, and adds those that are missing.
+    /// Only the move itself adds a column that the algorithm declares as optional.
+    pub fn add_changed(&mut self, declared: &[StateColumn], [before, after]: [&Reading; 2], is_move: bool) {
+        let is_timer = |column: &StateColumn| matches!(column.style, ColumnStyle::Timer(_));
+        let differs = |column: &StateColumn| !is_timer(column) && before.cell(column) != after.cell(column);
+        for column in declared.iter().filter(|column| is_move || !column.is_optional) {
+            if !self.columns.iter().any(|known| known.column.name == column.name) && differs(column) {
+                let is_stored = after.variable(column.name).is_some_and(|variable| variable.durable);
+                let mut samples = ColumnSamples::new(if is_stored { column.on_disk() } else { *column }, false);
+                samples.is_added = true;
+                samples.add(before.cell(column), None);
+                samples.add(after.cell(column), Some(before.cell(column)));
+                let position = self.columns.iter().position(|known| is_timer(&known.column));
+                self.columns.insert(position.unwrap_or(self.columns.len()), samples);
+            }
+        }
+        for samples in &mut self.columns {
+            samples.relevance = match differs(&samples.column) {
+                true if is_move => Relevance::ChangedByLatestMove,
+                true => samples.relevance.max(Relevance::Affected),
+                false if is_move => samples.relevance.min(Relevance::Affected),
+                false => samples.relevance,
+            };
+        }
+    }
+
     pub fn add_role(&mut self, role: &str, note: String) {
         if self.roles.len() < MAX_ROLES {
             self.roles.insert((role.to_owned(), note));
@@ -107,17 +156,25 @@ impl Samples {
 
     /// The columns that the table shows if there is room, the most important first.
     pub fn wanted(&self) -> Vec<&ColumnSamples> {
-        let filled = || self.columns.iter().filter(|samples| !samples.cells.is_empty() && !samples.is_pinned);
-        let usual: Vec<&ColumnSamples> = match self.is_searching {
+        let is_usual = |samples: &&ColumnSamples| !samples.cells.is_empty() && !samples.is_pinned && !samples.is_added;
+        let filled = || self.columns.iter().filter(is_usual);
+        let mut shown: Vec<&ColumnSamples> = match self.is_searching {
             true if filled().any(|samples| samples.has_changed) => {
                 filled().filter(|samples| samples.has_changed).take(MAX_FOUND_COLUMNS).collect()
             }
             true => filled().take(MAX_FOUND_COLUMNS).collect(),
             false => filled().take(MAX_COLUMNS).collect(),
         };
-        let is_wanted =
-            |samples: &&ColumnSamples| samples.is_pinned || usual.iter().any(|other| std::ptr::eq(*other, *samples));
-        self.columns.iter().filter(is_wanted).collect()
+        let is_among = |shown: &[&ColumnSamples], samples| shown.iter().any(|other| std::ptr::eq(*other, samples));
+        let most = shown.len() + MAX_ADDED_COLUMNS;
+        for relevance in [Relevance::ChangedByLatestMove, Relevance::Affected] {
+            for samples in self.columns.iter().filter(|samples| samples.relevance == relevance) {
+                if shown.len() < most && !is_among(&shown, samples) {
+                    shown.push(samples);
+                }
+            }
+        }
+        self.columns.iter().filter(|samples| samples.is_pinned || is_among(&shown, *samples)).collect()
     }
 }
 

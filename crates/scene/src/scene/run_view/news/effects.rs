@@ -1,0 +1,146 @@
+//! Sentences about what a fault does to any algorithm: a quorum is out of reach, a message or a disk is lost, or a log
+//! entry is overwritten. They are derived from the algorithm's declarations.
+
+use super::{News, ReadStep, Weight, fits};
+use crate::model::{ProcessId, RoleStyle};
+use crate::scene::run_view::rows::Reading;
+use crate::scene::words::generic::{listed, names, noun_of_kind};
+use crate::sim::{CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, World, flags};
+
+/// A sentence names at most this many variables or log entries.
+const MAX_NAMED: usize = 3;
+/// The second line only quotes values of at most this many characters.
+const MAX_VALUE_CHARS: usize = 40;
+
+/// Says that the process can't complete the quorum that it is waiting for, as long as the current faults last.
+pub(super) fn obstacle(world: &World, process: ProcessId, reading: &Reading) -> Option<News> {
+    let goal = reading.row.goal.as_ref()?;
+    let (_, cell) = reading.row.cells.iter().find(|(name, _)| *name == goal.column)?;
+    let StateCell::Quorum { members, needed, .. } = cell else { return None };
+    let status = |voter: ProcessId| world.host(voter).map(|host| host.status());
+    let is_stopped = |voter: ProcessId| matches!(status(voter), Some(ProcessStatus::Crashed | ProcessStatus::Paused));
+    let is_out_of_reach = |voter: &ProcessId| {
+        *voter != process && (is_stopped(*voter) || world.is_cut(process, *voter) || world.is_cut(*voter, process))
+    };
+    let has_replied = |voter: &ProcessId| {
+        members.contains(voter)
+            || world.pending().iter().any(|pending| {
+                matches!(&pending.what, PendingEvent::Message(message)
+                    if (message.id.from, message.id.to) == (*voter, process) && !message.waits)
+            })
+    };
+    let mut missing: Vec<ProcessId> = goal.voters.iter().copied().filter(is_out_of_reach).collect();
+    let (total, needed, noun) = (goal.voters.len(), usize::from(*needed), goal.noun);
+    let reached = total - missing.len();
+    if members.len() >= needed || reached >= needed || is_stopped(process) {
+        return None;
+    }
+    missing.retain(|voter| !has_replied(voter));
+    if missing.is_empty() || total - missing.len() >= needed {
+        return None;
+    }
+    let are_all = |wanted: ProcessStatus| missing.iter().all(|voter| status(*voter) == Some(wanted));
+    let (who, verb) = (names(&missing), if missing.len() == 1 { "is" } else { "are" });
+    let cause = match () {
+        () if are_all(ProcessStatus::Crashed) => format!("{who} {verb} down"),
+        () if are_all(ProcessStatus::Paused) => format!("{who} {verb} paused"),
+        () => format!("{who} {verb} out of reach"),
+    };
+    let action = &goal.action;
+    let (headline, reason) = match needed < total {
+        true => (
+            match reached {
+                0 => format!("{process} can’t {action}, because it reaches none of the {total} {noun}."),
+                _ => format!("{process} can’t {action}, because it reaches only {reached} of {total} {noun}."),
+            },
+            format!("It needs {needed} of them, but {cause}."),
+        ),
+        false => (
+            format!("{process} can’t {action}, because {cause}."),
+            format!("It needs to hear from every one of the {noun}."),
+        ),
+    };
+    fits(&headline).then_some(News { headline, reason, weight: Weight::Obstacle })
+}
+
+/// Says that messages of this step were lost as they were sent. With `needs_all`, none of them may have got through.
+pub(super) fn lost_on_sending(step: &ReadStep<'_>, needs_all: bool) -> Option<String> {
+    let serials = step.recording.sent_between(step.event, step.event);
+    let sent = serials.clone().filter_map(|serial| step.recording.message(serial));
+    let lost: Vec<_> = sent.filter(|message| message.ended == step.event).collect();
+    let first = lost.first().filter(|_| !needs_all || lost.len() == serials.len())?;
+    let mut receivers: Vec<ProcessId> = Vec::new();
+    for message in lost.iter().filter(|message| (message.kind, message.fate) == (first.kind, first.fate)) {
+        if !receivers.contains(&message.id.to) {
+            receivers.push(message.id.to);
+        }
+    }
+    let (from, noun, to) = (first.id.from, noun_of_kind(step.recording, first.kind), names(&receivers));
+    let (message, links) = if receivers.len() == 1 { (" to", "link is") } else { ("s to", "links are") };
+    let verb = if receivers.len() == 1 { "is" } else { "are" };
+    Some(match first.fate {
+        DeliveryStatus::Cut => format!("{from}’s {noun}{message} {to} {verb} lost because the {links} cut."),
+        DeliveryStatus::Omitted => format!("{from}’s {noun}{message} {to} {verb} never sent."),
+        _ => format!("{from}’s {noun}{message} {to} {verb} lost on the way."),
+    })
+}
+
+pub(super) fn forgery(step: &ReadStep<'_>) -> Option<String> {
+    let message = step.recording.message(step.replayed.step.row.message)?;
+    let noun = noun_of_kind(step.recording, message.kind);
+    Some(format!("{} lies to {} in its {noun}.", message.id.from, message.id.to))
+}
+
+/// Says what a process that restarts with an empty disk had stored on the old one.
+pub(super) fn forgotten(step: &ReadStep<'_>) -> Option<News> {
+    let (process, before, after) = (step.replayed.step.row.process, step.before?, step.after?);
+    let stored = before.variables.iter().filter(|variable| variable.durable);
+    let lost: Vec<_> = stored.filter(|old| after.variable(old.name).is_none_or(|new| new.value != old.value)).collect();
+    let variables = lost.iter().take(MAX_NAMED);
+    let own = Some(&before.row.remembered).filter(|own| !own.is_empty() && **own != after.row.remembered);
+    let named = format!("its {}", listed(&variables.clone().map(|lost| lost.name.to_owned()).collect::<Vec<_>>()));
+    let what = own.or((!lost.is_empty()).then_some(&named))?;
+    let values = variables.map(|lost| match lost.value.to_phrase() {
+        value if value.chars().count() <= MAX_VALUE_CHARS => format!("{} ({value})", lost.name),
+        _ => lost.name.to_owned(),
+    });
+    let reason = match lost.len() {
+        0 => step.narration.reason.clone(),
+        _ => format!("It has lost everything that it had stored, including {}.", listed(&values.collect::<Vec<_>>())),
+    };
+    let headline = format!("{process} restarts with an empty disk and has forgotten {what}.");
+    let headline = if fits(&headline) { headline } else { step.narration.headline.clone() };
+    Some(News { headline, reason, weight: Weight::Loss })
+}
+
+/// Says that entries of the process's log were replaced by those of another term or ballot.
+pub(super) fn overwritten(step: &ReadStep<'_>, is_deposed: bool) -> Option<News> {
+    let (row, after) = (&step.replayed.step.row, step.after?);
+    if row.kind != EventKind::Deliver || row.badge == 0 {
+        return None;
+    }
+    let gone = step.before?.row.cells.iter().zip(&after.row.cells).find_map(|((_, old), (_, new))| {
+        let (StateCell::Log { first, entries: old, .. }, StateCell::Log { first: new_first, entries: new, .. }) =
+            (old, new)
+        else {
+            return None;
+        };
+        let differs = |(old, new): (&CellItem, &CellItem)| old.tint > 0 && old.tint != new.tint;
+        let start = old.iter().zip(new).position(differs).filter(|_| first == new_first)?;
+        let is_gone = |old: &&CellItem| old.tint > 0 && !new[start..].iter().any(|new| new.value == old.value);
+        let gone: Vec<String> = old[start..].iter().filter(is_gone).map(|old| old.value.clone()).collect();
+        (!gone.is_empty()).then_some(gone)
+    })?;
+    let what = match gone.len() {
+        1 => format!("{} is", gone[0]),
+        2..=MAX_NAMED => format!("{} are", listed(&gone)),
+        count => format!("{count} entries are"),
+    };
+    let process = row.process;
+    let headline = match is_deposed && row.role != RoleStyle::Leader {
+        true if row.has(flags::ROLE) => format!("{process} steps down, and {what} overwritten."),
+        true => format!("{process} has stepped down, and {what} overwritten."),
+        false => format!("In {process}’s log, {what} overwritten."),
+    };
+    step.news(headline, Weight::Loss)
+}

@@ -1,0 +1,213 @@
+//! Decides which steps are news, and words them: the user's move, what comes of it, and the key events.
+//!
+//! A step's news depends only on that step and the ones before it.
+
+mod effects;
+pub mod outcome;
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use super::rows::Reading;
+use crate::model::{IndicationKind, ProcessId, RoleStyle};
+use crate::scene::words::consequence::consequence;
+use crate::scene::words::moves::is_move;
+use crate::scene::words::telling::{MAX_SENTENCE_CHARS, has_new_disk};
+use crate::sim::{EventKind, EventRow, Narration, PendingEvent, World, flags};
+use crate::trace::{Recording, ReplayedEvent};
+
+/// The same news isn't told again until this many other pieces have been.
+const MAX_REMEMBERED: usize = 64;
+/// After a move, this many processes are asked whether it has put their quorum out of reach.
+const MAX_EXAMINED_PROCESSES: u16 = 32;
+
+/// How much a piece of news says about what a move did, starting with the least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Weight {
+    /// A quorum is out of reach, which may only be true for a while.
+    Obstacle,
+    Move,
+    /// The first step that the move affects.
+    Effect,
+    KeyEvent,
+    Decision,
+    /// Data is gone.
+    Loss,
+    Violation,
+}
+
+/// A headline and its second line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct News {
+    pub headline: String,
+    pub reason: String,
+    weight: Weight,
+}
+
+/// A step with everything that has been read about it.
+pub(super) struct ReadStep<'a> {
+    pub recording: &'a Recording,
+    pub event: u32,
+    pub replayed: &'a ReplayedEvent,
+    pub narration: &'a Narration,
+    /// The state of the step's process. Before a restart, it is the one that the old disk would have given it.
+    pub before: Option<&'a Reading>,
+    pub after: Option<&'a Reading>,
+    /// The label of the step, if it is a key event.
+    pub key: Option<String>,
+}
+
+/// A move whose first effect hasn't been seen yet.
+#[derive(Clone)]
+struct PendingMove {
+    row: EventRow,
+    before: Rc<World>,
+    /// The messages that the move is about, by serial.
+    messages: Range<u32>,
+}
+
+/// Follows a run step by step.
+#[derive(Clone, Default)]
+pub(super) struct Reporter {
+    pub latest_move: Option<u32>,
+    pending: Option<PendingMove>,
+    /// The key events since the last request or fault.
+    told_keys: Vec<String>,
+    /// The obstacles and the leaders that have stepped down since the latest move.
+    told_obstacles: Vec<String>,
+    deposed: Vec<ProcessId>,
+}
+
+impl ReadStep<'_> {
+    fn own_news(&self, weight: Weight) -> News {
+        News { headline: self.narration.headline.clone(), reason: self.narration.reason.clone(), weight }
+    }
+
+    /// News with this headline, above the step's own. It's `None` if the headline is too long.
+    fn news(&self, headline: String, weight: Weight) -> Option<News> {
+        fits(&headline).then(|| News { headline, reason: self.narration.headline.clone(), weight })
+    }
+}
+
+impl Reporter {
+    pub fn read(&mut self, step: &ReadStep<'_>) -> Option<News> {
+        let (row, before) = (&step.replayed.step.row, &step.replayed.before);
+        let is_move = is_move(step.recording, step.event);
+        if is_move {
+            let about = row.message..row.message.saturating_add(1);
+            let is_about_message = row.kind.is_injected_fault() && row.sent == 0;
+            let messages = if is_about_message { about } else { step.recording.sent_between(step.event, step.event) };
+            let pending = Some(PendingMove { row: *row, before: before.clone(), messages });
+            *self = Reporter { latest_move: Some(step.event), pending, ..Reporter::default() };
+        } else if row.kind == EventKind::Request || row.kind.is_injected_fault() {
+            self.told_keys.clear();
+        }
+        let was_leader = row.has(flags::ROLE) && before.style(row.process) == RoleStyle::Leader;
+        if was_leader && row.role != RoleStyle::Leader {
+            self.deposed.retain(|other| *other != row.process);
+            self.deposed.push(row.process);
+        }
+        let is_key = step.key.as_ref().is_some_and(|key| is_new(&mut self.told_keys, key));
+        if step.event == 0 || row.has(flags::VIOLATION) {
+            return Some(step.own_news(if step.event == 0 { Weight::Move } else { Weight::Violation }));
+        }
+        if is_move {
+            return Some(self.move_news(step));
+        }
+        let effect = self.pending.as_ref().and_then(|pending| pending.effect(step));
+        let news = effects::overwritten(step, self.deposed.contains(&row.process))
+            .or_else(|| is_key.then(|| key_news(step)))
+            .or_else(|| self.obstacle_news(step));
+        if effect.is_some() || news.as_ref().is_some_and(|news| news.weight == Weight::Obstacle) {
+            self.pending = None;
+        }
+        news.or(effect)
+    }
+
+    fn obstacle_news(&mut self, step: &ReadStep<'_>) -> Option<News> {
+        let obstacle = effects::obstacle(&step.replayed.after, step.replayed.step.row.process, step.after?)?;
+        is_new(&mut self.told_obstacles, &obstacle.headline).then_some(obstacle)
+    }
+
+    /// The move in its own words. If its consequence is already clear, that goes on the second line, or into the
+    /// headline if there will be no later step to tell it at.
+    fn move_news(&mut self, step: &ReadStep<'_>) -> News {
+        let (row, world, mut news) = (&step.replayed.step.row, &step.replayed.after, step.own_news(Weight::Move));
+        if has_new_disk(step.recording, step.event) {
+            return effects::forgotten(step).unwrap_or(news);
+        }
+        let acting = row.at_process().filter(|_| !row.kind.is_fault() && row.kind != EventKind::Local);
+        let obstacle = first_obstacle(world, acting);
+        let lost = || Some((None, step.news(effects::lost_on_sending(step, true)?, Weight::Effect)?));
+        let Some((process, consequence)) = obstacle.map(|(process, news)| (Some(process), news)).or_else(lost) else {
+            return news;
+        };
+        let takes_a_step = |process: ProcessId| {
+            world.pending().iter().any(|pending| match &pending.what {
+                PendingEvent::Message(message) => message.id.to == process || message.id.from == process,
+                _ => pending.process() == process,
+            })
+        };
+        if process.is_some_and(takes_a_step) {
+            news.reason = consequence.headline;
+            return news;
+        }
+        News { reason: news.headline, ..consequence }
+    }
+}
+
+impl PendingMove {
+    /// The news of this step, if it is the first one that the move affects.
+    fn effect(&self, step: &ReadStep<'_>) -> Option<News> {
+        let (row, moved) = (&step.replayed.step.row, self.row.kind);
+        let is_arrival = row.kind == EventKind::Deliver || row.kind.is_lost_arrival();
+        let is_forged = || step.recording.message(row.message).is_some_and(|message| message.forged);
+        let is_affected = match moved {
+            EventKind::Recover | EventKind::Resume => row.process == self.row.process && !step.narration.is_routine,
+            EventKind::Heal => is_arrival && !step.narration.is_routine && self.before.is_cut(row.peer, row.process),
+            EventKind::Crash => row.kind == EventKind::LostAtCrashed && row.process == self.row.process,
+            EventKind::Byzantine if is_arrival && is_forged() => {
+                return step.news(effects::forgery(step)?, Weight::Effect);
+            }
+            EventKind::Cut | EventKind::Byzantine | EventKind::Omission | EventKind::Local => {
+                let lost = effects::lost_on_sending(step, false).and_then(|lost| step.news(lost, Weight::Effect));
+                return lost.or_else(|| (row.kind == EventKind::Omitted).then(|| step.own_news(Weight::Effect)));
+            }
+            // The arrival of one message among many says little.
+            _ => is_arrival && self.messages.len() == 1 && self.messages.contains(&row.message),
+        };
+        is_affected.then(|| step.own_news(Weight::Effect))
+    }
+}
+
+fn key_news(step: &ReadStep<'_>) -> News {
+    let is_decision = step.replayed.step.row.mark >= Some(IndicationKind::Learn);
+    let weight = if is_decision { Weight::Decision } else { Weight::KeyEvent };
+    // A program that doesn't narrate the step has only its indications to say what it decided.
+    let indicated = step.narration.key.is_empty().then(|| consequence(step.replayed)).flatten();
+    let indicated = indicated.filter(|_| step.narration.reason.is_empty());
+    indicated.and_then(|headline| step.news(headline, weight)).unwrap_or_else(|| step.own_news(weight))
+}
+
+/// The obstacle of this process, or else of any process, preferring a leader.
+fn first_obstacle(world: &World, only: Option<ProcessId>) -> Option<(ProcessId, News)> {
+    let processes = ProcessId::all(world.plan().processes.min(MAX_EXAMINED_PROCESSES));
+    let obstacles = processes.filter(|process| only.is_none_or(|only| only == *process)).filter_map(|process| {
+        Some((process, effects::obstacle(world, process, &Reading::of(world, process, world.true_time())?)?))
+    });
+    obstacles.min_by_key(|(process, _)| world.style(*process) != RoleStyle::Leader)
+}
+
+/// Whether this hasn't been told lately. It then counts as told.
+fn is_new(told: &mut Vec<String>, text: &String) -> bool {
+    let is_new = !told.contains(text);
+    if is_new {
+        told.truncate(MAX_REMEMBERED);
+        told.insert(0, text.clone());
+    }
+    is_new
+}
+
+fn fits(headline: &str) -> bool {
+    headline.chars().count() <= MAX_SENTENCE_CHARS
+}

@@ -1,0 +1,21 @@
+//! The headline of a playground: the user's move, what came of it, and the key events.
+
+use orrery_scene::internal::is_wait;
+
+use crate::session::shown::Shown;
+use crate::session::watch::outline::outline_up_to;
+
+/// Whether this event deserves a headline: it is the start, a move, the consequence of one, or a key event.
+pub(crate) fn is_news(shown: &Shown, event: u32) -> bool {
+    outline_up_to(shown, event, event).news(event).is_some()
+}
+
+/// The headline and the second line for this event. They depend on no later event.
+pub(crate) fn live_text(shown: &Shown, event: u32) -> (String, String) {
+    let event = (0..=event).rfind(|event| !is_wait(shown.recording(), *event)).unwrap_or(event);
+    if let Some(news) = outline_up_to(shown, event, event).news(event) {
+        return (news.headline.clone(), news.reason.clone());
+    }
+    let step = shown.narration(event);
+    (step.headline, step.reason)
+}
