@@ -10,11 +10,15 @@
   /** @type {{ digest: string, algorithms: string[], programs: string[] } | null} A page that is being edited has no parts. */
   const list = JSON.parse(meta("parts") ?? "null");
 
+  const query = new URLSearchParams(location.search);
+  const isPlayground = query.get("page") === "playground" && query.has("algorithm") && location.hash.length < 2;
+
   /**
    * The algorithm and the scenario that a fragment names. `src/document/link.rs` defines the form of a share link.
    * @returns {Promise<string[]>}
    */
   async function named(/** @type {string} */ fragment) {
+    if (isPlayground) return [query.get("algorithm") ?? ""];
     if (fragment.startsWith("#question=")) return fragment.slice("#question=".length).split("/");
     if (!fragment.startsWith("#s=") || fragment.length > LONGEST) return [];
     const packed = atob(fragment.slice("#s=".length).replaceAll("-", "+").replaceAll("_", "/"));
@@ -31,13 +35,12 @@
    */
   async function prefetch(/** @type {string[]} */ [algorithm, scenario]) {
     // If the browser has stored the site, everything loads at once, and the single algorithms aren't needed.
-    const query = new URLSearchParams(location.search);
-    if (!list || meta("stored") || (location.hash.length < 2 && !query.has("compare"))) return undefined;
+    if (!list || meta("stored") || (location.hash.length < 2 && !query.has("compare") && !isPlayground)) return undefined;
     const { digest, algorithms, programs } = list;
     const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
     if (!algorithms.includes(algorithm)) return void start(["watch", "parser", "interpreter", "tools", "everything"]);
     const isQuestion = location.hash.startsWith("#question=") && query.get("embed") !== "1";
-    const isWatched = isQuestion || ["watch", "simple"].includes(query.get("view") ?? "");
+    const isWatched = isQuestion || isPlayground || ["watch", "simple"].includes(query.get("view") ?? "");
     // An algorithm that is a program needs the interpreter, and it has its questions in its own text.
     const isProgram = programs.includes(algorithm);
     start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : []), `algorithm-${algorithm}`, ...(isWatched ? [] : ["parser", "tools"])])]);

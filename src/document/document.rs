@@ -25,6 +25,9 @@ pub(crate) fn full_title(algorithm: &str, title: &str) -> String {
 /// Greatest distance by which a process is moved in the arena, in thousandths of its size.
 const MAX_MOVE_PERMILLE: i16 = 1_000;
 
+/// The origin of a run that was made in a playground, and that opens as one. No scenario has this id.
+pub(crate) const PLAYGROUND_ORIGIN: &str = "playground";
+
 /// Document: a run with its forks, as a user keeps or shares it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
@@ -35,7 +38,7 @@ pub struct Document {
     /// Branches. The first is the run itself; each of the others leaves an earlier one.
     pub branches: Vec<DocumentBranch>,
     pub view: DocumentView,
-    /// Id of the shipped scenario from which the run was made.
+    /// Id of the shipped scenario from which the run was made, or `playground`.
     pub origin: Option<String>,
 }
 
@@ -282,6 +285,10 @@ impl Document {
             *first = (*first).max(recorded.0.steps().saturating_add(1).min(MAX_EVENTS));
         }
         events
+    }
+
+    pub(crate) fn is_playground(&self) -> bool {
+        self.origin.as_deref() == Some(PLAYGROUND_ORIGIN)
     }
 
     fn validate_plan(&self, entry: &'static CatalogEntry) -> Result<(), DocumentError> {

@@ -15,7 +15,8 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use serde::{Deserialize, Serialize};
 
 use super::document::{
-    Document, DocumentBranch, DocumentView, MovedProcess, OpenedDocument, find_catalog_entry, is_false, is_zero,
+    Document, DocumentBranch, DocumentView, MovedProcess, OpenedDocument, PLAYGROUND_ORIGIN, find_catalog_entry,
+    is_false, is_zero,
 };
 use super::error::{DocumentError, Warning, excerpt, json_error};
 use super::exercise::Exercise;
@@ -51,6 +52,8 @@ struct LinkBody {
     /// Shipped scenario, and its fingerprint.
     #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
     scenario: Option<(String, u32)>,
+    #[serde(rename = "pg", default, skip_serializing_if = "is_false")]
+    is_playground: bool,
     #[serde(rename = "t", default, skip_serializing_if = "Option::is_none")]
     title: Option<String>,
     #[serde(rename = "n", default, skip_serializing_if = "Option::is_none")]
@@ -211,6 +214,7 @@ impl Document {
         LinkBody {
             algorithm: algorithm.clone(),
             scenario: shipped.map(|shipped| (shipped.id.to_owned(), fingerprint(card, &shipped.plan))),
+            is_playground: self.is_playground(),
             title: (Some(title.as_str()) != shipped.map(|shipped| shipped.title)).then(|| title.clone()),
             process_count: base.is_none_or(|base| base.processes != plan.processes).then_some(plan.processes),
             seed: base.is_none_or(|base| base.seed != plan.seed).then_some(plan.seed),
@@ -314,7 +318,7 @@ fn document_from_body(
     let entry = find_catalog_entry(&body.algorithm)?;
     let mut warnings = Vec::new();
     let mut plan = Plan::new(entry.card);
-    let (mut title, mut origin) = (String::new(), None);
+    let (mut title, mut origin) = (String::new(), body.is_playground.then(|| PLAYGROUND_ORIGIN.to_owned()));
     if let Some((id, fingerprint)) = &body.scenario {
         let Some(shipped) = entry.scenario(id) else {
             return Err(DocumentError::UnknownScenario { algorithm: entry.card.name, id: excerpt(id) });

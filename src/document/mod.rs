@@ -26,8 +26,8 @@ mod link;
 
 #[doc(hidden)]
 pub use crate::former::document::*;
-pub(crate) use document::full_title;
 pub use document::{DEFAULT_EVENT_LIMIT, Document, DocumentBranch, DocumentView, OpenedDocument, UNTITLED};
+pub(crate) use document::{PLAYGROUND_ORIGIN, full_title};
 pub use error::{DocumentError, Warning};
 pub use exercise::{Density, Exercise, MAX_NOTE_CHARS, MAX_NOTES, MAX_QUESTIONS};
 pub use file::MAX_FILE_BYTES;

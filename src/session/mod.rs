@@ -23,6 +23,9 @@ mod lookup;
 mod message;
 mod opening;
 pub(crate) mod page;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod playground;
 pub(crate) mod questions;
 mod response;
 mod run;
@@ -141,7 +144,7 @@ pub(crate) use lecture::place::Bookmark;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{ChartsCommand, SideBySideCommand};
+pub(crate) use message::{ChartsCommand, PlayButton, PlayMessage, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{Input, ItemKind, Pane, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
 pub(crate) use message::{Picture, address};

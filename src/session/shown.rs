@@ -24,6 +24,7 @@ use crate::session::run::playback::Playback;
 use crate::session::run::policy::{Guide, Waiting};
 use crate::session::run::run::Run;
 use crate::session::state::lens::Lens;
+use crate::session::state::live::Live;
 use crate::session::state::looks::ViewOptions;
 use crate::session::state::pins::Pins;
 use crate::session::view::charts::ChartCache;
@@ -54,6 +55,8 @@ pub struct Shown {
     pub questions: QuestionState,
     pub view: View,
     pub(crate) pins: Pins,
+    /// It is there if the run is a playground.
+    pub(crate) live: Option<Live>,
     /// In a shorter copy, which has no scenario because that would reveal the future, the id of the original's.
     pub(super) original_scenario: Option<&'static str>,
     pub(super) guide: Guide,
@@ -167,6 +170,7 @@ impl Shown {
             questions: QuestionState::default(),
             view: View::default(),
             pins: Pins::default(),
+            live: None,
             original_scenario: None,
             guide: Guide::Nobody,
             waiting: Waiting::default(),

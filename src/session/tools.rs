@@ -11,12 +11,15 @@ use crate::session::events::causality::update_causality;
 use crate::session::interfere::split::update_split;
 use crate::session::lecture::edit::StepSources;
 use crate::session::message::{
-    CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, RunMessage, SessionMessage,
+    CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, Picture, PinMessage, PlayMessage, PresentMessage,
+    RunMessage, SessionMessage,
 };
 use crate::session::opening::replay::{begin_reading_link, replay_slice, stop_opening};
+use crate::session::playground::{self, update::update_playground};
 use crate::session::questions::draft::set_draft_ending;
 use crate::session::questions::exercise::update_exercise;
 use crate::session::response::Response;
+use crate::session::run::stage::Stage;
 use crate::session::session::{Features, Session};
 use crate::session::setup::plan::set_field;
 use crate::session::setup::script::edit_script;
@@ -40,7 +43,21 @@ struct Tools {
     after_message: fn(&mut Session, &SessionMessage),
 }
 
+/// Entry points into the playground, which arrives together with the code for links.
+#[derive(Clone, Copy)]
+pub(super) struct Playground {
+    pub update: fn(&mut Stage<'_>, PlayMessage),
+    /// Handles a released message that means something else in a playground, and returns whether it did.
+    pub intercept: fn(&mut Session, &SessionMessage) -> bool,
+    /// Catches up with what a released message has done.
+    pub follow: fn(&mut Stage<'_>, bool),
+}
+
+const WHOLE_PLAYGROUND: Playground =
+    Playground { update: update_playground, intercept: intercept_in_playground, follow: playground::update::follow };
+
 thread_local! {
+    static PLAYGROUND: Cell<Option<Playground>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(WHOLE_PLAYGROUND) }) };
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
     /// Handles the messages that are for the tools until those are loaded.
     static STAND_IN: Cell<fn(&mut Session, Input)> = const { Cell::new(refuse_until_loaded) };
@@ -64,6 +81,27 @@ pub(crate) fn enable_tools() {
 pub(crate) fn enable_links() {
     document::enable_links();
     STAND_IN.set(open_link_only);
+    PLAYGROUND.set(Some(WHOLE_PLAYGROUND));
+}
+
+pub(super) fn playground() -> Option<Playground> {
+    PLAYGROUND.get()
+}
+
+/// Outside a lecture, a presenter's remote moves between the key events of a playground.
+fn intercept_in_playground(session: &mut Session, message: &SessionMessage) -> bool {
+    let is_in_lecture = session.workspace.lectures.lecture_step().is_some();
+    let stage = &mut session.stage();
+    match message {
+        SessionMessage::Present(PresentMessage::On) if !is_in_lecture => {
+            update_playground(stage, PlayMessage::NextNews)
+        }
+        SessionMessage::Present(PresentMessage::Back) if !is_in_lecture => {
+            update_playground(stage, PlayMessage::PreviousNews);
+        }
+        _ => return playground::update::intercept(stage, message),
+    }
+    true
 }
 
 fn open_link_only(session: &mut Session, input: Input) {
@@ -131,6 +169,12 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::FileArrived => return session.resume_pending_lesson(),
         Input::GuidesArrived(files) => return features.explore.set_guides(&files),
         Input::Charts(command) => return session.charts_command.set(Some(command)),
+        Input::Play(message) => return update_playground(stage, message),
+        Input::ShowWhy(property) => {
+            toggle_explanation(stage, property);
+            update_pins(stage, PinMessage::Picture(Picture::Timeline));
+            return playground::update::follow(stage, true);
+        }
         Input::ShowLessonIdea => features.learning.show_idea(),
         Input::Pin(message) => return update_pins(stage, message),
         Input::TogglePane(pane) => return session.panes.toggle(pane),

@@ -33,7 +33,7 @@ use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::view::panes::Panes;
 use crate::session::{
-    Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PinMessage, PlaybackMessage,
+    Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PinMessage, PlayMessage, PlaybackMessage,
     PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage, has_algorithm,
 };
 
@@ -111,7 +111,7 @@ pub fn is_first_visit() -> bool {
 /// Whether the run in the address opens with all tools rather than in the calm view.
 pub fn link_needs_workbench() -> bool {
     let is_question = address::parse_question(&browser::run_in_address()).is_some();
-    !(browser::opens_in_calm_view(true) || is_question && !browser::is_embedded())
+    !(browser::opens_in_calm_view(true) || address::names_playground() || is_question && !browser::is_embedded())
 }
 
 /// Puts the page into its element.
@@ -276,13 +276,18 @@ impl Component for App {
                 self.follow_session(ctx, true);
                 true
             }
+            AppMessage::ClockRan => {
+                let has_paused = !self.session.borrow().playback.playing;
+                self.follow_session(ctx, has_paused);
+                true
+            }
             AppMessage::Key(event) => self.handle_key(ctx, &event),
             AppMessage::PointerLeave => {
                 self.set_hover(None, None);
                 false
             }
             AppMessage::CalmMove(event) => {
-                if !self.continue_time_drag(ctx, &event) {
+                if !self.continue_time_drag(ctx, &event) && !self.continue_partition_drag(ctx, &event) {
                     self.hover_calm_picture(&event);
                 }
                 false
@@ -333,6 +338,9 @@ impl Component for App {
                 true
             }
             AppMessage::LeavePage => {
+                if self.session.borrow().is_live() {
+                    self.address.write_scheduled(&self.session.borrow(), self.is_calm());
+                }
                 if let Some(tools) = tools::loaded() {
                     (tools.store_before_unload)(&mut self.address, &self.session.borrow());
                 }
@@ -465,7 +473,11 @@ impl App {
         let was_code_docked = self.session.borrow().view.looks.code;
         self.focus.remember_focused();
         let toggles_pane = matches!(input, Input::TogglePane(_));
+        let opens_playground = matches!(input, Input::Play(PlayMessage::Open(_) | PlayMessage::Continue));
         self.session.borrow_mut().handle(input);
+        if opens_playground && browser::prefers_reduced_motion() {
+            self.session.borrow_mut().playback.playing = false;
+        }
         if toggles_pane {
             browser::store_panes(&self.session.borrow().panes.write());
         }

@@ -11,6 +11,8 @@ pub enum AppMessage {
     Session(Input),
     /// A script has changed the session.
     ChangedByScript,
+    /// The clock of a playground has run far enough for the page to be rendered again.
+    ClockRan,
     Key(KeyboardEvent),
     PointerMove(CanvasId, PointerEvent),
     PointerLeave,

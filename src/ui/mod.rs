@@ -32,6 +32,7 @@ mod message;
 mod audience;
 mod own_page;
 mod parts;
+mod playground;
 mod side_by_side;
 mod single_file;
 mod tools;

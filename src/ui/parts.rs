@@ -43,7 +43,8 @@ pub async fn load_for_link(algorithm: String, texts: String, needs_workbench: bo
     load_algorithm(algorithm).await.ok()?;
     explore::provide_texts(texts.leak());
     let fragment = browser::fragment();
-    if address::parse_question(&fragment).is_none() && !(tools::watching()?.is_plain_link)(&fragment) {
+    let is_named = address::parse_question(&fragment).is_some() || fragment.len() < 2 && address::names_playground();
+    if !is_named && !(tools::watching()?.is_plain_link)(&fragment) {
         return None;
     }
     if needs_workbench {

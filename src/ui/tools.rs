@@ -7,7 +7,7 @@
 use std::cell::Cell;
 
 use js_sys::Promise;
-use orrery_scene::internal::{Outline, RunOptions, RunPicture};
+use orrery_scene::internal::{LiveClock, Outline, RunOptions, RunPicture};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -21,6 +21,7 @@ use super::canvas::export;
 use super::challenge;
 use super::charts;
 use super::layout::coming;
+use super::playground::{self, LiveFrames};
 use super::side_by_side;
 use super::watch;
 use super::work;
@@ -30,10 +31,12 @@ use super::workers::{check_runner, jobs, sweep_runner};
 use super::write;
 use crate::document::read_plain_link;
 use crate::embedded::embedded_text;
+use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
+use crate::session::playground::clock::live_clock;
 use crate::session::{ExportOptions, Input, LoadingView, Session, Shown};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
@@ -49,6 +52,10 @@ pub struct Watching {
     /// Draws the run as Timeline or as Network, and gives the switch between the two.
     pub draw_picture: PictureFn,
     pub picture_switch: fn(&Shown, &Callback<Input>) -> Html,
+    pub playground_parts: fn(&Session, &Callback<Input>) -> WatchParts,
+    /// Runs the clock of a playground for a frame of this many milliseconds, unless a message is pointed at.
+    pub advance_playground: fn(&mut LiveFrames, &mut Session, Option<HitTarget>, f64),
+    pub live_clock: fn(&Shown) -> LiveClock,
     /// Finds the glossary's terms in a text.
     pub glossary_terms: fn(&Shown, &str, &Callback<Input>) -> Terms,
     /// Placeholder while the files of a run are fetched.
@@ -71,6 +78,8 @@ pub struct Tools {
     pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
     /// The popover of the selected message or process.
     pub popover: fn(&Session, &Callback<Input>) -> Html,
+    /// The steps that led to a violation in a playground.
+    pub explanation_pane: fn(&Shown, &Callback<Input>) -> Html,
     /// The button that compares the run with another one.
     pub compare_button: fn(&Callback<Input>) -> Html,
     /// The button that opens the charts, with these classes. It is empty if the run has no measures.
@@ -138,6 +147,9 @@ const PLAIN_WATCHING: Watching = Watching {
     watch_parts: watch::watch_parts,
     draw_picture: Shown::draw_picture,
     picture_switch: super::calm::picture_switch,
+    playground_parts: playground::playground_parts,
+    advance_playground: playground::advance,
+    live_clock,
     glossary_terms: watch::glossary_terms,
     loading_page: coming::loading_page,
     write_address: Address::write,
@@ -167,6 +179,7 @@ pub fn install_tools() {
         overlays: workbench::overlays,
         program_editor: write::program_editor,
         popover: watch::popover,
+        explanation_pane: playground::explanation_pane,
         compare_button: side_by_side::compare_button,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,

@@ -256,7 +256,7 @@ impl Shown {
     }
 
     pub fn selection_menu(&self) -> Option<SelectionMenu> {
-        watch::touch::selection_menu(self)
+        watch::menus::selection_menu(self)
     }
 
     pub fn last_event_in_flight(&self, mark: HitTarget) -> Option<u32> {

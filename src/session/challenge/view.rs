@@ -11,7 +11,7 @@ use crate::session::lesson::acts::possible_acts;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{ActMessage, SessionMessage};
 use crate::session::shown::Shown;
-use crate::session::watch::touch::selection_menu;
+use crate::session::watch::menus::selection_menu;
 use crate::session::{ActGroup, MenuChoice, Phase, SelectionMenu};
 use crate::sim::Action;
 

@@ -99,9 +99,29 @@ pub fn input_commands() -> Vec<InputCommand> {
         },
     ]
     .into_iter()
+    .chain(playground_commands())
     .chain(side_by_side_commands())
     .chain(charts_commands())
     .collect()
+}
+
+fn playground_commands() -> [InputCommand; 7] {
+    use crate::session::message::{PlayButton, PlayMessage};
+    let command = |name, synonyms, message| InputCommand { name, synonyms, input: Input::Play(message) };
+    let press = PlayMessage::Press;
+    [
+        command("Open this algorithm's playground", &["sandbox", "free run", "live demo"][..], PlayMessage::Open(None)),
+        command("Continue this run in the playground", &["keep running", "drop the script"], PlayMessage::Continue),
+        command("Start the playground again", &["reset the playground"], PlayMessage::StartAgain),
+        command("Partition or heal the playground's network", &[], press(PlayButton::PartitionOrHeal)),
+        command("Crash or restart the playground's leader", &["kill the leader"], press(PlayButton::CrashOrRestart)),
+        command("Send the playground's main request", &[], press(PlayButton::MainRequest)),
+        command(
+            "Turn automatic requests on or off",
+            &["workload", "load generator"],
+            press(PlayButton::AutomaticRequests),
+        ),
+    ]
 }
 
 fn side_by_side_commands() -> [InputCommand; 5] {

@@ -1,20 +1,32 @@
 //! Acts by which the person changes the run.
 
+use orrery_core::internal::Directive;
+
+use crate::faults::Fault;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::interfere::fault_form::apply_form_action;
 use crate::session::interfere::next_up::NextUpRow;
+use crate::session::interfere::sides::other_side;
 use crate::session::interfere::split::{end_split, update_split};
 use crate::session::message::{ActMessage, QuickAction, SplitMessage};
 use crate::session::run::branches::{TOO_MANY_FORKS, clean_fork_name};
 use crate::session::run::document::fork_length;
 use crate::session::run::stage::Stage;
-use crate::sim::Action;
+use crate::session::shown::Shown;
+use crate::sim::{Action, ProcessStatus};
 
 /// Refusal of an act. The notice of the session has the reason.
 pub(in crate::session) struct Refused;
 
 pub(in crate::session) fn update_act(stage: &mut Stage<'_>, message: ActMessage) {
+    if let ActMessage::Quick(quick) = message
+        && let Some(faults) = compound_move(stage, quick)
+    {
+        let actions: Vec<Action> = faults.into_iter().map(Action::Fault).collect();
+        _ = act_together(stage, &actions);
+        return;
+    }
     match message {
         // No process is chosen yet, so show the controls for choosing the sides.
         ActMessage::Quick(QuickAction::Isolate) if stage.action_for(QuickAction::Isolate).is_err() => {
@@ -43,49 +55,79 @@ pub(in crate::session) fn update_act(stage: &mut Stage<'_>, message: ActMessage)
     }
 }
 
+/// In the Simple view, two keys mean a pair of actions: wiping the disk of a process that is up, and moving a process
+/// across a partition.
+fn compound_move(shown: &Shown, quick: QuickAction) -> Option<Vec<Fault>> {
+    let (Selection::Process(process), world) = (shown.selection.selection, shown.world()) else { return None };
+    match quick {
+        _ if !shown.is_watched() || shown.is_in_challenge() => None,
+        QuickAction::NewDisk if world.host(process)?.status() != ProcessStatus::Crashed => {
+            Some(vec![Fault::Crash { process }, Fault::NewDisk { process }])
+        }
+        QuickAction::Isolate => {
+            let mut group = other_side(&world, process)?;
+            group.insert(group.partition_point(|other| *other < process), process);
+            let leaves_others = group.len() < usize::from(world.plan().processes);
+            Some([Fault::HealAll].into_iter().chain(leaves_others.then_some(Fault::Isolate { group })).collect())
+        }
+        _ => None,
+    }
+}
+
 /// Applies an action at the playhead. If it happens next anyway, the playhead just steps; else the run forks.
 pub(in crate::session) fn act(stage: &mut Stage<'_>, action: &Action) -> Result<(), Refused> {
-    stage.playback.playing = false;
     let undo_point = (stage.run.branch, stage.playback.event);
     // In a challenge, making a delivery or a timer early counts as an act, even if it would be the next event
     // anyway.
     let is_early = stage.is_in_challenge() && matches!(action, Action::Deliver { .. } | Action::Fire { .. });
-    if !is_early && stage.recording().happens_next(stage.playback.event, action) {
+    if !is_early && !stage.is_live() && stage.recording().happens_next(stage.playback.event, action) {
         stage.step(1);
         stage.push_act_undo(undo_point);
         return Ok(());
     }
-    let in_the_past = stage.playback.event < stage.recording().last();
+    act_together(stage, std::slice::from_ref(action))
+}
+
+/// Applies all of these actions as one move, or none of them. A playground first records the time that has passed
+/// since the current event, and keeps running.
+fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused> {
+    let is_live = stage.is_live();
+    stage.playback.playing &= is_live;
+    let undo_point @ (old_branch, event) = (stage.run.branch, stage.playback.event);
+    let (length, in_the_past) = (stage.recording().len(), event < stage.recording().last());
     if in_the_past && stage.run.branches.is_full() {
         stage.refuse(TOO_MANY_FORKS.into());
         return Err(Refused);
     }
-    let name = format!(
-        "{} at {}",
-        sentence::action_in_plan(stage.recording().algorithm().as_ref(), stage.recording().plan(), action),
-        stage.playback.event
-    );
-    let (length, old_recording) = (stage.recording().len(), (!in_the_past).then(|| stage.recording().clone()));
-    let (old_branch, event) = (stage.run.branch, stage.playback.event);
-    match stage.run.branches.act(old_branch, event, action, clean_fork_name(&name)) {
-        Ok(branch) => {
-            if branch != stage.run.branch {
-                stage.show_abandoned_future(stage.run.branch);
-            }
-            stage.run.branch = branch;
-            stage.playback.event += 1;
-            match old_recording {
-                None => stage.push_act_undo(undo_point),
-                Some(old_recording) => stage.push_future_undo(undo_point, undo_point.1, old_recording),
-            }
-            stage.record_to(fork_length(stage.playback.event, length));
-            Ok(())
+    let wait = u32::try_from(stage.waited()).ok().filter(|micros| *micros > 0);
+    let wait = wait.map(|micros| Directive::Wait { micros }.action());
+    let mut steps = wait.iter().chain(actions);
+    let (Some(first), Some(last)) = (steps.next(), actions.last()) else { return Ok(()) };
+    let start = stage.recording().fork(event, first);
+    let fork = start.and_then(|start| steps.try_fold(start, |fork, action| fork.fork(fork.last(), action)));
+    let fork = fork.map_err(|refusal| {
+        stage.refuse(format!("You can't do that now: {refusal}."));
+        Refused
+    })?;
+    stage.playback.event = fork.last();
+    if in_the_past {
+        let name = format!("{} at {event}", sentence::action_in_plan(fork.algorithm().as_ref(), fork.plan(), last));
+        stage.run.branches.add(clean_fork_name(&name), undo_point, false, fork);
+        if is_live {
+            stage.notify("You changed the past, so the run continues in a fork. Undo takes you back.".to_owned());
+        } else {
+            stage.show_abandoned_future(old_branch);
         }
-        Err(refusal) => {
-            stage.refuse(format!("You can't do that now: {refusal}."));
-            Err(Refused)
-        }
+        stage.run.branch = stage.run.branches.list().len() - 1;
+        stage.push_act_undo(undo_point);
+    } else {
+        let old_recording = std::mem::replace(stage.recording_mut(), fork);
+        stage.push_future_undo(undo_point, event, old_recording);
     }
+    if !is_live {
+        stage.record_to(fork_length(stage.playback.event, length));
+    }
+    Ok(())
 }
 
 fn apply_primary_action(stage: &mut Stage<'_>) {

@@ -5,4 +5,5 @@ pub(crate) mod fault_form;
 pub(in crate::session) mod next_up;
 pub(in crate::session) mod quick_action;
 pub(in crate::session) mod selection;
+pub(in crate::session) mod sides;
 pub(crate) mod split;

@@ -5,8 +5,8 @@
 use crate::question::GivenAnswer;
 use crate::session::message::{
     ActMessage, CheckMessage, DiagramMessage, ExploreMessage, Input, LessonMessage, OpenMessage, PanelMessage,
-    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage, SessionMessage, SweepMessage,
-    ViewMessage, WriteMessage,
+    PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage, SessionMessage,
+    SweepMessage, ViewMessage, WriteMessage,
 };
 
 /// The row of most messages, from which the others differ.
@@ -73,7 +73,8 @@ impl Input {
             Input::Pin(_) => FIRST_VISIT,
             Input::GuidesArrived(_) => Handling { keeps_notice: true, changes_address: false, ..TOOL },
             Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },
-            Input::ShowLessonIdea => TOOL,
+            Input::ShowLessonIdea | Input::ShowWhy(_) => TOOL,
+            Input::Play(message) => playground_row(message),
             Input::TogglePane(_) => Handling { is_ignored_when_embedded: true, changes_address: false, ..WORKBENCH },
         }
     }
@@ -141,6 +142,17 @@ fn playback_row(message: &PlaybackMessage) -> Handling {
         | PlaybackMessage::NextInteresting
         | PlaybackMessage::PreviousInteresting
         | PlaybackMessage::TogglePlay => MOVE,
+    }
+}
+
+fn playground_row(message: &PlayMessage) -> Handling {
+    match message {
+        PlayMessage::Open(_) | PlayMessage::Continue => TOOL,
+        PlayMessage::StartAgain | PlayMessage::Press(_) => ACT,
+        PlayMessage::SeekTime(_) | PlayMessage::GoLive | PlayMessage::NextNews | PlayMessage::PreviousNews => MOVE,
+        PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) => {
+            Handling { keeps_notice: true, changes_address: false, ..FIRST_VISIT }
+        }
     }
 }
 

@@ -15,6 +15,9 @@ pub enum Input {
     Work(WorkMessage),
     Speaker(SpeakerMessage),
     Pin(PinMessage),
+    Play(super::PlayMessage),
+    /// In a playground, shows the steps that violated the property with this index, or hides them again.
+    ShowWhy(u8),
     Scenario(ScenarioMessage),
     SideBySide(SideBySideCommand),
     /// Folds a pane of *All tools* away, or unfolds it.

@@ -23,6 +23,9 @@ mod lab;
 mod lecture;
 mod lesson;
 mod opening;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod playground;
 mod questions;
 mod run;
 mod scenario;
@@ -55,6 +58,7 @@ pub use lab::{LabMessage, TooLateMessage};
 pub use lecture::{LectureField, LectureId, LectureMessage, PresentMessage, SpeakerMessage};
 pub use lesson::LessonMessage;
 pub use opening::ReadMessage;
+pub use playground::{PlayButton, PlayMessage};
 pub use questions::{DraftField, ExerciseMessage, QuestionMessage};
 pub use run::{BranchMessage, OpenMessage, PlaybackMessage, RunMessage, SetupMessage};
 pub use scenario::ScenarioMessage;

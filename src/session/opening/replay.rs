@@ -11,6 +11,7 @@ use crate::session::run::document::process_key;
 use crate::session::run::run::Opening;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
+use crate::session::state::live::Live;
 
 /// Number of events that are replayed in one slice.
 const EVENTS_PER_SLICE: u32 = 5_000;
@@ -68,6 +69,7 @@ fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise }:
         ProcessId::all(next.recording().plan().processes).find(|process| Some(&*process_key(*process)) == lens);
     next.run.title = document.title.clone();
     next.run.shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
+    next.live = document.is_playground().then(Live::default);
     next.record_futures();
     *next.comparison.abandoned_branch_mut() = next.parent_or_newest_child();
     let is_first_program = stage.recording().plan().program.is_none() && next.recording().plan().program.is_some();

@@ -42,6 +42,11 @@ impl Session {
         self.lens_view.as_ref().map_or(&**self, |seen| &seen.shown).choices()
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn can_undo(&self) -> bool {
+        self.undo_stack.can_undo()
+    }
+
     /// Events a second while the run plays.
     pub fn pace(&self) -> f32 {
         let chosen_speed = SPEEDS[self.view.speed.min(SPEEDS.len() - 1)];

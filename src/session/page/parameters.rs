@@ -24,6 +24,16 @@ pub(crate) fn steppers(shown: &Shown) -> Vec<Stepper> {
     of_scenario.unwrap_or(spec.parameters).iter().filter_map(|(name, symbol)| stepper(shown, name, symbol)).collect()
 }
 
+/// The number of processes, if it can be changed, and then the other parameters.
+pub(crate) fn playground_steppers(shown: &Shown) -> (Option<Stepper>, Vec<Stepper>) {
+    let declared = shown.recording().algorithm().view_spec().parameters.iter();
+    let others =
+        declared.filter(|(name, _)| *name != PROCESS_COUNT).filter_map(|(name, symbol)| stepper(shown, name, symbol));
+    let count = stepper(shown, PROCESS_COUNT, "").filter(|count| count.decrease.is_some() || count.increase.is_some());
+    let text = format!("{} processes", shown.recording().plan().processes);
+    (count.map(|count| Stepper { text, ..count }), others.collect())
+}
+
 /// The same parameters for a title line, such as "N = 3, R = 2".
 pub(super) fn parameters_text(shown: &Shown) -> String {
     steppers(shown).into_iter().map(|stepper| stepper.text).collect::<Vec<_>>().join(", ")

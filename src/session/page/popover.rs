@@ -10,12 +10,13 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::{sentence, short};
 use crate::session::lesson::acts::move_name;
-use crate::session::message::{ActMessage, PlaybackMessage};
+use crate::session::message::{ActMessage, Picture, PlaybackMessage, SessionMessage};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::view::inspector::{abridged_text, inspector};
+use crate::session::watch::menus::selection_menu;
 use crate::session::watch::outline::outline;
-use crate::session::watch::touch::{last_event_in_flight, selection_menu};
+use crate::session::watch::touch::last_event_in_flight;
 use crate::session::{ExerciseView, MenuChoice, RequestValue, VariableView};
 use crate::sim::{Action, ColumnStyle, StateCell};
 
@@ -34,6 +35,8 @@ pub struct Popover {
     pub actions: Vec<Vec<MenuChoice>>,
     /// A process that may lose its lane, and whether the lane is pinned.
     pub lane: Option<(ProcessId, bool)>,
+    /// The links whose menus it leads to.
+    pub links: Vec<(ProcessId, ProcessId)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -68,14 +71,36 @@ pub(crate) fn popover(session: &Session) -> Option<Popover> {
         }
         _ => return None,
     };
-    Some(Popover { actions: actions(session), ..contents })
+    Some(Popover { actions: actions(session), links: links(session), ..contents })
+}
+
+/// The link of the selected message, or the links of the selected process if they are few.
+fn links(session: &Session) -> Vec<(ProcessId, ProcessId)> {
+    let world = session.world();
+    let mut links: Vec<(ProcessId, ProcessId)> = match session.selection.selection {
+        _ if !session.is_watched() || session.is_in_challenge() => Vec::new(),
+        Selection::Message(serial) => {
+            session.recording().message(serial).map(|row| (row.id.from, row.id.to)).into_iter().collect()
+        }
+        Selection::Process(process) => ProcessId::all(world.plan().processes).map(|other| (process, other)).collect(),
+        _ => Vec::new(),
+    };
+    links.retain(|(from, to)| from != to && world.has_link(*from, *to));
+    if links.len() < usize::from(MAX_PROCESSES_WITH_LANES) { links } else { Vec::new() }
 }
 
 fn actions(session: &Session) -> Vec<Vec<MenuChoice>> {
     if !session.is_watched() {
         return Some(lesson_moves(session)).filter(|moves| !moves.is_empty()).into_iter().collect();
     }
-    let menu = if session.is_in_challenge() { session.challenge_selection_menu() } else { selection_menu(session) };
+    let mut menu = if session.is_in_challenge() { session.challenge_selection_menu() } else { selection_menu(session) };
+    if matches!(session.selection.selection, Selection::Link(..)) && session.picture() == Picture::Network {
+        // Only between two lanes does a link say where to split the processes.
+        let is_split = |choice: &MenuChoice| {
+            matches!(choice.message, SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Isolate { .. }))))
+        };
+        menu.iter_mut().flat_map(|menu| &mut menu.groups).for_each(|group| group.retain(|choice| !is_split(choice)));
+    }
     let Selection::Message(serial) = session.selection.selection else {
         return menu.map_or_else(Vec::new, |menu| menu.groups);
     };
@@ -178,8 +203,8 @@ fn process_contents(session: &Session, process: ProcessId) -> Popover {
         title: process.to_string(),
         status: role.collect::<Vec<_>>().join(" · "),
         sections: sections.into_iter().flatten().collect(),
-        actions: Vec::new(),
         lane: may_lose_lane.then(|| (process, session.pins.lanes.contains(&process))),
+        ..Popover::default()
     }
 }
 

@@ -2,14 +2,14 @@
 
 use orrery_scene::internal::{Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view, run_view};
 
-use crate::scene::input::scene_input::SceneInput;
+use crate::faults::Fault;
+use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::session::page::calm_picture::{answer_target, is_playhead_away_from, lesson_cut, question_cut};
 use crate::session::questions::exercise;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::watch::changed::change_up_to;
 use crate::session::watch::marks::story_milestones;
-use crate::session::watch::touch::selection_menu;
 use crate::session::watch::view::is_violated_at;
 use crate::session::{Phase, Picture, QuestionView};
 
@@ -32,6 +32,7 @@ impl Shown {
             .is_some_and(|it| it.cut.is_some() || it.answers.iter().any(|it| answer_target(it).is_some()));
         match chosen {
             None if needs_diagram => Picture::Timeline,
+            None if self.live.is_some() => Picture::Network,
             Some(_) if needs_diagram && !self.has_picture_switch() => Picture::Timeline,
             Some(Picture::Timeline) if !self.has_picture_switch() && has_shape() => Picture::Network,
             Some(picture) => picture,
@@ -43,6 +44,19 @@ impl Shown {
     /// Whether the user can choose the picture. An open question decides by itself.
     pub(crate) fn has_picture_switch(&self) -> bool {
         self.reveal_limit().is_none()
+    }
+
+    /// Whether a line through the Network picture partitions the processes.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn may_split(&self) -> bool {
+        self.is_watched() && !self.is_in_challenge() && self.lens.process.is_none()
+    }
+
+    /// The partition that the line which is being dragged would make.
+    pub(crate) fn dragged_partition(&self) -> Option<Fault> {
+        let group: Vec<_> = self.selection.group.iter().copied().collect();
+        let has_two_sides = (1..usize::from(self.recording().plan().processes)).contains(&group.len());
+        (self.selection.split.line.is_some() && has_two_sides).then_some(Fault::Isolate { group })
     }
 
     /// Draws the picture in effect. The page calls this through a table, because Network isn't in its first download.
@@ -90,8 +104,13 @@ pub(crate) fn guide_options(session: &Session, screen: Screen) -> RunOptions {
 
 /// Adds what only a run without a question has: the preview of a fault, and the events that explain the current step.
 pub(crate) fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
-    options.preview = shown.selection.previewed_fault.clone().filter(|_| selection_menu(shown).is_some());
-    options.kept_in_view.extend(events_to_keep(shown));
+    let has_menu =
+        matches!(shown.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
+    options.preview =
+        shown.selection.previewed_fault.clone().filter(|_| has_menu).or_else(|| shown.dragged_partition());
+    if !shown.is_live() {
+        options.kept_in_view.extend(events_to_keep(shown));
+    }
 }
 
 /// The user's latest change until its outcome is reached, and the key steps that led to a violation.

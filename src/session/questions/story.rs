@@ -67,6 +67,11 @@ pub(in crate::session) fn next_story_step(stage: &mut Stage<'_>) -> Response {
         _ => {}
     }
     let next = remote_control_stops(stage).into_iter().find(|step| *step > event);
+    if next.is_none() && stage.is_watched() && stage.is_changed() {
+        // Another run would replace the presenter's changes, so this one goes on.
+        stage.seek_next_interesting();
+        return Response::default();
+    }
     if let (None, true, Some(suggestion)) = (next, stage.is_watched(), suggest_next_run(stage)) {
         // At the end of one run the next one begins.
         return Response::apply(suggestion.choice.message);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::catalog;
-use crate::document::{Document, DocumentView, Exercise};
+use crate::document::{Document, DocumentView, Exercise, PLAYGROUND_ORIGIN};
 use crate::model::{ProcessId, digest_of};
 use crate::question::QuestionRef;
 use crate::scene::input::timestamps::TimestampKind;
@@ -30,10 +30,11 @@ impl Shown {
             Some(shipped) => Document { plan, ..Document::of_shipped(self.run.entry.card.id, shipped) },
             None => Document::of_plan(self.run.entry.card.id, &self.run.title, plan),
         };
+        let origin = self.live.as_ref().map(|_| PLAYGROUND_ORIGIN.to_owned()).or(document.origin.clone());
         let lens = self.lens.process.map(process_key);
         let (branch, event, zoom) = (self.run.branch as u32, self.playback.event, self.diagram.zoom.to_link_value());
         let view = DocumentView { branch, event, lens, zoom, ..self.view.looks.to_document_view() };
-        Document { title: self.run.title.clone(), view, ..document }.with_branches(&self.run.branches)
+        Document { title: self.run.title.clone(), view, origin, ..document }.with_branches(&self.run.branches)
     }
 
     /// The fragment that reopens exactly this run at exactly this event; empty when the run is too large for a link.

@@ -22,6 +22,7 @@ impl Shown {
         let (recording, (parent, last_shared)) = (self.recording(), self.run.branches.get(self.run.branch).parent?);
         let (decisions, head) = (recording.decisions(), recording.head());
         if self.guide != Guide::Nobody
+            || self.is_live()
             || self.questions.active.is_some()
             || self.lens.process.is_some()
             || self.hides_future()

@@ -3,6 +3,7 @@
 use crate::document::Density;
 use crate::model::Set;
 use crate::session::shown::Shown;
+use crate::session::state::live::Live;
 
 /// The feature that has opened the shown run and guides the user through it. Opening another run ends that.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,6 +41,17 @@ impl Shown {
     /// Whether the run is shown in the calm view, without a question or a lesson.
     pub(in crate::session) fn is_watched(&self) -> bool {
         self.view.density == Density::Simple && self.questions.active.is_none() && !self.is_in_lesson()
+    }
+
+    /// Whether the run is shown as a playground. In *All tools* or in one process's view, it plays like any other run.
+    pub(crate) fn is_live(&self) -> bool {
+        self.live.is_some() && self.is_watched() && self.lens.process.is_none() && !self.hides_future()
+    }
+
+    /// In a playground, the simulated time that has passed since the current event, µs.
+    pub(in crate::session) fn waited(&self) -> u64 {
+        let is_current = |live: &&Live| self.is_live() && live.position == Some((self.run.branch, self.playback.event));
+        self.live.as_ref().filter(is_current).map_or(0, |live| live.waited)
     }
 
     /// The last event that the question allows to be shown.

@@ -25,6 +25,13 @@ impl Shown {
         self.run.branches.list().len() == 1 && self.begins_as_shipped()
     }
 
+    /// Whether the user has acted in the shown fork, or changed the settings of its scenario.
+    pub(crate) fn is_changed(&self) -> bool {
+        let recording = self.recording();
+        let has_other_plan = self.run.shipped.as_ref().is_some_and(|shipped| shipped.plan != **recording.plan());
+        self.run.branch > 0 || !recording.decisions().is_empty() || has_other_plan
+    }
+
     /// Whether the first branch is the shipped scenario, whatever forks there are beside it.
     pub(in crate::session) fn begins_as_shipped(&self) -> bool {
         let first = &self.run.branches.get(0).recording;

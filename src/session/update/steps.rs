@@ -2,6 +2,7 @@
 
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::message::{Handling, Input, PlaybackMessage, SessionMessage};
+use crate::session::playground::clock::run_clock;
 use crate::session::questions::asked::{interpret_as_answer, refresh_question};
 use crate::session::response::Notice;
 use crate::session::session::Session;
@@ -74,7 +75,17 @@ impl Session {
         if !message.handling().keeps_notice {
             self.feedback.notice = None;
         }
-        self.route(message);
+        let (playground, was_playing) = (tools::playground(), self.playback.playing && self.is_live());
+        let (is_step, changes_run) = (matches!(message, SessionMessage::Playback(_)), message.handling().changes_run);
+        if !playground.filter(|_| self.is_live()).is_some_and(|playground| (playground.intercept)(self, &message)) {
+            self.route(message);
+        }
+        if let Some(playground) = playground.filter(|_| self.live.is_some()) {
+            // Undoing a move or changing a setting doesn't pause a playground.
+            self.playback.playing |= was_playing && changes_run;
+            let tells_step = is_step && !self.playback.playing;
+            (playground.follow)(&mut self.stage(), tells_step);
+        }
         self.stage().follow_branch_change(old_branch);
         if self.run.branch != old_branch {
             // A new fork can get the index of one that was removed.
@@ -103,7 +114,23 @@ impl Session {
         match input {
             Input::Released(message) => self.update(message),
             Input::Pin(message) => update_pins(&mut self.stage(), message),
+            Input::Play(message) if let Some(playground) = tools::playground() => {
+                let handling = Input::Play(message.clone()).handling();
+                if handling.is_ignored_while_blank && self.view.presenting.is_some_and(|presenting| presenting.curtain)
+                {
+                    return;
+                }
+                self.feedback.notice.take_if(|_| !handling.keeps_notice);
+                (playground.update)(&mut self.stage(), message);
+                self.pass_on_run_changes();
+            }
             input => tools::handle(self, input),
         }
+    }
+
+    /// Lets this much real time pass in a playground. Returns whether its headline has changed or it has paused.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn run_clock(&mut self, real_micros: u64) -> bool {
+        run_clock(&mut self.stage(), real_micros)
     }
 }

@@ -36,6 +36,10 @@ impl Shown {
     /// Event at which the story ends. In a changed run it is the one that shows the outcome of the change, and in any
     /// other run without a story it is the last interesting event.
     pub(in crate::session) fn story_end(&self) -> u32 {
+        if self.is_live() {
+            // A playground has no end, and it must not look ahead.
+            return self.playback.event;
+        }
         if let Some(change) = last_change(self) {
             return ending_of(self, change).shown_at;
         }

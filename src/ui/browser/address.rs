@@ -10,7 +10,7 @@ use crate::question::QuestionRef;
 use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
 pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
-use crate::session::{Density, DrawingPanel, Panel, Picture, QuestionMessage, RunMessage, Session};
+use crate::session::{Density, DrawingPanel, Input, Panel, Picture, PlayMessage, QuestionMessage, RunMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
 use crate::{explore, lab};
@@ -57,8 +57,19 @@ pub fn named_algorithm() -> Option<String> {
     browser::query_parameter("algorithm").filter(|id| !id.is_empty())
 }
 
-/// Opens the scenario in `&scenario=ID`, or else the algorithm's first one. The session reports an unknown id.
+/// Whether the address has `page=playground`.
+pub fn names_playground() -> bool {
+    browser::query_parameter("page").as_deref() == Some("playground")
+}
+
+/// Opens the playground, or the scenario in `&scenario=ID`, or else the algorithm's first one. The session reports an
+/// unknown id.
 pub fn open_algorithm(session: &mut Session, algorithm: String) {
+    if names_playground() {
+        session.handle(Input::Play(PlayMessage::Open(Some(algorithm))));
+        session.playback.playing &= !browser::prefers_reduced_motion();
+        return;
+    }
     if browser::query_parameter("view").as_deref() != Some("tools") {
         session.update(QuestionMessage::SetDensity(Density::Simple));
     }
@@ -139,7 +150,7 @@ impl Address {
 
     /// Asks for [`AppMessage::WriteAddress`] shortly after the last change, and at intervals while the run plays.
     pub fn schedule_write(&mut self, session: &Session, link: &Scope<App>) {
-        if self.write_timer.is_none() || !session.playback.playing {
+        if self.write_timer.is_none() || !session.playback.playing || session.is_live() {
             let link = link.clone();
             self.write_timer = Some(Timeout::new(WRITE_DELAY_MS, move || link.send_message(AppMessage::WriteAddress)));
         }
@@ -163,6 +174,10 @@ impl Address {
 
     /// Writes the address of what is shown. Returns its fragment, which is empty for a run too large for a link.
     pub fn write(&mut self, session: &Session, is_calm: bool, entry: HistoryEntry) -> String {
+        if names_playground() && entry == HistoryEntry::Current && session.is_live() && is_untouched(session) {
+            // The address already says all there is to say, and a reload should start the playground again.
+            return String::new();
+        }
         // The picture of a long log comes first; its link or its file follows with the scheduled write.
         let recorded = session.recording().plan().recorded.as_ref();
         let is_deferred =
@@ -201,6 +216,11 @@ impl Address {
         self.stored_digest = is_large.then(|| session.content_digest());
         write_entry(HistoryEntry::Current, "", file);
     }
+}
+
+/// Whether a playground has only run by itself since it was opened.
+fn is_untouched(session: &Session) -> bool {
+    !session.can_undo() && (session.playback.playing || session.playback.event == 0)
 }
 
 /// Fragment for what is shown: its name if it has one, else the link of the run.

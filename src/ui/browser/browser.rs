@@ -262,7 +262,8 @@ pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
     // Of two views in an address the first would count.
     let is_view = |pair: &str| pair == WATCH_PARAMETER || is_watched && pair.starts_with("view=");
     // The fragment names the run from now on.
-    let is_replaced = |pair: &str| is_view(pair) || pair.starts_with("algorithm=") || pair.starts_with("scenario=");
+    let is_replaced =
+        |pair: &str| is_view(pair) || ["algorithm=", "scenario=", "page="].iter().any(|name| pair.starts_with(name));
     let others = search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair));
     let parameters: Vec<&str> = others.chain(is_watched.then_some(WATCH_PARAMETER)).collect();
     // Without a query the address needs its path: an empty one would keep the query that it has.

@@ -15,6 +15,8 @@ use crate::ui::browser::browser;
 
 /// Id of the popover, which takes the focus when one of these buttons opens it.
 pub const POPOVER_ID: &str = "touched";
+/// Id of the fold in the popover of a process that holds its variables.
+pub const VARIABLES_ID: &str = "all-variables";
 
 const CONTAINER_ID: &str = "marks";
 /// An attribute of the container: the id of the button that opened the popover.

@@ -17,7 +17,7 @@ pub use fit::{BESIDE_ID, TIMELINE_ID, fit_text};
 pub use foot::playback_button;
 pub use heading::{Terms, heading, heading_under, with_names};
 pub use home::first_question_message;
-pub use marks::POPOVER_ID;
+pub use marks::{POPOVER_ID, VARIABLES_ID};
 pub use sheet::CalmPicture;
 pub use switch::picture_switch;
 pub use top::top_bar;
@@ -65,10 +65,15 @@ pub fn page(
     // While a question is open, this holds nothing that comes later.
     let shown = session.visible();
     let (question, tools) = (shown.question_view(), tools::loaded());
-    let parts = tools::watching().and_then(|watching| (watching.watch_parts)(session, dispatch));
+    let parts = tools::watching().and_then(|watching| match session.is_live() {
+        true => Some((watching.playground_parts)(session, dispatch)),
+        false => (watching.watch_parts)(session, dispatch),
+    });
     let parts = parts.unwrap_or_else(|| question_parts(session, dispatch));
     let state = spoken_state(session);
     let announcement = match parts.announcement {
+        // A playground's headline stays long enough to be read aloud.
+        text if session.is_live() && shown.playback.playing => text,
         // No one could follow a sentence for each step that goes by.
         _ if shown.playback.playing => String::new(),
         text if text.is_empty() => text,
@@ -140,6 +145,9 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage
         _ if moves_cut => return None,
         HitTarget::Message(serial) => Selection::Message(serial),
         HitTarget::Link(from, to) if session.is_watched() => Selection::Link(ProcessId(from), ProcessId(to)),
+        HitTarget::Seam(_) if session.is_watched() => {
+            session.world().cuts().next().map_or(Selection::Nothing, |(from, to, _)| Selection::Link(from, to))
+        }
         HitTarget::Event(event) if session.is_watched() => return Some(PlaybackMessage::Seek(event).into()),
         _ => Selection::Nothing,
     };

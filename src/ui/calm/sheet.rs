@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use orrery_scene::internal::{RunOptions, RunPicture, Screen, run_view};
+use orrery_scene::internal::{LiveClock, RunOptions, RunPicture, Screen, run_view};
 use web_sys::HtmlCanvasElement;
 
 use super::answers::cut_handle_id;
 use super::fit;
 use super::marks::{self, POPOVER_ID};
+use crate::model::ProcessId;
 use crate::paint::colours::Colours;
 use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -92,7 +93,8 @@ impl CalmPicture {
     /// Catches up with a change of the session, and starts the animation of a step.
     pub fn follow(&mut self, full_session: &Session) {
         (self.needs_fitting, self.just_painted) = (true, None);
-        self.motion.follow(full_session.calm_run(), full_session.pace(), self.reduces_motion);
+        // A playground moves by its own clock.
+        self.motion.follow(full_session.calm_run(), full_session.pace(), self.reduces_motion || full_session.is_live());
     }
 
     /// Draws a frame. Returns the number of events by which playback must advance, and whether another frame is needed.
@@ -113,7 +115,7 @@ impl CalmPicture {
         self.just_painted = is_settled.then(|| self.pointed_at());
     }
 
-    fn pointed_at(&self) -> Option<HitTarget> {
+    pub fn pointed_at(&self) -> Option<HitTarget> {
         self.hover.or_else(marks::focused)
     }
 
@@ -172,6 +174,12 @@ impl CalmPicture {
             (tools.mark_program_events)(shown, &mut options);
         }
         let Some(watching) = tools::watching() else { return run_view(&input, &outline(shown), &options, size) };
+        if shown.is_live() {
+            let clock = (watching.live_clock)(shown);
+            // With reduced motion, the picture jumps from one event to the next.
+            options.clock =
+                Some(if self.reduces_motion { LiveClock { now: input.world.now(), ..clock } } else { clock });
+        }
         options.has_switch = shown.has_picture_switch();
         (watching.draw_picture)(shown, &input, &outline(shown), &options, size)
     }
@@ -241,6 +249,16 @@ impl CalmPicture {
 
     pub fn playhead_px(&self) -> f32 {
         self.playhead_px
+    }
+
+    /// The processes of the Network picture, without their discs in the table.
+    pub fn network_discs(&self) -> Vec<(ProcessId, Point)> {
+        let disc = |hit: &Hit| match (hit.id, hit.shape) {
+            (HitTarget::Process(process), HitShape::Circle(at, _)) => Some((ProcessId(process), at)),
+            _ => None,
+        };
+        let is_in_network = |(_, at): &(ProcessId, Point)| self.axis_position(at.x, at.y) < self.playhead_px - 1.0;
+        self.surface.list.hits.iter().filter_map(disc).filter(is_in_network).collect()
     }
 
     /// Segments of the playhead line between the discs of neighbouring processes, with those two processes.

@@ -16,6 +16,7 @@ use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::canvases::Canvases;
 use crate::ui::canvas::motion::is_playing_to_question;
 use crate::ui::canvas::{colours, export};
+use crate::ui::playground::LiveFrames;
 use crate::ui::tools;
 
 /// Listener to events of the browser, until it is dropped.
@@ -96,7 +97,20 @@ impl App {
         let (canvases, calm_picture, session) =
             (self.canvases.clone(), self.calm_picture.clone(), self.session.clone());
         let dispatch = ctx.link().callback(AppMessage::Session);
+        let (clock_ran, mut frames) = (ctx.link().callback(|()| AppMessage::ClockRan), LiveFrames::default());
         self.animation = Some(AnimationLoop::new(move |elapsed_ms| {
+            if let Some(watching) = tools::watching().filter(|_| session.borrow().is_live())
+                && let Some(picture) = calm_picture.borrow_mut().as_mut()
+            {
+                (watching.advance_playground)(&mut frames, &mut session.borrow_mut(), picture.pointed_at(), elapsed_ms);
+                if frames.needs_paint {
+                    picture.paint(&session.borrow());
+                }
+                if frames.needs_render {
+                    clock_ran.emit(());
+                }
+                return frames.needs_frame;
+            }
             let session = session.borrow();
             let mut canvases = canvases.borrow_mut();
             let tools = tools::loaded().zip(canvases.as_mut());

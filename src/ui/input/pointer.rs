@@ -21,7 +21,7 @@ use crate::ui::layout::presentation;
 use crate::ui::widgets::tooltip;
 
 /// Least length of a line that splits the network, px; anything shorter is a click.
-const MIN_SPLIT_LINE_PX: f32 = 24.0;
+pub(super) const MIN_SPLIT_LINE_PX: f32 = 24.0;
 
 impl App {
     pub(in crate::ui) fn hit_test(
@@ -133,7 +133,7 @@ impl App {
 
     /// Press on the picture of the calm view: the pressed mark may be an answer.
     pub(in crate::ui) fn click_calm_picture(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
-        if self.time_drag.take().is_some_and(|drag| drag.has_moved) {
+        if self.time_drag.take().is_some_and(|drag| drag.has_moved) || self.finish_partition_drag(ctx) {
             return;
         }
         let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
@@ -148,6 +148,12 @@ impl App {
         let is_answer = matches!(message, Some(SessionMessage::Question(_)));
         if let Some(message) = message {
             self.perform(ctx, message.into());
+        }
+        if matches!(hit, Some(HitTarget::Cell(..))) {
+            // A row of the table opens the variables. They exist only after the page has been rendered.
+            wasm_bindgen_futures::spawn_local(async {
+                _ = browser::element(calm::VARIABLES_ID).map(|variables| variables.set_attribute("open", ""));
+            });
         }
         // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.
         self.show_mark_tooltip(mark.filter(|_| !is_answer && !opens_popover), event);

@@ -30,6 +30,9 @@ pub struct TimeDrag {
 impl App {
     pub(in crate::ui) fn start_time_drag(&mut self, event: &PointerEvent) {
         self.time_drag = None;
+        if self.start_partition_drag(event) {
+            return;
+        }
         let session = self.session.borrow();
         let picture = self.calm_picture.borrow();
         let Some(picture) = picture.as_ref().filter(|_| event.button() == 0) else { return };

@@ -7,8 +7,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::view::code::pseudocode;
 use crate::session::watch::touch::what_if_choices;
 use crate::session::{
-    BranchMessage, Input, MenuChoice, MilestoneView, PlaybackMessage, QuestionMessage, Session, SessionMessage, Shown,
-    TooLateMessage, ViewMessage, WatchView,
+    BranchMessage, Input, MenuChoice, MilestoneView, PlayMessage, PlaybackMessage, QuestionMessage, Session,
+    SessionMessage, Shown, TooLateMessage, ViewMessage, WatchView,
 };
 use crate::ui::calm::{TIMELINE_ID, playback_button, with_names};
 use crate::ui::layout::header::on_click_send;
@@ -152,6 +152,11 @@ fn what_if_menu(shown: &Shown, suggested: &[&MenuChoice], dispatch: &Callback<In
                 <summary class="wide boxed has-menu" aria-label="What if…?"><span>{ "What if…?" }</span></summary>
                 <ul class="foot-list what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
                     { for suggestions.into_iter().chain(what_if_choices(shown)).map(choice_group) }
+                    if shown.recording().plan().recorded.is_none() {
+                        <li><button type="button" onclick={on_click_send(dispatch, Input::Play(PlayMessage::Continue))}>
+                            { sized_icon(GlyphKind::IconPlay, 16, "") }<span>{ "Continue in the playground" }</span>
+                        </button></li>
+                    }
                     if let Some(tools) = crate::ui::tools::loaded() { <li>{ (tools.compare_button)(dispatch) }</li> }
                 </ul>
             </details>

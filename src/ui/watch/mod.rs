@@ -1,5 +1,6 @@
 //! A run without a question: its narration, its timeline, its parameters, and the popovers of its messages and processes.
 
+mod chips;
 mod foot;
 mod late;
 mod legend;
@@ -8,9 +9,11 @@ mod parameters;
 mod popover;
 mod terms;
 
+pub use chips::chip_bar;
 pub use foot::{playback_controls, story_timeline};
 pub use legend::legend_panel;
 pub use moves::move_menu;
+pub use parameters::stepper;
 pub use popover::popover;
 pub use terms::glossary_terms;
 
@@ -63,6 +66,7 @@ pub fn title_extras(session: &Session, view: &WatchView, dispatch: &Callback<Inp
 fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
+            if session.is_changed() && session.lens.process.is_none() { { scenario_chips(session, view, dispatch) } }
             if let Some(purpose) = view.introduction.first() { { introduction(session, purpose, dispatch) } }
             if let Some(summary) = &view.summary { { self::summary(session, summary, dispatch) } }
             if let Some(too_late_view) = session.workspace.labs.too_late_view(session) {
@@ -71,6 +75,16 @@ fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> H
             if session.view.looks.code { { pseudocode_pane(session, dispatch) } }
         </>
     }
+}
+
+/// The active faults of a changed run. A presentation has no footer, so there the row also has *Undo*.
+fn scenario_chips(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
+    let undo = html! {
+        if session.view.presenting.is_some() && view.can_undo {
+            <button type="button" class="fault-chip" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
+        }
+    };
+    chip_bar(session, &crate::session::watch::chips::chips(session), undo, dispatch)
 }
 
 /// What the algorithm is for, and which rules are disabled. It lies over the diagram, which is still empty.

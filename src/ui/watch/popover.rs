@@ -1,4 +1,5 @@
-//! The popover of a message or a process: its contents first, and then its actions.
+//! The popover of a message or a process: its contents and its actions. The variables of a process are folded
+//! away under its actions, so that they don't cover the picture.
 
 use orrery_core::internal::Argument;
 use wasm_bindgen::JsCast;
@@ -6,10 +7,13 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::on_choose;
+use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::input::scene_input::Selection;
 use crate::session::page::popover::{self, Entry, Section};
 use crate::session::{Input, MenuChoice, PinMessage, RequestValue, SelectionMessage, Session, SessionMessage};
-use crate::ui::calm::{POPOVER_ID, with_names};
+use crate::ui::browser::browser;
+use crate::ui::calm::{POPOVER_ID, VARIABLES_ID, with_names};
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::icon;
 
@@ -18,19 +22,24 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
     let close = on_click_send(dispatch, SelectionMessage::Select(Default::default()));
     let choices = || view.actions.iter().flatten();
     let notes = choices().filter_map(|choice| choice.refusal.as_ref().or(choice.effect.as_ref()));
+    let is_menu = matches!(session.selection.selection, Selection::Process(_)) && !view.actions.is_empty();
+    let contents = html! {
+        if !view.sections.is_empty() {
+            // It can take the focus, so that the keyboard can scroll it.
+            <div class="popover-contents" tabindex="0" role="group" aria-label="Contents">
+                <table>{ for view.sections.iter().map(|section| self::section(section, dispatch)) }</table>
+            </div>
+        }
+    };
+    let (contents, folded) = if is_menu { (html! {}, Some(contents)) } else { (contents, None) };
     html! {
-        <div id={POPOVER_ID} class="popover" role="dialog" tabindex="-1" aria-labelledby="popover-title">
+        <div id={POPOVER_ID} class={classes!("popover", is_menu.then_some("is-menu"))} role="dialog" tabindex="-1" aria-labelledby="popover-title">
             <div class="popover-head">
                 <h2 id="popover-title">{ view.title.clone() }</h2>
                 <p>{ with_names(session, &view.status) }</p>
                 <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
             </div>
-            if !view.sections.is_empty() {
-                // It can take the focus, so that the keyboard can scroll it.
-                <div class="popover-contents" tabindex="0" role="group" aria-label="Contents">
-                    <table>{ for view.sections.iter().map(|section| self::section(section, dispatch)) }</table>
-                </div>
-            }
+            { contents }
             if !view.actions.is_empty() || view.lane.is_some() {
                 <div class="popover-actions" role="group" aria-label="Actions">
                     { for choices().map(|choice| action(session, choice, dispatch)) }
@@ -38,11 +47,32 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
                         <button type="button" class="boxed" aria-pressed={is_pinned.to_string()}
                             onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
                     }
+                    if !view.links.is_empty() { { link_buttons(&view.links, dispatch) } }
                     { for notes.map(|note| html! { <p>{ with_names(session, note) }</p> }) }
                 </div>
             }
+            if let Some(contents) = folded.filter(|_| !view.sections.is_empty()) {
+                // The popover is placed again after each message, so a change of its size sends one.
+                <details id={VARIABLES_ID} class="popover-variables" ontoggle={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                    <summary>{ "All variables" }</summary>
+                    { contents }
+                </details>
+            }
         </div>
     }
+}
+
+/// The buttons that open the menus of these links, which is how the keyboard reaches a link.
+fn link_buttons(links: &[(ProcessId, ProcessId)], dispatch: &Callback<Input>) -> Html {
+    let button = |&(from, to): &(ProcessId, ProcessId)| {
+        let onclick = dispatch.reform(move |_| {
+            // This button is about to disappear.
+            browser::focus(POPOVER_ID);
+            SelectionMessage::Select(Selection::Link(from, to)).into()
+        });
+        html! { <button type="button" aria-label={format!("Link {from}–{to}")} {onclick}>{ format!("{from}–{to}") }</button> }
+    };
+    html! { <div class="popover-links">{ if links.len() == 1 { "Link" } else { "Links" } }{ for links.iter().map(button) }</div> }
 }
 
 fn section(section: &Section, dispatch: &Callback<Input>) -> Html {

@@ -128,7 +128,7 @@ fn bug_search(view: &WriteView, check: Option<&CheckJob>, dispatch: &Callback<In
 
 /// Marks the events of the selected line, or those that explain a violation. The editor shows the same letters.
 pub fn mark_program_events(shown: &Shown, options: &mut RunOptions) {
-    let events = shown.recording().plan().program.as_ref().map(|_| numbered_events(shown));
+    let events = (shown.recording().plan().program.is_some() || shown.is_live()).then(|| numbered_events(shown));
     let Some(events) = events.filter(|events| !events.is_empty()) else { return };
     options.highlighted.extend(events.iter().copied());
     let choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..=MAX_LETTERS).collect();

@@ -1,0 +1,69 @@
+//! The actions of a playground that take one click, and the process that they aim at.
+
+use orrery_core::internal::{Directive, default_interval_ms, main_offer, main_request, play_target};
+
+use crate::faults::Fault;
+use crate::model::ProcessId;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::message::PlayButton;
+use crate::session::shown::Shown;
+use crate::session::watch::touch::{MenuChoice, action_choice, request_name};
+use crate::sim::{Action, ProcessStatus};
+
+/// The intervals that are offered for automatic requests, ms.
+pub(crate) const INTERVALS_MS: [u32; 11] = [5, 10, 20, 50, 100, 200, 400, 1_000, 2_000, 5_000, 10_000];
+
+/// The leader, or whichever process matters most now. It stays the same while the pointer is on the buttons.
+pub(crate) fn target(shown: &Shown) -> ProcessId {
+    let held = shown.live.as_ref().and_then(|live| live.held_target);
+    held.unwrap_or_else(|| play_target(shown.recording(), shown.playback.event))
+}
+
+/// What the button does now. It is `None` if it can't do anything.
+pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
+    let world = shown.world();
+    let process_count = world.plan().processes;
+    let fault = |name: String, icon, fault| action_choice(shown, name, icon, Action::Fault(fault));
+    let choice = match button {
+        PlayButton::PartitionOrHeal if world.cuts().next().is_some() => {
+            fault("Heal".to_owned(), GlyphKind::IconRelease, Fault::HealAll)
+        }
+        PlayButton::PartitionOrHeal => {
+            let group = minority_with(target(shown), process_count);
+            fault("Partition".to_owned(), GlyphKind::IconKnife, Fault::Isolate { group })
+        }
+        PlayButton::CrashOrRestart => {
+            let is_down =
+                |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() == ProcessStatus::Crashed);
+            let target = target(shown);
+            match [target].into_iter().chain(ProcessId::all(process_count)).find(is_down) {
+                Some(process) => fault(format!("Restart {process}"), GlyphKind::Recover, Fault::Recover { process }),
+                None => fault(format!("Crash {target}"), GlyphKind::Crash, Fault::Crash { process: target }),
+            }
+        }
+        PlayButton::MainRequest => {
+            let request = main_request(shown.recording(), shown.playback.event)?;
+            action_choice(shown, request_name(shown, &request), GlyphKind::Invoke, request)
+        }
+        PlayButton::AutomaticRequests => {
+            let usual = || default_interval_ms(&**world.algorithm(), world.plan());
+            let interval_ms = world.automatic_requests().map_or_else(usual, |_| 0);
+            action_choice(shown, "Automatic requests".to_owned(), GlyphKind::Invoke, request_every(shown, interval_ms)?)
+        }
+    };
+    choice.refusal.is_none().then_some(choice)
+}
+
+/// The action that sends the main request at this interval from now on. An interval of 0 stops that.
+pub(crate) fn request_every(shown: &Shown, interval_ms: u32) -> Option<Action> {
+    let world = shown.world();
+    let offer = world.automatic_requests().map(|(offer, _)| offer).or_else(|| main_offer(&**world.algorithm()))?;
+    Some(Directive::AutomaticRequests { offer, interval_ms }.action())
+}
+
+/// The largest minority that starts with this process.
+fn minority_with(first: ProcessId, process_count: u16) -> Vec<ProcessId> {
+    let size = (process_count.saturating_sub(1) / 2).max(1);
+    let is_member = |process: &ProcessId| (process.0 + process_count - first.0) % process_count < size;
+    ProcessId::all(process_count).filter(is_member).collect()
+}

@@ -1,0 +1,192 @@
+//! The clock of a playground. It turns real time into simulated time, and plays the events that fall due.
+
+use orrery_core::internal::{typical_delay, with_commas};
+use orrery_scene::internal::LiveClock;
+
+use crate::model::{SECOND, Time};
+use crate::session::lookup::messages_in_flight;
+use crate::session::run::stage::Stage;
+use crate::session::shown::Shown;
+use crate::session::watch::live::{is_news, live_text};
+use crate::session::watch::view::is_violated_at;
+
+/// The speeds on offer, in simulated microseconds for each second: from 1,000× slower to 10× faster.
+pub(crate) const LIVE_SPEEDS: [u64; 13] = [
+    1_000,
+    2_000,
+    5_000,
+    10_000,
+    20_000,
+    50_000,
+    100_000,
+    200_000,
+    500_000,
+    SECOND,
+    2 * SECOND,
+    5 * SECOND,
+    10 * SECOND,
+];
+
+/// A playground pauses for good at this event, so that its link still opens quickly.
+pub(crate) const LAST_LIVE_EVENT: u32 = 100_000;
+/// If more events fall due in one frame, the clock slows down instead of the page.
+const MAX_EVENTS_PER_FRAME: u32 = 100;
+/// At the usual speed, a gap in which no message is in flight takes at most this many seconds.
+const MAX_IDLE_SECONDS: u64 = 5;
+/// After the last event, the clock runs for this many seconds more, until all ripples and highlights have faded.
+const SETTLE_SECONDS: u64 = 2;
+/// The least time for which a headline stays, in real microseconds.
+const NEWS_MICROS: u64 = 2_500_000;
+/// After a jump, the headline tells the latest key event among this many events.
+const NEWS_LOOKBACK: u32 = 300;
+
+/// The speed at which a typical message takes about a second.
+fn usual_speed(shown: &Shown) -> u64 {
+    let delay = typical_delay(shown.recording().plan());
+    LIVE_SPEEDS.into_iter().min_by_key(|speed| speed.abs_diff(delay)).unwrap_or(SECOND)
+}
+
+pub(crate) fn speed(shown: &Shown) -> u64 {
+    shown.live.as_ref().and_then(|live| live.chosen_speed).unwrap_or_else(|| usual_speed(shown))
+}
+
+/// The position of the current speed in [`LIVE_SPEEDS`].
+pub(crate) fn speed_index(shown: &Shown) -> usize {
+    let current = speed(shown);
+    LIVE_SPEEDS.partition_point(|speed| *speed < current)
+}
+
+pub(crate) fn speed_text(speed: u64) -> String {
+    match speed {
+        ..SECOND => format!("{}× slower", with_commas(SECOND / speed.max(1))),
+        SECOND => "Real time".to_owned(),
+        _ => format!("{}× faster", speed / SECOND),
+    }
+}
+
+pub(super) fn time_of(shown: &Shown, event: u32) -> Time {
+    shown.recording().row(event).map_or(Time::ZERO, |row| row.at)
+}
+
+pub(crate) fn now(shown: &Shown) -> Time {
+    time_of(shown, shown.playback.event).after(shown.waited())
+}
+
+/// The clock for the picture.
+pub(crate) fn live_clock(shown: &Shown) -> LiveClock {
+    LiveClock { now: now(shown), micros_per_second: speed(shown) }
+}
+
+/// The time from the current event to the next one. It is `None` if nothing more happens by itself.
+fn gap(shown: &Shown) -> Option<u64> {
+    let (recording, event) = (shown.recording(), shown.playback.event);
+    let next = recording.row(event + 1).map(|row| row.at).or_else(|| recording.head().next_event_time())?;
+    Some(next.since(time_of(shown, event)))
+}
+
+/// Whether nothing more happens until the user acts.
+pub(crate) fn is_quiet(shown: &Shown) -> bool {
+    gap(shown).is_none()
+}
+
+pub(crate) fn is_full(shown: &Shown) -> bool {
+    shown.playback.event >= LAST_LIVE_EVENT
+}
+
+/// Whether the clock needs another frame.
+pub(crate) fn is_ticking(shown: &Shown) -> bool {
+    let has_news = shown.live.as_ref().is_some_and(|live| live.next_news.is_some());
+    shown.playback.playing && (has_news || !is_quiet(shown) || shown.waited() < SETTLE_SECONDS * speed(shown))
+}
+
+/// How many times faster the clock runs in this gap.
+fn hurry(shown: &Shown, gap: u64) -> u64 {
+    let factor = gap.div_ceil(MAX_IDLE_SECONDS * usual_speed(shown));
+    if factor > 1 && messages_in_flight(&shown.world()).all(|message| message.held || message.waits) {
+        factor
+    } else {
+        1
+    }
+}
+
+/// Lets this much real time pass. Returns whether the headline has changed or the run has paused.
+pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> bool {
+    if !stage.is_live() || !stage.playback.playing {
+        return false;
+    }
+    let mut budget = real_micros * speed(stage) / SECOND;
+    for _ in 0..MAX_EVENTS_PER_FRAME {
+        let waited = stage.waited();
+        let Some(gap) = gap(stage) else {
+            set_waited(stage, (waited + budget).min(waited.max(SETTLE_SECONDS * speed(stage))));
+            break;
+        };
+        let (left, hurry) = (gap.saturating_sub(waited), hurry(stage, gap));
+        if budget * hurry < left {
+            set_waited(stage, waited + budget * hurry);
+            break;
+        }
+        budget -= left / hurry;
+        play_next_event(stage);
+        if !stage.playback.playing {
+            return true;
+        }
+    }
+    let Some(live) = &mut stage.live else { return false };
+    live.text_age += real_micros;
+    let is_due = live.text_age >= NEWS_MICROS;
+    live.next_news.take_if(|_| is_due).map(|event| tell(stage, event)).is_some()
+}
+
+fn play_next_event(stage: &mut Stage<'_>) {
+    let event = stage.playback.event + 1;
+    if is_full(stage) {
+        stage.playback.playing = false;
+        let limit = with_commas(u64::from(LAST_LIVE_EVENT));
+        return stage.notify(format!("A playground stops after {limit} events. Click “Start again” for a new run."));
+    }
+    if !stage.recording_mut().record_to(event + 1) {
+        stage.playback.playing = false;
+        return stage.notify_end();
+    }
+    move_to(stage, event);
+    let (is_violated, is_news) = (is_violated_at(stage, event), is_news(stage, event));
+    let Some(live) = &mut stage.live else { return };
+    if is_violated || is_news && live.stops_at_news {
+        stage.playback.playing = false;
+        tell(stage, event);
+    } else if is_news {
+        live.next_news = Some(event);
+    }
+}
+
+/// Puts the playhead exactly on this event.
+pub(super) fn move_to(stage: &mut Stage<'_>, event: u32) {
+    let branch = stage.run.branch;
+    stage.playback.event = event;
+    if let Some(live) = &mut stage.live {
+        (live.position, live.waited) = (Some((branch, event)), 0);
+    }
+}
+
+pub(super) fn set_waited(stage: &mut Stage<'_>, micros: u64) {
+    if let Some(live) = &mut stage.live {
+        live.waited = micros;
+    }
+}
+
+/// The latest key event up to this one, if there is a recent one.
+pub(super) fn latest_news(shown: &Shown, event: u32) -> Option<u32> {
+    (event.saturating_sub(NEWS_LOOKBACK)..=event).rfind(|event| is_news(shown, *event))
+}
+
+/// Puts this event into the headline.
+pub(super) fn tell(stage: &mut Stage<'_>, event: u32) {
+    let text = match event {
+        0 => ("Watch the system run, and break it whenever you like.".to_owned(), stage.card().purpose.to_owned()),
+        _ => live_text(stage, event),
+    };
+    if let Some(live) = &mut stage.live {
+        (live.text, live.text_age, live.next_news, live.stops_at_news) = (text, 0, None, false);
+    }
+}

@@ -1,0 +1,12 @@
+//! The playground: a run without a script, which goes on in simulated time while the user acts on it.
+//!
+//! It records no further than it has shown. The end of its recording is therefore the live edge, where an action just
+//! extends the run, and an action anywhere before it makes a fork.
+
+pub(crate) mod buttons;
+pub(crate) mod clock;
+mod open;
+pub(crate) mod scrubber;
+#[cfg(test)]
+mod tests;
+pub(in crate::session) mod update;

@@ -1,0 +1,340 @@
+use super::buttons::{button, target};
+use super::clock::{self, LAST_LIVE_EVENT, is_quiet, is_ticking, now};
+use super::scrubber::{TRACK, scrubber};
+use crate::catalog;
+use crate::faults::Fault;
+use crate::model::{ProcessId, RoleStyle, SECOND, Time};
+use crate::scene::input::scene_input::Selection;
+use crate::session::message::{Input, PlayButton, PlayMessage};
+use crate::session::watch::chips::{chips, setting_chips};
+use crate::session::watch::menus::selection_menu;
+use crate::session::watch::view::is_violated_at;
+use crate::session::{
+    ActMessage, BranchMessage, Density, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage,
+    Session, SetupMessage,
+};
+use crate::sim::Action;
+
+const FRAME_MICROS: u64 = 50_000;
+
+fn playground(algorithm: &str) -> Session {
+    let mut session = Session::landing();
+    play(&mut session, PlayMessage::Open(Some(algorithm.to_owned())));
+    session
+}
+
+fn play(session: &mut Session, message: PlayMessage) {
+    session.handle(Input::Play(message));
+}
+
+fn run_for(session: &mut Session, seconds: u64) {
+    for _ in 0..seconds * SECOND / FRAME_MICROS {
+        session.run_clock(FRAME_MICROS);
+    }
+}
+
+fn leaders(session: &Session) -> Vec<ProcessId> {
+    let world = session.world();
+    ProcessId::all(world.plan().processes).filter(|process| world.style(*process) == RoleStyle::Leader).collect()
+}
+
+/// Raft, with a leader.
+fn raft() -> Session {
+    let mut session = playground("raft");
+    run_for(&mut session, 20);
+    assert_eq!(leaders(&session).len(), 1);
+    session
+}
+
+fn headline(session: &Session) -> &str {
+    &session.live.as_ref().expect("a playground").text.0
+}
+
+fn chip_labels(session: &Session) -> Vec<String> {
+    chips(session).into_iter().map(|chip| chip.label).collect()
+}
+
+fn choose(session: &mut Session, selection: Selection, name: &str) {
+    session.update(SelectionMessage::Select(selection));
+    let menu = selection_menu(session).expect("a menu");
+    let choice = menu.groups.iter().flatten().find(|choice| choice.name == name);
+    let choice = choice.unwrap_or_else(|| panic!("no “{name}” in {menu:?}"));
+    assert!(!choice.plays_on);
+    session.update(choice.message.clone());
+    assert!(!is_refused(session), "{name}: {:?}", session.feedback.notice);
+}
+
+fn is_refused(session: &Session) -> bool {
+    session.feedback.notice.as_ref().is_some_and(|notice| notice.bad)
+}
+
+fn reopened(session: &Session) -> Session {
+    let mut other = Session::landing();
+    other.update(QuestionMessage::SetDensity(Density::Simple));
+    other.update(RunMessage::Open(session.fragment()));
+    other
+}
+
+#[test]
+fn two_hundred_live_moves_make_one_branch_and_never_pause() {
+    let mut session = raft();
+    let buttons = [PlayButton::MainRequest, PlayButton::PartitionOrHeal, PlayButton::CrashOrRestart];
+    let mut moves = 0;
+    for pressed in buttons.into_iter().cycle() {
+        if moves == 200 {
+            break;
+        }
+        run_for(&mut session, 1);
+        if button(&session, pressed).is_some() {
+            let before = now(&session);
+            play(&mut session, PlayMessage::Press(pressed));
+            assert!(session.playback.playing && !is_refused(&session), "{:?}", session.feedback.notice);
+            assert_eq!(session.world().now(), before, "the move happens at the time that the clock shows");
+            moves += 1;
+        }
+    }
+    assert_eq!(session.forks().len(), 1);
+    let other = reopened(&session);
+    assert!(other.is_live() && !other.playback.playing);
+    assert_eq!((other.playback.event, other.world().digest()), (session.playback.event, session.world().digest()));
+}
+
+#[test]
+fn every_playground_accepts_its_buttons_and_its_link_gives_the_same_run() {
+    let buttons = [
+        PlayButton::MainRequest,
+        PlayButton::PartitionOrHeal,
+        PlayButton::CrashOrRestart,
+        PlayButton::AutomaticRequests,
+    ];
+    for entry in catalog::loaded() {
+        let id = entry.card.id;
+        assert!(entry.scenario(crate::document::PLAYGROUND_ORIGIN).is_none(), "{id}");
+        let mut session = playground(id);
+        let mut accepted = 0;
+        for pressed in buttons.into_iter().chain(buttons) {
+            run_for(&mut session, 1);
+            if button(&session, pressed).is_some() {
+                let (event, was_playing) = (session.playback.event, session.playback.playing);
+                play(&mut session, PlayMessage::Press(pressed));
+                assert!(session.playback.event > event, "{id}, {pressed:?}: {:?}", session.feedback.notice);
+                assert!(session.playback.playing == was_playing || is_violated_at(&session, session.playback.event));
+                assert!(!headline(&session).is_empty(), "{id}, {pressed:?}");
+                accepted += 1;
+            }
+        }
+        assert!(accepted >= 4, "{id} offers a partition, a crash, and their ends");
+        assert_eq!(session.forks().len(), 1, "{id}");
+        let other = reopened(&session);
+        assert_eq!((other.is_live(), other.world().digest()), (true, session.world().digest()), "{id}");
+    }
+}
+
+#[test]
+fn the_run_is_the_same_at_every_speed() {
+    let (mut slow, mut fast) = (playground("raft"), playground("raft"));
+    play(&mut slow, PlayMessage::SetSpeed(50_000));
+    play(&mut fast, PlayMessage::SetSpeed(SECOND));
+    run_for(&mut slow, 20);
+    run_for(&mut fast, 2);
+    assert!(fast.playback.event > slow.playback.event && slow.playback.event > 20);
+    assert_eq!(fast.recording().world_at(slow.playback.event).digest(), slow.world().digest());
+    let before = now(&slow);
+    run_for(&mut slow, 1);
+    assert_eq!(now(&slow).since(before), 50_000);
+}
+
+#[test]
+fn the_buttons_aim_at_the_leader_and_each_chip_ends_its_fault() {
+    let mut session = raft();
+    let leader = leaders(&session)[0];
+    play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
+    assert_eq!(session.world().cuts().filter(|(from, ..)| *from == leader).count(), 3);
+    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+    choose(&mut session, Selection::Link(ProcessId(0), ProcessId(4)), "Slow down 3×");
+    assert_eq!(chip_labels(&session), ["Partition", &format!("{leader} crashed"), "A–E slow"]);
+    assert_eq!(button(&session, PlayButton::CrashOrRestart).expect("a button").name, format!("Restart {leader}"));
+    run_for(&mut session, 2);
+    while let Some(chip) = chips(&session).pop() {
+        session.update(chip.message);
+        assert!(!chip_labels(&session).contains(&chip.label) && session.playback.playing);
+    }
+    run_for(&mut session, 2);
+    let view = scrubber(&session);
+    assert!(matches!(view.bands[..], [(from, to)] if 0 < from && from < to && to < TRACK), "{view:?}");
+}
+
+#[test]
+fn the_target_stays_while_the_pointer_is_on_the_buttons() {
+    let mut session = raft();
+    let leader = target(&session);
+    play(&mut session, PlayMessage::HoldTarget(true));
+    play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
+    run_for(&mut session, 60);
+    assert_eq!(target(&session), leader);
+    play(&mut session, PlayMessage::HoldTarget(false));
+    assert_ne!(target(&session), leader);
+}
+
+#[test]
+fn a_move_of_several_actions_is_undone_at_once() {
+    let mut session = raft();
+    let (process, before) = (ProcessId(3), (session.playback.event, session.world().digest()));
+    choose(&mut session, Selection::Process(process), "Restart with an empty disk");
+    assert_eq!(session.recording().act(session.playback.event), Some(&Action::Fault(Fault::NewDisk { process })));
+    run_for(&mut session, 2);
+    session.update(BranchMessage::Undo);
+    assert_eq!((session.playback.event, session.world().digest()), before);
+    assert!(session.recording().decisions().is_empty() && session.playback.playing);
+}
+
+#[test]
+fn a_process_can_change_sides() {
+    let mut session = raft();
+    choose(&mut session, Selection::Process(ProcessId(0)), "Isolate A");
+    choose(&mut session, Selection::Process(ProcessId(3)), "Move to the other side");
+    let cut_off: Vec<u16> = session.world().cuts().filter(|(from, ..)| from.0 == 0).map(|(_, to, _)| to.0).collect();
+    assert_eq!(cut_off, [1, 2, 4]);
+}
+
+#[test]
+fn acting_in_the_past_forks_and_replaying_the_past_does_not() {
+    let mut session = raft();
+    let (edge, half) = (session.playback.event, Time(now(&session).0 / 2));
+    play(&mut session, PlayMessage::SeekTime(half.0));
+    assert_eq!((now(&session), session.playback.playing, scrubber(&session).is_at_edge), (half, false, false));
+    session.update(PlaybackMessage::TogglePlay);
+    run_for(&mut session, 1);
+    assert_eq!((session.recording().last(), session.forks().len()), (edge, 1));
+    let time = now(&session);
+    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+    assert_eq!((session.run.branch, session.world().now(), session.playback.playing), (1, time, true));
+    session.update(BranchMessage::Undo);
+    play(&mut session, PlayMessage::GoLive);
+    assert_eq!((session.run.branch, session.playback.event), (0, edge));
+}
+
+#[test]
+fn a_visit_to_all_tools_leaves_the_live_edge_where_it_was() {
+    let mut session = raft();
+    session.update(QuestionMessage::SetDensity(Density::Tools));
+    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    assert!(session.recording().last() > session.playback.event);
+    session.update(QuestionMessage::SetDensity(Density::Simple));
+    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+    assert_eq!((session.forks().len(), chip_labels(&session).len()), (1, 0));
+}
+
+#[test]
+fn a_headline_stays_for_a_while_and_then_gives_way_to_the_next_key_event() {
+    let mut session = raft();
+    play(&mut session, PlayMessage::SetSpeed(SECOND));
+    let leader = leaders(&session)[0];
+    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+    let told = headline(&session).to_owned();
+    assert!(told.contains(&leader.to_string()) && told.contains("crash"), "{told}");
+    run_for(&mut session, 2);
+    assert_eq!((headline(&session), leaders(&session).len()), (told.as_str(), 1));
+    run_for(&mut session, 1);
+    assert!(headline(&session).contains(&leaders(&session)[0].to_string()), "{}", headline(&session));
+}
+
+#[test]
+fn a_change_of_settings_keeps_the_playground_running_with_its_faults() {
+    let mut session = raft();
+    choose(&mut session, Selection::Process(ProcessId(2)), "Crash C");
+    session.update(RunMessage::Configure(SetupMessage::Processes(6)));
+    assert_eq!((session.world().plan().processes, chip_labels(&session)), (6, vec!["C crashed".to_owned()]));
+    assert!(session.is_live() && session.playback.playing);
+    play(&mut session, PlayMessage::StartAgain);
+    run_for(&mut session, 30);
+    assert_eq!((session.world().plan().processes, chip_labels(&session).len()), (6, 0));
+}
+
+#[test]
+fn a_run_that_decides_once_comes_to_rest_and_wakes_up_for_a_move() {
+    let mut session = playground("two-phase-commit");
+    run_for(&mut session, 60);
+    assert!(is_quiet(&session) && !is_ticking(&session) && session.playback.event > 5);
+    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+    assert!(is_ticking(&session));
+}
+
+#[test]
+fn automatic_requests_have_a_chip_that_stops_them() {
+    let mut session = playground("vector-clock");
+    run_for(&mut session, 5);
+    session.update(setting_chips(&session).pop().expect("they are on").message);
+    run_for(&mut session, 10);
+    assert!(is_quiet(&session) && setting_chips(&session).is_empty());
+}
+
+#[test]
+fn a_scenario_continues_in_the_playground_without_the_rest_of_its_script() {
+    let entry = catalog::find("raft").expect("it is listed");
+    let has_late_entry = |plan: &crate::sim::Plan| plan.script.len() > 2;
+    let shipped = (entry.scenarios)().into_iter().find(|shipped| has_late_entry(&shipped.plan)).expect("a scenario");
+    let (mut session, script_length) = (Session::shipped(entry, shipped.clone()), shipped.plan.script.len());
+    session.update(PlaybackMessage::Seek(3));
+    let digest = session.world().digest();
+    play(&mut session, PlayMessage::Continue);
+    assert!(session.is_live() && session.playback.playing);
+    assert_eq!((session.playback.event, session.world().digest()), (3, digest));
+    assert!(session.recording().plan().script.len() < script_length);
+}
+
+#[test]
+fn a_violation_pauses_the_run_and_can_be_explained() {
+    let entry = catalog::find("raft").expect("it is listed");
+    let broken =
+        (entry.scenarios)().into_iter().map(|shipped| Session::shipped(entry, shipped)).find_map(|mut session| {
+            let violation = session.recording().head().violations().first()?.clone();
+            session.update(PlaybackMessage::Seek(violation.event - 1));
+            session.recording().act(violation.event).is_none().then_some((session, violation))
+        });
+    let (mut session, violation) = broken.expect("a scenario with a violation");
+    play(&mut session, PlayMessage::Continue);
+    run_for(&mut session, 60);
+    assert_eq!((session.playback.event, session.playback.playing), (violation.event, false));
+    session.handle(Input::ShowWhy(violation.property));
+    assert!(session.is_live() && !session.explained_events().is_empty());
+    session.update(PlaybackMessage::TogglePlay);
+    run_for(&mut session, 10);
+    assert!(session.playback.event > violation.event);
+}
+
+#[test]
+fn the_remote_control_runs_to_the_next_key_event() {
+    let mut session = playground("raft");
+    session.update(PresentMessage::Toggle);
+    let mut stops = Vec::new();
+    for _ in 0..2 {
+        session.update(PresentMessage::On);
+        run_for(&mut session, 30);
+        assert!(session.is_live() && !session.playback.playing);
+        stops.push(session.playback.event);
+    }
+    session.update(PresentMessage::Back);
+    assert!(0 < stops[0] && stops[0] < stops[1] && session.playback.event == stops[0], "{stops:?}");
+}
+
+#[test]
+fn the_remote_control_stays_in_a_changed_scenario() {
+    let mut session = Session::landing();
+    session.update(PresentMessage::Toggle);
+    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    let opened = session.run.opened;
+    (0..20).for_each(|_| session.update(PresentMessage::On));
+    assert_eq!((session.run.opened, session.recording().decisions().len()), (opened, 1));
+}
+
+#[test]
+fn a_playground_stops_at_its_limit() {
+    let mut session = playground("heartbeat-fd");
+    session.record_to(LAST_LIVE_EVENT - 10);
+    play(&mut session, PlayMessage::GoLive);
+    play(&mut session, PlayMessage::SetSpeed(10 * SECOND));
+    run_for(&mut session, 5);
+    assert_eq!((session.playback.event, session.playback.playing), (LAST_LIVE_EVENT, false));
+    assert!(clock::is_full(&session) && session.feedback.notice.as_ref().is_some_and(|it| it.text.contains("100,000")));
+}

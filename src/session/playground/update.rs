@@ -1,0 +1,125 @@
+//! How a playground handles its own messages, and those that mean something else in it.
+
+use orrery_scene::internal::is_wait;
+
+use super::buttons::button;
+use super::clock::{self, LIVE_SPEEDS, latest_news, move_to, set_waited, speed_index, tell, time_of};
+use super::open::{continue_run, open, start_again};
+use crate::model::Time;
+use crate::scene::input::scene_input::Selection;
+use crate::session::interfere::act::update_act;
+use crate::session::message::{ActMessage, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SessionMessage};
+use crate::session::playground::buttons::target;
+use crate::session::run::stage::Stage;
+use crate::session::watch::view::is_violated_at;
+
+pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: PlayMessage) {
+    match message {
+        PlayMessage::Open(id) => open(stage, id.as_deref()),
+        PlayMessage::Continue => continue_run(stage),
+        _ if !stage.is_live() => stage.refuse("That only works in a playground.".to_owned()),
+        PlayMessage::StartAgain => start_again(stage),
+        PlayMessage::SeekTime(micros) => seek_time(stage, Time(micros)),
+        PlayMessage::GoLive => (stage.playback.event, stage.playback.playing) = (stage.recording().last(), true),
+        PlayMessage::NextNews => {
+            stage.playback.playing = true;
+            stage.live.iter_mut().for_each(|live| live.stops_at_news = true);
+        }
+        PlayMessage::PreviousNews => {
+            let before = stage.playback.event.saturating_sub(1);
+            let key_event = stage.recording().interesting().iter().copied().rfind(|event| *event <= before);
+            stage.seek(latest_news(stage, before).or(key_event).unwrap_or(0));
+        }
+        PlayMessage::SetSpeed(speed) => set_speed(stage, speed),
+        PlayMessage::HoldTarget(holds) => {
+            let held = holds.then(|| target(stage));
+            stage.live.iter_mut().for_each(|live| live.held_target = held);
+        }
+        PlayMessage::Press(pressed) => press(stage, pressed),
+    }
+    follow(stage, false);
+}
+
+/// Handles a released message if it means something else in a playground, and returns whether it does.
+pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMessage) -> bool {
+    let is_unaimed = stage.selection.selection == Selection::Nothing;
+    match message {
+        SessionMessage::Playback(PlaybackMessage::TogglePlay) => {
+            stage.playback.playing = !stage.playback.playing;
+            stage.live.iter_mut().for_each(|live| live.stops_at_news = false);
+        }
+        SessionMessage::Playback(PlaybackMessage::Faster) => {
+            set_speed(stage, LIVE_SPEEDS[(speed_index(stage) + 1).min(LIVE_SPEEDS.len() - 1)]);
+        }
+        SessionMessage::Playback(PlaybackMessage::Slower) => {
+            set_speed(stage, LIVE_SPEEDS[speed_index(stage).saturating_sub(1)]);
+        }
+        SessionMessage::Playback(PlaybackMessage::Newest) => update_playground(stage, PlayMessage::GoLive),
+        SessionMessage::Playback(PlaybackMessage::Step(steps)) => {
+            stage.step(*steps);
+            if is_wait(stage.recording(), stage.playback.event) {
+                stage.step(steps.signum());
+            }
+        }
+        SessionMessage::Act(ActMessage::Quick(QuickAction::Kill | QuickAction::Revive)) if is_unaimed => {
+            press(stage, PlayButton::CrashOrRestart);
+        }
+        SessionMessage::Act(ActMessage::Quick(QuickAction::Isolate)) if is_unaimed => {
+            press(stage, PlayButton::PartitionOrHeal);
+        }
+        SessionMessage::Act(ActMessage::Quick(QuickAction::Request)) if is_unaimed => {
+            press(stage, PlayButton::MainRequest);
+        }
+        _ => return false,
+    }
+    true
+}
+
+/// Catches up with whatever a message has done to the run. If it `tells_step`, the headline is about the step that it
+/// went to, and otherwise about the latest key event.
+pub(in crate::session) fn follow(stage: &mut Stage<'_>, tells_step: bool) {
+    let (is_live, position) = (stage.is_live(), (stage.run.branch, stage.playback.event));
+    let Some(live) = &mut stage.live else { return };
+    let has_moved = live.position != Some(position);
+    if std::mem::replace(&mut live.ends_at_edge, is_live) != is_live && is_live {
+        discard_lookahead(stage);
+    }
+    if is_live && has_moved {
+        let event = position.1;
+        move_to(stage, event);
+        stage.playback.playing &= !is_violated_at(stage, event);
+        tell(stage, if tells_step { event } else { latest_news(stage, event).unwrap_or(event) });
+    }
+}
+
+/// Cuts the recording back to the last event that the user has seen, made, or forked from.
+fn discard_lookahead(stage: &mut Stage<'_>) {
+    let (recording, branch) = (stage.recording(), stage.run.branch);
+    let forks = stage.run.branches.list().iter().filter_map(|other| other.parent);
+    let last_fork = forks.filter(|(parent, _)| *parent == branch).map(|(_, event)| event).max();
+    let last_move = recording.decisions().last().map(|decision| decision.after + 1);
+    let edge = stage.playback.event.max(last_fork.max(last_move).unwrap_or(0));
+    if edge < recording.last() {
+        *stage.recording_mut() = recording.truncated_with(edge, []);
+    }
+}
+
+fn seek_time(stage: &mut Stage<'_>, time: Time) {
+    let time = time.min(time_of(stage, stage.recording().last()));
+    let event = if time == Time::ZERO { 0 } else { stage.recording().last_event_before(time.after(1)) };
+    stage.seek(event);
+    follow(stage, false);
+    set_waited(stage, time.since(clock::time_of(stage, event)));
+}
+
+fn set_speed(stage: &mut Stage<'_>, speed: u64) {
+    let speed = speed.clamp(LIVE_SPEEDS[0], LIVE_SPEEDS[LIVE_SPEEDS.len() - 1]);
+    stage.live.iter_mut().for_each(|live| live.chosen_speed = Some(speed));
+}
+
+fn press(stage: &mut Stage<'_>, pressed: PlayButton) {
+    match button(stage, pressed).map(|choice| choice.message) {
+        Some(SessionMessage::Act(message)) => update_act(stage, message),
+        _ => stage.refuse("That action isn't possible in this run right now.".to_owned()),
+    }
+}

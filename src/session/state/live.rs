@@ -1,0 +1,32 @@
+//! What a playground has besides its run: a clock that runs between events, and the news in its headline.
+
+use crate::model::ProcessId;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Live {
+    /// The branch and the event that the rest refers to. If the playhead is elsewhere, something has moved it.
+    pub position: Option<(usize, u32)>,
+    /// Simulated time that has passed since the current event, µs.
+    pub waited: u64,
+    /// Simulated microseconds in a second, once the user has chosen a speed.
+    pub chosen_speed: Option<u64>,
+    /// The headline and the second line.
+    pub text: (String, String),
+    /// How long that text has been on screen, in real microseconds.
+    pub text_age: u64,
+    /// A key event that waits for its turn in the headline.
+    pub next_news: Option<u32>,
+    /// Whether the run pauses at the next key event.
+    pub stops_at_news: bool,
+    /// The process that the buttons keep aiming at while the pointer is on them.
+    pub held_target: Option<ProcessId>,
+    /// Whether the recording ends at the live edge, the furthest moment that was shown. Other views record ahead.
+    pub ends_at_edge: bool,
+}
+
+impl Live {
+    /// The state for the same playground under other settings.
+    pub fn restarted(&self) -> Live {
+        Live { chosen_speed: self.chosen_speed, ..Live::default() }
+    }
+}

@@ -1,0 +1,162 @@
+//! The chips over the picture: one for each fault that is active now. Clicking a chip ends its fault.
+
+use orrery_core::internal::{Directive, LinkChange};
+
+use crate::faults::{ByzantineStrategy, Fault};
+use crate::model::ProcessId;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lookup::messages_in_flight;
+use crate::session::message::{ActMessage, SessionMessage};
+use crate::session::shown::Shown;
+use crate::sim::{Action, ProcessStatus, World};
+
+/// More chips than this wouldn't even fit into their menu.
+const MAX_CHIPS: usize = 40;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Chip {
+    /// The fault, as in "B crashed".
+    pub label: String,
+    /// What a click does, as in "Restart B".
+    pub remedy: String,
+    pub icon: GlyphKind,
+    pub kind: ChipKind,
+    pub message: SessionMessage,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ChipKind {
+    /// Something has stopped working.
+    Broken,
+    /// Something still works, but badly.
+    Degraded,
+    /// It isn't a fault.
+    Setting,
+}
+
+fn chip(label: String, remedy: String, (icon, kind): (GlyphKind, ChipKind), action: Action) -> Chip {
+    Chip { label, remedy, icon, kind, message: ActMessage::Action(action).into() }
+}
+
+pub(crate) fn chips(shown: &Shown) -> Vec<Chip> {
+    let world = shown.world();
+    let mut chips = cut_chips(&world);
+    for process in ProcessId::all(world.plan().processes) {
+        add_process_chips(shown, &world, process, &mut chips);
+    }
+    chips.extend(world.link_changes().filter_map(|link| link_chip(&world, link)).take(MAX_CHIPS));
+    chips.extend(messages_in_flight(&world).filter(|message| message.held).take(MAX_CHIPS).map(|message| {
+        let (label, release) = (format!("{}→{} held", message.id.from, message.id.to), message.id);
+        let look = (GlyphKind::IconHold, ChipKind::Degraded);
+        chip(label, "Release the message".to_owned(), look, Action::Fault(Fault::Release { message: release }))
+    }));
+    chips.truncate(MAX_CHIPS);
+    chips
+}
+
+/// The rules that are disabled, and the automatic requests.
+pub(crate) fn setting_chips(shown: &Shown) -> Vec<Chip> {
+    let disabled = shown.card().variants.iter().filter(|variant| shown.has_variant(variant.id));
+    let rules = disabled.map(|variant| Chip {
+        label: format!("Without “{}”", variant.rule.trim_end_matches('.')),
+        remedy: "Enable the rule".to_owned(),
+        icon: GlyphKind::Ignored,
+        kind: ChipKind::Broken,
+        message: shown.toggle_variant_message(variant.id),
+    });
+    let requests = shown.world().automatic_requests().map(|(offer, _)| {
+        let stop = Directive::AutomaticRequests { offer, interval_ms: 0 }.action();
+        chip("Automatic requests".to_owned(), "Stop them".to_owned(), (GlyphKind::Invoke, ChipKind::Setting), stop)
+    });
+    rules.chain(requests).collect()
+}
+
+/// Whether one fault has cut more than one link, and some of them are still cut.
+pub(in crate::session) fn has_partition(world: &World) -> bool {
+    let mut links: Vec<(u32, ProcessId, ProcessId)> = Vec::new();
+    for (from, to, event) in world.cuts() {
+        let link = (event, from.min(to), from.max(to));
+        if links.iter().any(|other| other.0 == event && *other != link) {
+            return true;
+        }
+        links.push(link);
+    }
+    false
+}
+
+/// One chip for a partition, which stands for all cut links, or else one for each of them.
+fn cut_chips(world: &World) -> Vec<Chip> {
+    let look = (GlyphKind::IconKnife, ChipKind::Broken);
+    if has_partition(world) {
+        return vec![chip("Partition".to_owned(), "Heal it".to_owned(), look, Action::Fault(Fault::HealAll))];
+    }
+    let cut_chip = |(from, to, _): (ProcessId, ProcessId, u32)| {
+        let both = world.cuts().any(|(back_from, back_to, _)| (back_from, back_to) == (to, from));
+        let heal = Action::Fault(Fault::Heal { from, to, both });
+        Some(chip(format!("{} cut", link_name(from, to, both)?), "Heal the link".to_owned(), look, heal))
+    };
+    world.cuts().filter_map(cut_chip).collect()
+}
+
+fn link_chip(world: &World, (from, to, change): (ProcessId, ProcessId, LinkChange)) -> Option<Chip> {
+    let both = world.link_change(to, from) == change;
+    let condition = match (change.delay_factor > 1, change.loss_percent > 0) {
+        (true, true) => "slow and lossy",
+        (true, false) => "slow",
+        (false, _) => "lossy",
+    };
+    let restore = Directive::Link { from, to, both, change: LinkChange::NONE }.action();
+    let label = format!("{} {condition}", link_name(from, to, both)?);
+    Some(chip(label, "Restore the link".to_owned(), (GlyphKind::IconDelay, ChipKind::Degraded), restore))
+}
+
+/// A link with the same fault in both directions is named only once, so its other direction has no name.
+fn link_name(from: ProcessId, to: ProcessId, both: bool) -> Option<String> {
+    if both { (from < to).then(|| format!("{from}–{to}")) } else { Some(format!("{from}→{to}")) }
+}
+
+fn add_process_chips(shown: &Shown, world: &World, process: ProcessId, chips: &mut Vec<Chip>) {
+    let Some(host) = world.host(process) else { return };
+    let mut add = |state: &str, remedy: String, look, fault| {
+        chips.push(chip(format!("{process} {state}"), remedy, look, Action::Fault(fault)));
+    };
+    match host.status() {
+        ProcessStatus::Crashed => {
+            let look = (GlyphKind::Crash, ChipKind::Broken);
+            return add("crashed", format!("Restart {process}"), look, Fault::Recover { process });
+        }
+        ProcessStatus::Paused => {
+            let look = (GlyphKind::Pause, ChipKind::Degraded);
+            add("paused", format!("Resume {process}"), look, Fault::Resume { process });
+        }
+        ProcessStatus::Up => {}
+    }
+    if host.percent != 100 {
+        let (state, look) = (if host.percent > 100 { "slow" } else { "fast" }, (GlyphKind::Slow, ChipKind::Degraded));
+        add(state, "Restore its speed".to_owned(), look, Fault::Slow { process, percent: 100 });
+    }
+    if host.omission() != (0, 0) {
+        let look = (GlyphKind::Lost, ChipKind::Degraded);
+        add("loses messages", "Stop the losses".to_owned(), look, Fault::Omit { process, send: 0, receive: 0 });
+    }
+    if host.is_byzantine() && is_lying(shown, process) {
+        let look = (GlyphKind::Bolt, ChipKind::Broken);
+        add("Byzantine", "Make it honest".to_owned(), look, behave(process, Vec::new(), ByzantineStrategy::Honest));
+    }
+}
+
+/// The fault that makes a process treat its messages to these receivers in this way. No receivers means all of them.
+pub(super) fn behave(process: ProcessId, to: Vec<ProcessId>, strategy: ByzantineStrategy) -> Fault {
+    Fault::Byzantine { processes: vec![process], to, kind: None, strategy }
+}
+
+/// Whether the process has been made Byzantine, and not honest again toward all others.
+pub(super) fn is_lying(shown: &Shown, process: ProcessId) -> bool {
+    let latest = shown.recording().acts(0, shown.playback.event).iter().rev().find_map(|(_, action)| match action {
+        Action::Fault(Fault::Byzantine { processes, to, kind, strategy }) if processes.contains(&process) => {
+            Some(*strategy != ByzantineStrategy::Honest || !to.is_empty() || kind.is_some())
+        }
+        _ => None,
+    });
+    latest.unwrap_or(false)
+}

@@ -1,0 +1,63 @@
+//! Dragging a line through the Network picture, which partitions the processes on its two sides.
+
+use web_sys::PointerEvent;
+use yew::prelude::*;
+
+use super::pointer::MIN_SPLIT_LINE_PX;
+use crate::model::{ProcessId, Set};
+use crate::scene::draw::path::{Point, pt};
+use crate::session::{Picture, PlaybackMessage, SessionMessage, SplitMessage};
+use crate::ui::app::{App, AppMessage};
+
+fn point_of(event: &PointerEvent) -> Point {
+    pt(event.offset_x() as f32, event.offset_y() as f32)
+}
+
+impl App {
+    /// Notes where a line may start. Returns whether the picture is the Network, which has no time to drag through.
+    pub(in crate::ui) fn start_partition_drag(&mut self, event: &PointerEvent) -> bool {
+        let session = self.session.borrow();
+        let is_network = session.calm_run().picture() == Picture::Network;
+        // A finger scrolls the page instead.
+        let may_split = is_network && session.may_split() && event.button() == 0 && event.pointer_type() != "touch";
+        self.split_start = may_split.then(|| point_of(event));
+        is_network
+    }
+
+    /// Previews the partition. Returns whether a line is being dragged.
+    pub(in crate::ui) fn continue_partition_drag(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+        let (Some(from), to) = (self.split_start, point_of(event)) else { return false };
+        if event.buttons() & 1 == 0 {
+            // The button was released outside the picture.
+            self.split_start = None;
+            if self.session.borrow().selection.split.open {
+                ctx.link().send_message(AppMessage::Session(SessionMessage::Split(SplitMessage::Toggle).into()));
+            }
+            return false;
+        }
+        if from.distance(to) < MIN_SPLIT_LINE_PX {
+            return false;
+        }
+        let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) > (to.y - from.y) * (at.x - from.x);
+        let discs = self.calm_picture.borrow().as_ref().map(|picture| picture.network_discs()).unwrap_or_default();
+        let group: Set<ProcessId> =
+            discs.into_iter().filter(|(_, at)| is_left(*at)).map(|(process, _)| process).collect();
+        let message = SplitMessage::Line([from, to], group.iter().copied().collect());
+        ctx.link().send_message(AppMessage::Session(SessionMessage::Split(message).into()));
+        true
+    }
+
+    /// Applies the partition if the line has processes on both sides. Returns whether a line was being dragged.
+    pub(in crate::ui) fn finish_partition_drag(&mut self, ctx: &Context<Self>) -> bool {
+        if self.split_start.take().is_none() || !self.session.borrow().selection.split.open {
+            return false;
+        }
+        let has_two_sides = self.session.borrow().dragged_partition().is_some();
+        let message = if has_two_sides { SplitMessage::Apply } else { SplitMessage::Toggle };
+        self.perform(ctx, SessionMessage::Split(message).into());
+        if has_two_sides && !self.session.borrow().is_live() {
+            self.perform(ctx, PlaybackMessage::TogglePlay.into());
+        }
+        true
+    }
+}

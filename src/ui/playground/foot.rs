@@ -1,0 +1,155 @@
+//! The footer of a playground: playback, the speed, the scrubber, and the actions that take one click.
+
+use yew::prelude::*;
+
+use super::scrubber::scrubber;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::playground::buttons::{INTERVALS_MS, button, request_every, target};
+use crate::session::playground::clock::{LIVE_SPEEDS, is_full, is_quiet, speed, speed_index, speed_text};
+use crate::session::watch::touch::request_choices;
+use crate::session::{
+    ActMessage, BranchMessage, Input, MenuChoice, PlayButton, PlayMessage, PlaybackMessage, Session, Shown,
+};
+use crate::ui::browser::browser;
+use crate::ui::calm::{playback_button, with_names};
+use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::widgets::menu;
+
+pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let world = session.world();
+    let violation = world.violations().iter().find(|violation| violation.event == session.playback.event);
+    let violated = violation.filter(|_| !session.playback.playing).map(|violation| violation.property);
+    let hold = |holds| dispatch.reform(move |_: PointerEvent| Input::Play(PlayMessage::HoldTarget(holds)));
+    let undo = session.can_undo().then(|| on_click_send(dispatch, BranchMessage::Undo));
+    html! {
+        <footer class={classes!("foot", "play-foot", violated.map(|_| "is-violated"))}>
+            <div class="play-actions" role="group" aria-label="Actions" onpointerenter={hold(true)} onpointerleave={hold(false)}>
+                <button type="button" class="wide play-undo" aria-label="Undo" title="Undo your last change"
+                    aria-disabled={undo.is_none().then_some("true")} onclick={undo}>{ icon(GlyphKind::IconBack) }<span>{ "Undo" }</span></button>
+                if let Some(property) = violated {
+                    <button type="button" class="wide boxed" onclick={on_click_send(dispatch, PlaybackMessage::TogglePlay)}>{ "Keep running" }</button>
+                    <button type="button" class="wide primary" aria-expanded={session.causality.explained.is_some().to_string()}
+                        onclick={on_click_send(dispatch, Input::ShowWhy(property))}>{ "Show why" }</button>
+                } else {
+                    { fault_button(session, PlayButton::PartitionOrHeal, dispatch) }
+                    { fault_button(session, PlayButton::CrashOrRestart, dispatch) }
+                    { request_buttons(session, dispatch) }
+                }
+            </div>
+            <div class="foot-time">{ playback_controls(session, dispatch) }</div>
+            { speed_slider(session, dispatch) }
+            { scrubber(session, dispatch) }
+        </footer>
+    }
+}
+
+fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let button =
+        |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
+    let (glyph, label) =
+        if shown.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
+    html! {
+        <>
+            { button(PlaybackMessage::Step(-1), "go", "Back one step", shown.playback.event == 0, GlyphKind::IconPrev) }
+            { button(PlaybackMessage::TogglePlay, "go boxed", label, false, glyph) }
+            { button(PlaybackMessage::Step(1), "go", "Forward one step", false, GlyphKind::IconNext) }
+        </>
+    }
+}
+
+fn speed_slider(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let oninput = dispatch.filter_reform(|event: InputEvent| {
+        let speed = LIVE_SPEEDS.get(browser::field_number::<usize>(&event)?)?;
+        Some(Input::Play(PlayMessage::SetSpeed(*speed)))
+    });
+    let text = speed_text(speed(shown));
+    html! {
+        <div class="play-speed">
+            <input type="range" aria-label="Speed" aria-valuetext={text.clone()} max={(LIVE_SPEEDS.len() - 1).to_string()}
+                value={speed_index(shown).to_string()} oninput={move |event| _ = oninput.emit(event)} />
+            <span aria-hidden="true">{ text }</span>
+        </div>
+    }
+}
+
+/// The click decides what the button does, because the run may have moved on since the page was rendered.
+fn press(pressed: PlayButton, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
+    on_click_send(dispatch, Input::Play(PlayMessage::Press(pressed)))
+}
+
+fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Input>) -> Html {
+    let Some(choice) = button(shown, pressed) else { return html! {} };
+    html! {
+        <button type="button" class="wide boxed play-fault" onclick={press(pressed, dispatch)}>
+            { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &choice.name) }</span>
+        </button>
+    }
+}
+
+/// The main request with its menu. Once the run has reached its result, "Start again" comes before it.
+fn request_buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let request = button(shown, PlayButton::MainRequest).filter(|_| !is_full(shown));
+    let start_again = on_click_send(dispatch, Input::Play(PlayMessage::StartAgain));
+    let has_requests = !shown.recording().algorithm().offers().is_empty();
+    let (label, onclick) = match request {
+        Some(request) => (request.name, Some(press(PlayButton::MainRequest, dispatch))),
+        None if is_quiet(shown) || is_full(shown) || !has_requests => {
+            ("Start again".to_owned(), Some(start_again.clone()))
+        }
+        None => ("Send a request".to_owned(), None),
+    };
+    let title = if onclick.is_some() { label.clone() } else { "No process accepts a request right now.".to_owned() };
+    html! {
+        <div class="play-request">
+            <button type="button" class="wide primary" {title} aria-disabled={onclick.is_none().then_some("true")} {onclick}>
+                <span>{ with_names(shown, &label) }</span>
+            </button>
+            if has_requests { { request_menu(shown, start_again, dispatch) } }
+        </div>
+    }
+}
+
+fn request_menu(shown: &Shown, start_again: Callback<MouseEvent>, dispatch: &Callback<Input>) -> Html {
+    let process = target(shown);
+    let request = |choice: MenuChoice| {
+        html! {
+            <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
+                { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
+            </button></li>
+        }
+    };
+    let interval_ms = shown.world().automatic_requests().map(|(_, interval_ms)| interval_ms);
+    html! {
+        <details class="foot-menu" onkeydown={menu::close_on_escape}>
+            <summary class="wide primary has-menu" aria-label="More requests"></summary>
+            <div class="foot-list what-if-list">
+                <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
+                    { for request_choices(shown, process).into_iter().map(request) }
+                    <li><button type="button" onclick={start_again}>{ sized_icon(GlyphKind::IconStart, 16, "") }<span>{ "Start again" }</span></button></li>
+                </ul>
+                <p>{ "To choose another process or value, click that process." }</p>
+                <label class="play-switch">
+                    <input type="checkbox" checked={interval_ms.is_some()} onclick={press(PlayButton::AutomaticRequests, dispatch)} />{ "Automatic requests" }
+                </label>
+                if let Some(interval_ms) = interval_ms { { interval_slider(shown, interval_ms, dispatch) } }
+            </div>
+        </details>
+    }
+}
+
+fn interval_slider(shown: &Shown, interval_ms: u32, dispatch: &Callback<Input>) -> Html {
+    let actions = INTERVALS_MS.map(|interval_ms| request_every(shown, interval_ms));
+    let oninput = dispatch.filter_reform(move |event: InputEvent| {
+        let action = actions.get(browser::field_number::<usize>(&event)?)?.clone()?;
+        Some(ActMessage::Action(action).into())
+    });
+    let (text, index) = (format!("One every {interval_ms} ms"), INTERVALS_MS.partition_point(|ms| *ms < interval_ms));
+    html! {
+        <label class="play-interval">
+            <span aria-hidden="true">{ text.clone() }</span>
+            <input type="range" aria-label="Interval" aria-valuetext={text} max={(INTERVALS_MS.len() - 1).to_string()}
+                value={index.to_string()} oninput={move |event| _ = oninput.emit(event)} />
+        </label>
+    }
+}

@@ -1,0 +1,65 @@
+//! Beside the headline of a playground: whether a property is violated, and the settings that restart the run.
+
+use yew::prelude::*;
+
+use crate::model::Variant;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::page::parameters::playground_steppers;
+use crate::session::{Input, Panel, PanelMessage, Shown};
+use crate::ui::layout::header::on_click_send;
+use crate::ui::watch;
+use crate::ui::widgets::icon::sized_icon;
+use crate::ui::widgets::menu;
+
+pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let (process_count, parameters) = playground_steppers(shown);
+    html! {
+        <div class="play-settings">
+            { status(shown, dispatch) }
+            <div class="play-steppers" role="group" aria-label="Settings">
+                for stepper in process_count.iter().chain(&parameters) { { watch::stepper(stepper, dispatch) } }
+                { rules_menu(shown, dispatch) }
+            </div>
+        </div>
+    }
+}
+
+fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let world = shown.world();
+    let Some(violation) = world.violations().last() else {
+        let has_properties = !world.algorithm().properties().is_empty();
+        return html! { if has_properties { <p class="play-status">{ sized_icon(GlyphKind::IconTick, 16, "") }{ "No violations" }</p> } };
+    };
+    let name = world.algorithm().properties().get(usize::from(violation.property)).map_or("", |info| info.name);
+    html! {
+        <button type="button" class="play-status is-violated" title="Show why" onclick={on_click_send(dispatch, Input::ShowWhy(violation.property))}>
+            { sized_icon(GlyphKind::Violation, 16, "") }<span>{ format!("Violated: {name}") }</span>
+        </button>
+    }
+}
+
+fn rules_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let rule = |variant: &Variant<&str>| {
+        let onclick = on_click_send(dispatch, shown.toggle_variant_message(variant.id));
+        html! {
+            <label class="play-switch" title={format!("Without this rule: {}", variant.instead)}>
+                <input type="checkbox" checked={!shown.has_variant(variant.id)} {onclick} />{ variant.rule.to_owned() }
+            </label>
+        }
+    };
+    let rules =
+        shown.card().variants.iter().filter(|rule| shown.has_variant(rule.id) || shown.idle_variant(rule.id).is_none());
+    let all_settings = on_click_send(dispatch, PanelMessage::Show(Panel::Setup));
+    html! {
+        <details class="foot-menu play-rules" onkeydown={menu::close_on_escape}>
+            <summary class="boxed has-menu">{ "Rules" }</summary>
+            <div class="foot-list what-if-list">
+                <p>{ "When you change a rule or a setting, the run starts again and replays your moves." }</p>
+                { for rules.map(rule) }
+                <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
+                    <li><button type="button" onclick={all_settings}>{ "Show all settings" }</button></li>
+                </ul>
+            </div>
+        </details>
+    }
+}

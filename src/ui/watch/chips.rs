@@ -1,0 +1,44 @@
+//! The row of chips over the picture. Each one names an active fault, and clicking it ends that fault.
+
+use yew::prelude::*;
+
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::watch::chips::{Chip, ChipKind};
+use crate::session::{Input, Shown};
+use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::icon::sized_icon;
+use crate::ui::widgets::menu;
+
+/// With more chips than this, the last ones are in a menu.
+const MAX_IN_ROW: usize = 3;
+
+/// The chips, followed by `extra`. Until the user has acted in a playground, the row says how to do that.
+pub fn chip_bar(shown: &Shown, chips: &[Chip], extra: Html, dispatch: &Callback<Input>) -> Html {
+    let chip = |chip: &Chip| {
+        let class = match chip.kind {
+            ChipKind::Broken => "fault-chip is-broken",
+            ChipKind::Degraded => "fault-chip is-degraded",
+            ChipKind::Setting => "fault-chip",
+        };
+        let name = format!("{}. {}", chip.label, chip.remedy);
+        html! {
+            <button type="button" {class} aria-label={name.clone()} title={name} onclick={on_click_send(dispatch, chip.message.clone())}>
+                { sized_icon(chip.icon, 14, "") }<span>{ chip.label.clone() }</span>{ sized_icon(GlyphKind::IconClose, 12, "") }
+            </button>
+        }
+    };
+    let (in_row, rest) = chips.split_at(if chips.len() > MAX_IN_ROW { MAX_IN_ROW - 1 } else { chips.len() });
+    html! {
+        <div class="fault-chips" role="group" aria-label="Active faults">
+            { for in_row.iter().map(chip) }
+            if !rest.is_empty() {
+                <details class="foot-menu" onkeydown={menu::close_on_escape}>
+                    <summary class="fault-chip" aria-label={format!("{} more", rest.len())}>{ format!("+{}", rest.len()) }</summary>
+                    <div class="foot-list">{ for rest.iter().map(chip) }</div>
+                </details>
+            }
+            { extra }
+            if shown.is_live() && !shown.is_changed() { <p>{ "Click a process, a link, or a message to break it." }</p> }
+        </div>
+    }
+}
