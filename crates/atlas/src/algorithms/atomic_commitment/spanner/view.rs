@@ -9,6 +9,7 @@ pub const COMMITTING: &str = "Commit";
 pub const READING: &str = "Snapshot read";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["client"], &["shard"]])
     .columns(&[
         StateColumn::new("TT.now()").note("earliest to latest, in ms"),
         StateColumn::new("versions").note("value and timestamp"),

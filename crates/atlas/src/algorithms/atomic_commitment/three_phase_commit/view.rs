@@ -8,6 +8,7 @@ pub const DECIDING: &str = "Phase 3: Commit or abort";
 pub const TERMINATING: &str = "Termination protocol";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["coordinator"], &["participant"]])
     .columns(&[
         StateColumn::new("state"),
         StateColumn::new("coordinator").short("coord.").note("as far as it knows"),

@@ -7,6 +7,7 @@ pub const DECIDING: &str = "Phase 2: Commit or abort";
 pub const RECOVERING: &str = "Recovery";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["coordinator"], &["participant"]])
     .columns(&[
         StateColumn::new("State"),
         StateColumn::new("log").note("write-ahead log").on_disk(),

@@ -8,6 +8,7 @@ impl Appearance for RemoteCall {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["idle"], &["server"]])
         .columns(&[
             StateColumn::new("total").note("charged"),
             StateColumn::new("answered").shown_as("saved reply").short("saved"),

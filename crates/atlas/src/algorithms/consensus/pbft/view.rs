@@ -12,6 +12,7 @@ pub(super) const VIEW_CHANGE: &str = "View change";
 pub(super) const CHECKPOINT: &str = "Checkpoint";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["client"]])
     .columns(&[
         StateColumn::new("view"),
         StateColumn::new("numbers").shown_as("log").log(),

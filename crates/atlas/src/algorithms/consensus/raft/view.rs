@@ -34,6 +34,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
             "AppendEntries",
             "term {term} · prevLogIndex {prevLogIndex} · entries {entries} · prevLogTerm {prevLogTerm}",
         )
+        .capsule("entries")
         .phase(REPLICATION),
         MessageLabel::new(
             "AppendEntries (heartbeat)",

@@ -11,6 +11,7 @@ pub(super) const RECOVERY: &str = "Recovery";
 pub(super) const STATE_TRANSFER: &str = "State transfer";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["client"]])
     .columns(&[
         StateColumn::new("view").shown_as("view-number").short("view"),
         StateColumn::new("log").log(),

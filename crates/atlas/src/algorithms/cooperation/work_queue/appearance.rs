@@ -8,6 +8,7 @@ impl Appearance for WorkQueue {
     const NEXT: &'static str = "primary-backup";
     const CHARTED: &'static [&'static str] = &["open tasks"];
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["supervisor"], &["idle"], &["storage"]])
         .columns(&[
             StateColumn::new("tasks").note("the queue").queue(),
             StateColumn::new("task").note("current lease"),

@@ -16,8 +16,8 @@ impl Appearance for ChangRoberts {
             StateColumn::new("sent").note("ELECTIONs").optional(),
         ])
         .messages(&[
-            MessageLabel::new("ELECTION", "ID {id}").phase(words::ELECTION),
-            MessageLabel::new("ELECTED", "ID {id}").phase(words::ANNOUNCE),
+            MessageLabel::new("ELECTION", "ID {id}").capsule("id").phase(words::ELECTION),
+            MessageLabel::new("ELECTED", "ID {id}").capsule("id").phase(words::ANNOUNCE),
         ])
         .phases(&[&[words::ELECTION, words::ANNOUNCE]])
         .meanings(&[

@@ -9,6 +9,7 @@ pub const COMMITTING_SECONDARY: &str = "Commit secondary";
 pub const RESOLVING: &str = "Resolve a lock";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["oracle"], &["client"], &["row"]])
     .columns(&[
         StateColumn::new("data").note("balance"),
         StateColumn::new("lock").note("open transaction"),

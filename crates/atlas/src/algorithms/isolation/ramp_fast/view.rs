@@ -9,6 +9,7 @@ pub const READING: &str = "Round 1: Read";
 pub const REPAIRING: &str = "Round 2: Repair";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["client"], &["partition"]])
     .columns(&[
         StateColumn::new("versions").note("timestamp and metadata"),
         StateColumn::new("latestCommit").short("latest").note("timestamp"),

@@ -7,6 +7,7 @@ pub const DECIDING: &str = "Decide";
 pub const VALIDATING: &str = "Validate and commit";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .tiers(&[&["database"], &["on call"]])
     .columns(&[
         StateColumn::new("state").note("as the doctor knows it"),
         StateColumn::new("transaction").short("txn"),

@@ -10,6 +10,7 @@ impl Appearance for CentralServerMutex {
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["server"], &["released"]])
         .columns(&[
             StateColumn::new("state"),
             StateColumn::new("holder").note("has the lock"),

@@ -9,6 +9,7 @@ impl Appearance for LeaseLock {
     const NEXT: &'static str = "work-queue";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["lock service"], &["idle"], &["storage"]])
         .columns(&[
             StateColumn::new("state"),
             StateColumn::new("token").shown_as("fencing token").short("token"),

@@ -9,6 +9,7 @@ impl Appearance for Chain {
         "Every update at the tail is on all the servers, so the tail alone can answer reads.";
     const NEXT: &'static str = "craq";
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["client", "master"]])
         .columns(&[
             StateColumn::new("Hist").note("applied updates").log(),
             StateColumn::new("Sent").note("unacknowledged").queue(),

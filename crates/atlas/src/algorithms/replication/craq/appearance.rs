@@ -8,6 +8,7 @@ impl Appearance for Craq {
         "Every server can answer reads, as long as it checks with the tail when its data is dirty.";
     const NEXT: &'static str = "abd-register";
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["client"]])
         .columns(&[
             StateColumn::new("versions").note("newest first").versions(),
             StateColumn::new("clean").shown_as("latest clean").short("clean"),

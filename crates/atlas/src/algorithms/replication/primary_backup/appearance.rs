@@ -8,6 +8,7 @@ impl Appearance for PrimaryBackup {
         "If every backup has a write before the client gets its reply, a failover can’t lose it.";
     const NEXT: &'static str = "chain-replication";
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["client", "view service"]])
         .columns(&[
             StateColumn::new("log").log(),
             StateColumn::new("view").note("and its primary"),

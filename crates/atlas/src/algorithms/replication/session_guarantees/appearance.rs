@@ -7,6 +7,7 @@ impl Appearance for SessionGuarantees {
         "With version vectors, a client can switch servers without losing what it wrote or saw.";
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["client"], &["server"]])
         .columns(&[
             StateColumn::new("writes").shown_as("version vector").short("vector").note("writes per server"),
             StateColumn::new("waiting").note("requests"),

@@ -10,6 +10,7 @@ impl Appearance for Berkeley {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["master"], &["client"]])
         .plain_role("member")
         .columns(&[
             StateColumn::new("Clock"),

@@ -9,6 +9,7 @@ impl Appearance for Cristian {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["server"], &["client"]])
         .columns(&[
             StateColumn::new("Clock"),
             StateColumn::new("T0").note("request sent"),
