@@ -135,21 +135,44 @@ test("the labels of the timeline never overlap, and search finds the legend", as
   await context.close();
 });
 
-test("on a phone, a switch swaps the ring with the diagram, and many lanes scroll sideways", async () => {
-  const { page, context, faults } = await watch("chord", "ten-nodes", 3, SCREENS["a phone"]);
+test("the switch chooses the picture by pointer, keyboard, or search, and the address keeps the choice", async () => {
+  const { page, context, faults } = await watch("raft", "two-crowns", 40);
   const pixels = () => page.$eval(".sheet canvas", (canvas) => canvas.toDataURL());
-  const diagram = await pixels();
-  await page.getByRole("button", { name: "Show network" }).click();
+  const pressed = () => page.getByRole("group", { name: "Picture" }).getByRole("button", { pressed: true }).textContent();
+  const [timeline, state] = [await pixels(), await table(page).textContent()];
+  assert.equal(await pressed(), "Timeline");
+  await page.getByRole("button", { name: "Network", exact: true }).click();
   await painted(page);
-  assert.notEqual(await pixels(), diagram);
-  await page.getByRole("button", { name: "Show diagram" }).click();
-  await painted(page);
-  assert.equal(await pixels(), diagram);
+  assert.notEqual(await pixels(), timeline);
+  assert.equal(await table(page).textContent(), state);
+  assert.match(await page.locator("#run-so-far").textContent(), /from [A-E] to [A-E], in flight/);
+  assert.deepEqual(await axe(page), []);
+  await page.waitForURL(/picture=network.*#./);
+  await page.reload();
+  await page.getByRole("button", { name: "Network", pressed: true }).waitFor();
+  await page.evaluate(() => window.orrery.ready);
+  await page.getByRole("button", { name: "Timeline", exact: true }).focus();
+  await press(page, "Enter");
+  assert.equal(await pressed(), "Timeline");
+  await page.waitForURL(/picture=timeline/);
+  await press(page, "/");
+  await page.keyboard.type("network picture");
+  await page.getByText("Switch to the Network picture").first().click();
+  await page.getByRole("button", { name: "Network", pressed: true }).waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("on a phone, a ring opens in Network, and only the Timeline's lanes scroll sideways", async () => {
+  const { page, context, faults } = await watch("chord", "ten-nodes", 3, SCREENS["a phone"]);
+  await page.getByRole("button", { name: "Network", pressed: true }).waitFor();
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "one-no" });
   await painted(page);
   assert.ok((await picture(page)).width > 390);
   assert.equal(await overflow(page), 0);
-  assert.ok(!(await page.locator("#shape-switch").isVisible()));
+  await page.getByRole("button", { name: "Network", exact: true }).click();
+  await painted(page);
+  assert.equal((await picture(page)).width, 390);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

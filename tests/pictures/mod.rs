@@ -12,6 +12,7 @@ mod layouts;
 mod legend;
 mod levels;
 mod marks;
+mod network;
 mod overlaps;
 mod pictures;
 mod positions;

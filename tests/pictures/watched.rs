@@ -18,7 +18,7 @@ use crate::support::run_view::{SCREENS, picture, words};
 
 pub const LAPTOP: (Screen, (f32, f32)) = SCREENS[0];
 pub const PHONE: (Screen, (f32, f32)) = SCREENS[1];
-const PROJECTOR: (Screen, (f32, f32)) = SCREENS[2];
+pub const PROJECTOR: (Screen, (f32, f32)) = SCREENS[2];
 
 /// A built-in scenario, recorded and outlined to its end.
 pub struct Watched {
@@ -52,7 +52,7 @@ fn place(list: &DisplayList, target: HitTarget) -> Point {
     }
 }
 
-fn texts(list: &DisplayList) -> String {
+pub fn texts(list: &DisplayList) -> String {
     words(list).into_iter().map(|word| word.text).collect::<Vec<_>>().join(" ")
 }
 
@@ -69,8 +69,6 @@ fn the_reference_screens() {
         ("run_view_roles.svg", "percolator", "transfer", 14, LAPTOP, Theme::Light),
         ("run_view_read_repair.svg", "dynamo-quorum", "read-repair", 17, LAPTOP, Theme::Light),
         ("run_view_slots.svg", "crdt-counters", "two-halves", 18, LAPTOP, Theme::Dark),
-        ("run_view_ring.svg", "chord", "ten-nodes", 3, LAPTOP, Theme::Light),
-        ("run_view_tree.svg", "echo-pif", "grid", 5, LAPTOP, Theme::Light),
         ("run_view_many.svg", "rumor-mongering", "residue", 328, LAPTOP, Theme::Light),
     ] {
         let list = Watched::new(algorithm, scenario).at(event, screen).list;

@@ -1,18 +1,18 @@
-//! Rings, trees, and large runs in the run view.
+//! Rings, trees, and large runs in the Network picture.
 
 use std::collections::BTreeSet;
 
 use orrery::model::ProcessId;
 use orrery::scene::draw::display_list::{DisplayList, Hit, HitShape, HitTarget};
 use orrery::scene::draw::path::Point;
-use orrery_scene::internal::{QuestionMarks, RunOptions, Screen};
+use orrery_scene::internal::{RunOptions, Screen, network_view};
 
 use super::overlaps::Found;
-use super::watched::{LAPTOP, PHONE, Watched, report};
+use super::watched::{LAPTOP, Watched, report};
 use crate::support::run_view::{SCREENS, picture, words};
 
 /// Every disc of a process, with its center and radius.
-fn discs(list: &DisplayList) -> Vec<(Point, f32, u16)> {
+pub fn discs(list: &DisplayList) -> Vec<(Point, f32, u16)> {
     let disc = |hit: &Hit| match (hit.id, hit.shape) {
         (HitTarget::Process(process), HitShape::Circle(at, radius)) => Some((at, radius, process)),
         _ => None,
@@ -20,7 +20,7 @@ fn discs(list: &DisplayList) -> Vec<(Point, f32, u16)> {
     list.hits.iter().filter_map(disc).collect()
 }
 
-fn check(list: &DisplayList, place: &str, found: &mut Found) {
+pub fn check(list: &DisplayList, place: &str, found: &mut Found) {
     let (discs, words) = (discs(list), words(list));
     for (index, (at, radius, process)) in discs.iter().enumerate() {
         let name = ProcessId(*process);
@@ -58,28 +58,12 @@ fn every_process_of_a_ring_or_tree_has_its_place_at_every_step() {
         for event in 1..=run.recording.last().min(60) {
             for (screen, size) in SCREENS.into_iter().chain([(Screen::Room, (1920.0, 860.0))]) {
                 let options = RunOptions { screen, ..RunOptions::default() };
-                let list = picture(&run.input(event as f32), &run.outline, &options, size).list;
+                let list = network_view(&run.input(event as f32), &run.outline, &options, size).list;
                 check(&list, &format!("{algorithm} {scenario}, event {event}, {screen:?} {} px", size.0), &mut found);
             }
         }
     }
     report(&found);
-}
-
-#[test]
-fn a_ring_stays_during_a_question_and_replaces_the_diagram_on_a_phone_only_on_request() {
-    let run = Watched::new("chang-roberts", "figure");
-    let count = usize::from(run.recording.plan().processes);
-    let question = Some(QuestionMarks { stop: 6, ..QuestionMarks::default() });
-    let disc_count = |(screen, size), shows_shape| {
-        let options =
-            RunOptions { screen, has_switch: shows_shape, question: question.clone(), ..RunOptions::default() };
-        discs(&picture(&run.input(6.0), &run.outline, &options, size).list).len()
-    };
-    assert_eq!(
-        [disc_count(LAPTOP, false), disc_count(PHONE, false), disc_count(PHONE, true)],
-        [2 * count, count, 2 * count]
-    );
 }
 
 /// Each of two hundred processes can be clicked, and any of them can be given a lane.
@@ -88,8 +72,10 @@ fn many_processes_are_all_there() {
     let run = Watched::new("rumor-mongering", "two-hundred");
     for event in [40, 60, 80] {
         let options = RunOptions { pinned_lanes: vec![ProcessId(199)], ..RunOptions::default() };
+        let network = network_view(&run.input(event as f32), &run.outline, &options, LAPTOP.1);
+        let all: BTreeSet<u16> = discs(&network.list).into_iter().map(|(_, _, process)| process).collect();
+        assert!(network.table.rows.iter().any(|row| row.process == ProcessId(199)));
         let picture = picture(&run.input(event as f32), &run.outline, &options, LAPTOP.1);
-        let all: BTreeSet<u16> = discs(&picture.list).into_iter().map(|(_, _, process)| process).collect();
         assert_eq!((all.len(), picture.geometry.lanes.len()), (200, 5));
         let acting = run.recording.row(event).and_then(|row| row.at_process()).expect("a process acts");
         assert!(picture.geometry.lane(acting).is_some() && picture.geometry.lane(ProcessId(199)).is_some());

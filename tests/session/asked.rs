@@ -10,8 +10,10 @@ use orrery::session::{
 };
 use orrery::sim::Action;
 use orrery::trace::ExchangePattern;
+use orrery_scene::internal::QuestionMarks;
 
 use crate::support::entries;
+use crate::support::run_view::network;
 use crate::support::sessions::play;
 
 fn next(algorithm: &str, scenario: &str, index: u16) -> QuestionRef {
@@ -94,7 +96,11 @@ fn while_a_question_is_open_keys_go_back_and_return_and_no_further() {
 fn shown(whole: &Session) -> String {
     let session = whole.visible();
     let picture = |view| outside::picture(session, view, Theme::Light, (1200.0, 500.0)).expect("a picture");
-    let list = format!("{:?} {:?}", picture("arena"), picture("space-time"));
+    // The page draws Network from the whole recording, so the picture itself must not look ahead.
+    let drawn = whole.calm_run();
+    let question = Some(QuestionMarks { stop: drawn.playback.event, ..QuestionMarks::default() });
+    let network = network(&drawn.scene_input(drawn.playback.event as f32, None, 1.0), question);
+    let list = format!("{:?} {:?} {network:?}", picture("arena"), picture("space-time"));
     let words = format!("{} {} {}", session.run.title, whole.feedback.spoken, session.arena_label());
     let panels = format!(
         "{:?} {:?} {:?} {:?}",

@@ -84,8 +84,8 @@ pub fn named_picture() -> Option<Picture> {
     Picture::ALL.into_iter().find(|picture| picture.id() == named)
 }
 
-/// The same relative address, but it names the picture exactly if the user has chosen one.
-fn with_picture(address: &str, picture: Option<Picture>) -> String {
+/// The same address, but it names the picture exactly if the user has chosen one.
+pub fn with_picture(address: &str, picture: Option<Picture>) -> String {
     let (before_fragment, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
     let (path, query) = before_fragment.split_once('?').unwrap_or((before_fragment, ""));
     let named = picture.map(|picture| format!("picture={}", picture.id()));

@@ -11,7 +11,7 @@ use crate::paint::svg::escape;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::exercise::own_questions;
 use crate::session::questions::sharing;
-use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown, homework_of};
+use crate::session::{ExerciseMessage, Panel, PanelMessage, Picture, RunMessage, Session, Shown, homework_of};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::{address, browser, reach};
 use crate::ui::calm::is_calm;
@@ -166,7 +166,12 @@ pub fn qr_svg(code: &Code) -> Html {
 pub fn share_url(session: &Session) -> String {
     let fragment = address::task_fragment(session).unwrap_or_else(|| run_fragment(session));
     let view_query = if is_calm(session) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
-    format!("{}{view_query}{fragment}", base_url())
+    address::with_picture(&format!("{}{view_query}{fragment}", base_url()), chosen_picture(session))
+}
+
+/// The picture that the user has chosen in the Simple view.
+fn chosen_picture(session: &Session) -> Option<Picture> {
+    session.pins.picture.filter(|_| is_calm(session))
 }
 
 /// Fragment of the run: the name of its question if that identifies it, else the encoded run.
@@ -215,7 +220,8 @@ fn iframe_html(session: &Session) -> String {
         false => ("", session.document_to_share().to_link().unwrap_or_default(), IFRAME_SIZE),
     };
     let title = escape(&full_title(session.card().name, &session.visible().run.title));
-    let source = escape(&format!("{}?embed=1{view_query}{fragment}", base_url()));
+    let source = format!("{}?embed=1{view_query}{fragment}", base_url());
+    let source = escape(&address::with_picture(&source, chosen_picture(session)));
     format!(r#"<iframe src="{source}" width="{width}" height="{height}" style="border: 0" title="{title}"></iframe>"#)
 }
 

@@ -11,7 +11,7 @@ use crate::session::watch::outline::outline;
 const PICTURE_SIZE: (f32, f32) = (1366.0, 431.0);
 
 /// Each part of the view, with its symbols and their meanings.
-const SYMBOLS: [(&str, &[(&str, &str)]); 3] = [
+const SYMBOLS: [(&str, &[(&str, &str)]); 4] = [
     (
         "Messages",
         &[
@@ -32,6 +32,17 @@ const SYMBOLS: [(&str, &[(&str, &str)]); 3] = [
             ("Hexagon", "A timer expires."),
             ("Hollow dot", "The process ignores the message."),
             ("Thick cross", "The process crashes. Its lane is dotted while it is down."),
+        ],
+    ),
+    (
+        "Network",
+        &[
+            ("Capsule", "This is a message in flight. It keeps to the right of its link, and a reply is hollow."),
+            ("Small dot", "This is a heartbeat, or a message that has no room for its capsule."),
+            ("Arc around a process", "The arc shrinks as the process's timer runs out."),
+            ("Gray islands", "The network is partitioned, so processes can only reach others on their own island."),
+            ("Red zigzag", "Messages can't cross here. An arrowhead marks a link that is cut in only one direction."),
+            ("Gold link", "The link is slow or loses messages."),
         ],
     ),
     (

@@ -8,7 +8,7 @@ use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::question::{GivenAnswer, QuestionRef};
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{Input, PinMessage};
+use crate::session::message::{Input, Picture, PinMessage};
 use crate::session::page::heading::Heading;
 use crate::session::page::parameters::steppers;
 use crate::session::page::popover::{Entry, Popover, popover};
@@ -195,6 +195,22 @@ fn a_pinned_variable_becomes_a_column_in_every_view_of_the_run() {
     assert!(has_column(&session, variable));
     session.handle(Input::Pin(PinMessage::Column(variable)));
     assert!(!has_column(&session, variable));
+}
+
+#[test]
+fn a_run_opens_with_its_own_picture_until_the_user_chooses_one() {
+    assert_eq!(watch("chord", "ten-nodes", 1).picture(), Picture::Network);
+    assert_eq!(watch("rumor-mongering", "residue", 1).picture(), Picture::Network);
+    let mut session = watch("raft", "cold-start", 7);
+    assert_eq!(session.picture(), Picture::Timeline);
+    session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
+    let frame = crate::session::page::calm_export::calm_frame(&session, &session.view.picture, 7.0);
+    assert!(frame.hits.iter().any(|hit| hit.label == "The link between A and B."), "a video shows it too");
+    session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some("two-crowns".to_owned()) });
+    assert_eq!(session.picture(), Picture::Network);
+    session.update(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: None });
+    assert_eq!(session.picture(), Picture::Timeline);
+    assert!(session.has_picture_switch() && !open("two-phase-commit", "both-voted-yes", 0).has_picture_switch());
 }
 
 #[test]

@@ -253,6 +253,9 @@ pub(super) fn abbreviation(name: &str) -> String {
         return name.chars().take(1).chain(sign).collect();
     }
     match name.chars().collect::<Vec<char>>()[..] {
+        [_, hundreds, tens, ones] if [hundreds, tens, ones].iter().all(char::is_ascii_digit) => {
+            [hundreds, tens, ones].iter().collect()
+        }
         [_, _, .., tens, ones] if tens.is_ascii_digit() && ones.is_ascii_digit() => [tens, ones].iter().collect(),
         // A capitalized word, such as the name of a role, reads best by its start.
         [first, second, _, ..] if first.is_uppercase() && name.chars().skip(1).all(char::is_lowercase) => {

@@ -200,7 +200,7 @@ pub fn draw(
     (table, plan): (&StateTable, &TablePlan),
     geometry: &Geometry,
 ) -> Vec<String> {
-    symbols.extend(table_symbols(table, plan, geometry.screen));
+    add_new(&mut symbols, table_symbols(table, plan, geometry.screen));
     let sizes = geometry.sizes;
     let area = Rect::new(0.0, geometry.height - sizes.legend, geometry.width, sizes.legend);
     list.fill_rect(area, Fill::Solid(Tone::Panel));

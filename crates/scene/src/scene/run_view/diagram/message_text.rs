@@ -15,6 +15,8 @@ use crate::trace::Recording;
 const MAX_VALUE_CHARS: usize = 28;
 /// A message without a declared label shows this many of its fields.
 const DEFAULT_FIELD_COUNT: usize = 2;
+/// The outline remembers the fields of about this many messages.
+const MAX_REMEMBERED: usize = 4_096;
 
 /// One key field on a label: pieces of text, each with whether it is a value.
 pub type LabelPart = Vec<(String, bool)>;
@@ -58,7 +60,12 @@ pub fn known_fields(recording: &Recording, outline: &Outline, serial: u32, event
     if recording.message(serial).is_some_and(|row| row.forged) {
         return read();
     }
-    outline.fields.borrow_mut().get_or_insert_with(serial, read).clone()
+    let mut known = outline.fields.borrow_mut();
+    // A live run would go on adding to them forever.
+    if known.len() > MAX_REMEMBERED {
+        known.clear();
+    }
+    known.get_or_insert_with(serial, read).clone()
 }
 
 fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) -> Vec<LabelPart> {

@@ -63,7 +63,8 @@ pub fn path_to_selected(input: &SceneInput<'_>) -> Vec<ProcessId> {
 impl Network<'_> {
     pub(super) fn draw_crowd(&mut self, list: &mut DisplayList, path: &[ProcessId]) {
         let (input, radius) = (self.input, self.layout.radius);
-        for (process, at) in self.layout.discs() {
+        for (process, at) in self.layout.discs().into_iter().filter(|(process, _)| !self.layout.hubs.contains(process))
+        {
             let target = HitTarget::Process(process.0);
             if self.is_pointed_at(target) {
                 list.circle(at, radius + 4.0, None, Some(Stroke::new(Tone::Focus, 2.5)));
@@ -82,7 +83,7 @@ impl Network<'_> {
         for process in path {
             let at = self.layout.place(*process);
             draw_process(list, input, self.options, *process, (at, large), Some(Hue::Amber));
-            self.labels.block(Rect::centred(at, 2.0 * large, 2.0 * large));
+            self.labels.block_disc(at, large);
         }
     }
 }
@@ -97,7 +98,7 @@ pub fn draw_dot(list: &mut DisplayList, (at, radius): (Point, f32), role: Role) 
         RoleStyle::Leader => {
             return list.glyph(Glyph::new(GlyphKind::Crown, at, Tone::Hue(Hue::Amber)).size(2.8 * radius));
         }
-        RoleStyle::Informed => (Tone::Hue(Hue::Green), edge(Tone::Tint(Hue::Green), 0.4)),
+        RoleStyle::Informed => (Tone::Hue(Hue::Green), edge(Tone::Tint(Hue::Green), 0.35)),
         RoleStyle::Holder => (Tone::Tint(Hue::Magenta), edge(Tone::Hue(Hue::Magenta), 0.4)),
         RoleStyle::Candidate => {
             (Tone::Tint(Hue::Blue), edge(Tone::Hue(Hue::Blue), 0.2).map(|it| it.dash(Dash::Candidate)))
@@ -108,7 +109,7 @@ pub fn draw_dot(list: &mut DisplayList, (at, radius): (Point, f32), role: Role) 
     };
     list.circle(
         at,
-        if role.style == RoleStyle::Informed { 1.15 } else { 0.85 } * radius,
+        if role.style == RoleStyle::Informed { 1.05 } else { 0.85 } * radius,
         Some(Fill::Solid(fill)),
         edge,
     );

@@ -174,6 +174,9 @@ impl Network<'_> {
         // Of several messages that leave together on one link, each stays behind the one before it.
         let siblings = sent.first_sent.max(serial.saturating_sub(32))..serial;
         let ahead = siblings.filter(|other| recording.message(*other).is_some_and(|other| other.id.to == row.id.to));
-        0.36 + 0.55 * elapsed / (elapsed + typical as f32) - 0.12 * ahead.count().min(3) as f32
+        // In a crowd, messages that have all come equally far would pile up in the middle.
+        let spread = if self.layout.is_crowd { (serial % 8) as f32 * 0.08 - 0.28 } else { 0.0 };
+        (spread + 0.36 + 0.55 * elapsed / (elapsed + typical as f32) - 0.12 * ahead.count().min(3) as f32)
+            .clamp(0.0, 0.95)
     }
 }

@@ -16,10 +16,13 @@ pub const MAX_CAPTIONED: u16 = 9;
 pub const MAX_DISCS: u16 = 30;
 /// A ring with more processes than this is drawn as a crowd.
 const MAX_ON_RING: u16 = 100;
-/// The radius of a disc on a laptop, if there is room.
+/// The usual radius of a disc on a laptop.
 const FULL_RADIUS: f32 = 27.0;
-/// A column with more processes than this is split into several.
-const MAX_IN_COLUMN: usize = 6;
+/// A column with more processes than this becomes a fan.
+const MAX_IN_COLUMN: usize = 5;
+
+/// The most processes that can share a role and still keep their discs and captions in a large run.
+const MAX_HUBS_IN_TIER: usize = 2;
 
 #[derive(Default)]
 pub struct Layout {
@@ -31,6 +34,8 @@ pub struct Layout {
     pub ring: Option<Ring>,
     /// The column of each process, or nothing if there are no columns. Those in no column form a circle.
     pub tiers: Vec<Option<u8>>,
+    /// In a large run, the few processes that have a role of their own, such as the server of many clients.
+    pub hubs: Vec<ProcessId>,
     /// The side of each process, or nothing if there is no partition.
     pub sides: Vec<usize>,
     /// Whether the processes were placed so that each side is together.
@@ -48,13 +53,23 @@ impl Layout {
         has_captions: bool,
     ) -> Layout {
         let (count, room) = (input.process_count(), area.w.min(area.h).max(1.0));
-        let largest = if count > MAX_CAPTIONED || !has_captions { 0.7 } else { 1.0 } * FULL_RADIUS * sizes.scale;
+        let largest = if count > MAX_CAPTIONED || !has_captions { 0.75 } else { 1.2 } * FULL_RADIUS * sizes.scale;
         let radius = largest.min(room / if has_captions { 12.5 } else { 18.0 });
+        let tiers = tiers(input);
+        let is_hub = |process: &ProcessId| {
+            let own = tiers.get(process.index()).filter(|_| count > MAX_CAPTIONED);
+            own.is_some_and(|own| tiers.iter().filter(|other| *other == own).nth(MAX_HUBS_IN_TIER).is_none())
+        };
+        let hubs: Vec<ProcessId> = ProcessId::all(count).filter(is_hub).collect();
         let mut layout =
-            Layout { area, radius, sides: sides::of(input), is_crowd: count > MAX_DISCS, ..Layout::default() };
+            Layout { area, radius, hubs, sides: sides::of(input), is_crowd: count > MAX_DISCS, ..Layout::default() };
         // Captions go beside the outer discs, or on a narrow screen above and below them.
-        let caption = if has_captions && count <= MAX_CAPTIONED { 6.6 * sizes.label().size } else { 0.0 };
-        let is_narrow = area.w < 4.6 * caption;
+        let caption = if has_captions && (count <= MAX_CAPTIONED || !layout.hubs.is_empty()) {
+            7.6 * sizes.label().size
+        } else {
+            0.0
+        };
+        let is_narrow = area.w < 4.2 * caption;
         let rim = 1.4 * radius + 6.0;
         let margin = if is_narrow { pt(rim + 10.0, rim + sizes.label().size) } else { pt(rim + caption, rim) };
         let frame =
@@ -67,12 +82,11 @@ impl Layout {
                 (layout.places, layout.ring) = (ring.places(count), Some(ring));
             }
             _ if layout.is_crowd => {
-                layout.places = crowd::places(count, &layout.sides, area.inflate(-16.0 * sizes.scale));
-                layout.are_sides_together = true;
+                layout.place_crowd(count, area.inflate(-16.0 * sizes.scale), frame.x);
             }
             (_, Some(places)) => layout.places = places,
             _ => {
-                layout.tiers = tiers(input);
+                layout.tiers = tiers;
                 layout.are_sides_together = layout.tiers.is_empty();
                 layout.places = if layout.tiers.is_empty() {
                     let circle = circle(usize::from(count), no_wider(if count > 4 { 1.65 } else { 1.45 }));
@@ -84,10 +98,36 @@ impl Layout {
         }
         layout.radius = match layout.ring.is_none() && layout.is_crowd {
             true => (0.19 * (area.w * area.h / f32::from(count)).sqrt()).min(10.0 * sizes.scale),
-            false => radius.min(if count > MAX_CAPTIONED { 0.42 } else { 0.36 } * layout.least_distance()),
+            false => radius.min(if count > MAX_CAPTIONED { 0.42 } else { 0.28 } * layout.least_distance()),
         };
         layout.seam = Seam::between(&layout.sides, &layout.places, layout.radius);
         layout
+    }
+
+    /// The hubs go in a column at `left` and the crowd to their right. A partition mixes them, to keep its sides together.
+    fn place_crowd(&mut self, count: u16, frame: Rect, left: f32) {
+        self.are_sides_together = true;
+        if self.hubs.is_empty() || !self.sides.is_empty() {
+            self.hubs.clear();
+            self.places = crowd::places(count, &self.sides, frame);
+            return;
+        }
+        let start = left + 0.2 * frame.w;
+        self.places =
+            crowd::places(count - self.hubs.len() as u16, &[], Rect { x: start, w: frame.right() - start, ..frame });
+        for (hub, row) in self.hubs.iter().zip(1u16..) {
+            let y = frame.y + frame.h * f32::from(row) / (self.hubs.len() + 1) as f32;
+            self.places.insert(hub.index(), pt(left, y));
+        }
+    }
+
+    /// The discs that are large enough for a name.
+    pub fn named_discs(&self) -> Vec<(ProcessId, Point)> {
+        if self.is_crowd { self.hubs.iter().map(|hub| (*hub, self.place(*hub))).collect() } else { self.discs() }
+    }
+
+    pub fn named_radius(&self) -> f32 {
+        if self.is_crowd { (self.area.w.min(self.area.h) / 16.0).min(FULL_RADIUS) } else { self.radius }
     }
 
     /// Every disc with its center. On a ring, a process may have several.
@@ -109,7 +149,7 @@ impl Layout {
         self.places.get(process.index()).copied().unwrap_or(self.area.centre())
     }
 
-    /// How much larger than on a roomy laptop the marks around the discs are.
+    /// How much larger than on a laptop the marks around the discs are.
     pub fn scale(&self) -> f32 {
         (self.radius / FULL_RADIUS).max(0.6)
     }
@@ -188,14 +228,19 @@ fn columns(tiers: &[Option<u8>], frame: Rect) -> Vec<Point> {
     for (column, group) in groups.iter().enumerate() {
         let x = frame.x + pitch * column as f32;
         let inward = if x > frame.centre().x + 1.0 { -1.0 } else { 1.0 };
-        let files = group.len().div_ceil(MAX_IN_COLUMN);
-        let height = frame.h * (0.3 * group.len() as f32 + 0.1).min(1.0);
+        let height = frame.h * (0.42 * group.len() as f32).min(1.0);
         for (row, process) in group.iter().enumerate() {
             let along = if group.len() > 1 { 2.0 * row as f32 / (group.len() - 1) as f32 - 1.0 } else { 0.0 };
-            // The ends of a long column bend inward, so that the links along it can be seen.
-            let bow = if group.len() > 2 { 0.2 * along * along } else { 0.0 };
-            let indent = (bow + 0.4 * (row % files) as f32 / files as f32) * pitch * inward;
-            places[*process] = pt(x + indent, frame.centre().y + 0.5 * height * along);
+            let (indent, y) = if group.len() > MAX_IN_COLUMN && groups.len() == 2 {
+                // Every other process of a long fan steps forward.
+                let outward = Point::at_turn(0.25 + 0.25 * along);
+                let depth = if group.len() > 3 * MAX_IN_COLUMN && row % 2 == 1 { 0.72 } else { 1.0 };
+                (0.62 * (1.0 - depth * outward.x), depth * outward.y)
+            } else {
+                // The ends of a column bend inward, so that the links along it can be seen.
+                (if group.len() > 2 { 0.2 * along * along } else { 0.0 }, along)
+            };
+            places[*process] = pt(x + indent * pitch * inward, frame.centre().y + 0.5 * height * y);
         }
     }
     if has_circle {

@@ -2,6 +2,7 @@
 
 use super::Network;
 use super::flights::Flight;
+use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
 use crate::faults::Fault;
 use crate::model::ProcessId;
@@ -77,7 +78,8 @@ impl Network<'_> {
                 self.draw_cut(list, &path, cuts);
             } else if cuts == (false, false) {
                 let label = TextBlock::line([Span::new(change, self.sizes.heading(), Tone::TextHue(Hue::Amber))]);
-                self.draw_label(list, &label, (path.at(0.5), pt(16.0, 16.0)), path.direction(0.5).perp());
+                let (center, toward) = (path.at(0.5), path.direction(0.5).perp());
+                self.labels.draw(list, &label, Beside { center, clearance: pt(22.0, 22.0), toward, may_cross: true });
             }
         }
     }

@@ -2,6 +2,7 @@
 
 use super::Network;
 use super::flights::{Flight, Stage};
+use super::labels::Beside;
 use crate::faults::Fault;
 use crate::model::ReplyVerdict;
 use crate::scene::arena::flight_path::FlightPath;
@@ -9,7 +10,7 @@ use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitShape, HitTa
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::run_view::diagram::message_text::{key_fields, known_fields};
+use crate::scene::run_view::diagram::message_text::{LabelPart, key_fields, known_fields};
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::outline::declared_label;
 use crate::scene::run_view::rich_text::{Span, TextBlock, text_width};
@@ -17,7 +18,9 @@ use crate::scene::words::generic::message_name;
 use crate::scene::words::sentence;
 use crate::trace::MessageRow;
 
+/// A capsule has at most this many characters, unless it has only the message's name.
 const MAX_CAPSULE_CHARS: usize = 11;
+const MAX_NAME_CHARS: usize = 13;
 /// With more messages than this on screen, only the current one is a capsule.
 const MAX_CAPSULES: usize = 40;
 /// The legend names the kinds of this many of the newest messages, so that it doesn't flicker in a live run.
@@ -51,7 +54,7 @@ impl Network<'_> {
         let (algorithm, event) = (recording.algorithm(), self.input.event);
         let name = message_name(&**algorithm, row.kind);
         let parts = key_fields(recording, self.outline, flight.serial, event);
-        let first: String = parts.first().into_iter().flatten().map(|(text, _)| text.as_str()).collect();
+        let first = parts.first().map(joined).unwrap_or_default();
         let field = declared_label(recording, row.kind).map_or("", |label| label.capsule_field);
         let fields = known_fields(recording, self.outline, flight.serial, event);
         let declared = fields.iter().find(|(other, _)| *other == field).map(|(_, value)| value.to_string());
@@ -61,9 +64,17 @@ impl Network<'_> {
             (None, None) => first.clone(),
         };
         let short = algorithm.kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
-        let forms = [format!("{name} {detail}"), name.to_owned(), detail, first, short.to_owned()];
-        let fitting = forms.into_iter().find(|text| (1..=MAX_CAPSULE_CHARS).contains(&text.chars().count()));
-        fitting.map(|text| text.trim_end().to_owned())
+        // The name says nothing if there is only one kind of message.
+        let needs_name = algorithm.kinds().len() > 1;
+        let fits = |text: &str, most: usize| (1..=most).contains(&text.chars().count());
+        let both = format!("{name} {detail}");
+        let text = match () {
+            () if needs_name && fits(&both, MAX_CAPSULE_CHARS) => both.trim_end(),
+            () if (!needs_name || !field.is_empty()) && fits(&detail, MAX_CAPSULE_CHARS) => &detail,
+            () if fits(name, MAX_NAME_CHARS) => name,
+            () => [detail.as_str(), &first].into_iter().find(|text| fits(text, MAX_CAPSULE_CHARS)).unwrap_or(short),
+        };
+        Some(text.to_owned()).filter(|text| !text.is_empty())
     }
 
     /// The way of a message whose mark has this size: to the right of its link, and clear of both discs.
@@ -78,7 +89,7 @@ impl Network<'_> {
         let link = layout.link(row.id.from, row.id.to);
         let along = (link.to - link.from).unit();
         let way = link.inset(outer + 0.5 * (along.x.abs() * (size.x - size.y) + size.y) + 2.0);
-        let right = along.perp() * if layout.is_crowd { 0.0 } else { 7.0 * layout.scale() };
+        let right = along.perp() * if layout.is_crowd { 0.0 } else { (7.0 * layout.scale()).max(0.5 * size.y) };
         FlightPath { from: way.from + right, to: way.to + right, ..way }
     }
 
@@ -93,8 +104,8 @@ impl Network<'_> {
                 continue;
             }
             if flight.is_current && row.id.from != row.id.to {
-                let line = self.way(row, Point::default()).line(0.0, flight.progress);
-                list.faded(0.7, |list| list.polyline(line, Stroke::new(Tone::Selection, 10.0 * scale).round()));
+                let line = link().line(0.0, 1.0);
+                list.faded(0.6, |list| list.polyline(line, Stroke::new(Tone::Selection, 10.0 * scale).round()));
             }
             if let Stage::Arrived(age) = flight.stage
                 && age < 1.0
@@ -108,6 +119,7 @@ impl Network<'_> {
 
     pub(super) fn draw_messages(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (font, scale, is_too_fast) = (self.sizes.heading(), self.layout.scale(), self.is_too_fast());
+        let trail_length = if self.layout.is_crowd { 30.0 } else { 14.0 };
         let (mut marks, mut named, mut labels) = (Vec::new(), Vec::new(), Vec::new());
         let is_drawn = |flight: &&Flight| flight.stage == Stage::Moving && !is_too_fast || flight.is_current;
         let count = flights.iter().filter(is_drawn).count();
@@ -120,12 +132,15 @@ impl Network<'_> {
             let way = self.way(&flight.row, size);
             let area = Rect::centred(way.at(flight.progress), size.x, size.y);
             // If two capsules would overlap, the newer one becomes a dot.
-            let text = text.filter(|_| self.labels.is_free(&area.inflate(-4.0)));
+            let text = text.filter(|_| self.labels.is_free(&area.inflate(-2.0), 0.3 * self.layout.radius));
             if text.is_some() {
                 self.labels.block(area);
             }
             let width = if text.is_some() { 6.0 } else { 3.5 } * scale;
-            draw_trail(list, (&way, flight.progress), (width, 0.5 * size.x + 14.0 * width), self.hue(&flight.row));
+            if !matches!(flight.stage, Stage::Arrived(_)) {
+                let length = 0.5 * size.x + trail_length * width;
+                draw_trail(list, (&way, flight.progress), (width, length), self.hue(&flight.row));
+            }
             marks.push((flight, area, text, way.direction(flight.progress).perp()));
         }
         // Capsules go on top of the dots.
@@ -140,11 +155,16 @@ impl Network<'_> {
             let lacks_name = !text.as_ref().is_some_and(|text| text.starts_with(name));
             let is_first = !named.contains(&name);
             named.push(name);
-            let label = self.message_label(flight, (lacks_name && is_first).then_some(name));
+            let label = self.message_label(
+                flight,
+                (lacks_name && is_first).then_some(name),
+                text.as_deref().unwrap_or_default(),
+            );
             labels.extend(self.is_whole.then_some((label, *area, *right)));
         }
         for (label, area, right) in &labels {
-            self.draw_label(list, label, (area.centre(), pt(0.5 * area.w + 6.0, 0.5 * area.h + 4.0)), *right);
+            let clearance = pt(0.5 * area.w + 6.0, 0.5 * area.h + 4.0);
+            self.labels.draw(list, label, Beside { center: area.centre(), clearance, toward: *right, may_cross: true });
         }
         for flight in flights.iter().filter(|flight| !flight.is_current && !is_too_fast) {
             if let Stage::Lost(age) = flight.stage {
@@ -153,15 +173,17 @@ impl Network<'_> {
         }
     }
 
-    /// The text beside a message: its name if that is given, and its key fields if it's singled out.
-    fn message_label(&self, flight: &Flight, name: Option<&str>) -> TextBlock {
+    /// The text beside a message: its name if that is given, and if it's singled out, the key fields that its
+    /// capsule lacks.
+    fn message_label(&self, flight: &Flight, name: Option<&str>, on_capsule: &str) -> TextBlock {
         let (sizes, tone) = (self.sizes, Tone::TextHue(self.hue(&flight.row)));
         let name = TextBlock::line(name.map(|name| Span::new(name, sizes.heading(), tone)));
         if !self.is_singled_out(flight) {
             return name;
         }
         let mut spans = Vec::new();
-        for part in key_fields(self.input.recording, self.outline, flight.serial, self.input.event).iter().take(2) {
+        let parts = key_fields(self.input.recording, self.outline, flight.serial, self.input.event);
+        for part in parts.iter().filter(|part| !on_capsule.ends_with(&joined(part))).take(2) {
             spans.extend((!spans.is_empty()).then(|| Span::new(" · ", sizes.small(), Tone::Ink1)));
             let tone = |is_value: bool| if is_value { Tone::Ink0 } else { Tone::Ink1 };
             spans.extend(part.iter().map(|(text, is_value)| Span::new(text, sizes.small(), tone(*is_value))));
@@ -178,19 +200,23 @@ impl Network<'_> {
                 list.rect(area.inflate(8.0), 0.5 * area.h + 8.0, Some(Fill::Solid(Tone::Focus)), None)
             });
         }
-        let solid = if text.is_some() { Tone::TextHue(hue) } else { Tone::Hue(hue) };
-        let (fill, edge) = if is_hollow { (Tone::Canvas, Tone::Hue(hue)) } else { (solid, Tone::Canvas) };
-        list.rect(
-            area,
-            0.5 * area.h,
-            Some(Fill::Solid(fill)),
-            Some(Stroke::new(edge, if is_hollow { 1.75 } else { 1.0 })),
-        );
+        let solid = match text {
+            Some(_) => Tone::TextHue(hue),
+            // Among dots that are processes, only the trail has the message's color.
+            None if self.layout.is_crowd => Tone::Ink0,
+            None => Tone::Hue(hue),
+        };
+        // A message that has just arrived must not look like one in flight, or a ring would seem to have two tokens.
+        let (fill, edge, tone, corners) = match flight.stage {
+            Stage::Arrived(_) => (Tone::Selection, Stroke::new(Tone::Canvas, 1.0), Tone::Ink0, 0.15),
+            _ if is_hollow => (Tone::Canvas, Stroke::new(Tone::Hue(hue), 1.75), solid, 0.5),
+            _ => (solid, Stroke::new(Tone::Canvas, 1.0), Tone::Canvas, 0.5),
+        };
+        list.rect(area, corners * area.h, Some(Fill::Solid(fill)), Some(edge));
         if let Some(text) = text {
-            let tone = if is_hollow { solid } else { Tone::Canvas };
             list.text(Text::new(text, at + pt(0.0, font.baseline_offset()), font, tone).middle());
         }
-        let corner = pt(area.right(), area.y);
+        let corner = pt(area.right() + 2.0, area.y - 2.0);
         let will_be_lost = match &self.options.preview {
             Some(Fault::Crash { process }) => row.id.to == *process,
             Some(Fault::Drop { message }) => row.id == *message,
@@ -227,7 +253,8 @@ impl Network<'_> {
     /// Adds the kinds of message to the legend, and says what the picture leaves out.
     pub(super) fn explain_messages(&mut self, flights: &[Flight]) {
         let (recording, sent) = (self.input.recording, self.input.world.serials());
-        let recent = (sent.saturating_sub(MAX_EXPLAINED)..sent).filter(|_| self.options.clock.is_some());
+        let recent =
+            (sent.saturating_sub(MAX_EXPLAINED)..sent).filter(|_| self.options.clock.is_some() || self.layout.is_crowd);
         let on_screen = flights.iter().map(|flight| &flight.row);
         let mut kinds: Vec<&MessageRow> = Vec::new();
         for row in on_screen.chain(recent.filter_map(|serial| recording.message(serial))) {
@@ -241,8 +268,7 @@ impl Network<'_> {
             // A heartbeat may go by the name of another kind, from which the legend has to tell it apart.
             let own_name = recording.algorithm().kinds().get(usize::from(row.kind)).map_or(name, |kind| kind.name);
             let name = if is_heartbeat { own_name } else { name }.to_owned();
-            let (hue, is_dot) = (self.hue(row), is_heartbeat || self.layout.is_crowd);
-            self.explain(Symbol::Capsule { hue, is_dot, is_hollow: false, name });
+            self.explain(Symbol::Capsule { hue: self.hue(row), is_dot: is_heartbeat, is_hollow: false, name });
         }
         if kinds.iter().any(|row| self.palette.is_reply(row)) && !self.layout.is_crowd {
             self.explain(Symbol::Capsule { hue: Hue::Slate, is_dot: false, is_hollow: true, name: "reply".to_owned() });
@@ -250,13 +276,20 @@ impl Network<'_> {
         if self.options.clock.is_none() && flights.iter().any(|flight| matches!(flight.stage, Stage::Lost(_))) {
             self.explain(Symbol::Event(GlyphKind::Lost, Tone::Hue(Hue::Red), "lost"));
         }
-        if self.layout.is_crowd {
+        if flights.iter().any(|flight| flight.is_current && matches!(flight.stage, Stage::Arrived(_))) {
+            self.explain(Symbol::ThisStep);
+        }
+        if self.layout.is_crowd && kinds.iter().any(|row| self.palette.is_reply(row)) {
             self.explain(Symbol::Note("Replies are hidden at this size.".to_owned()));
         }
         if let stride @ 2.. = self.sample_stride() {
             self.explain(Symbol::Note(format!("Only 1 in {stride} messages is shown.")));
         }
     }
+}
+
+fn joined(part: &LabelPart) -> String {
+    part.iter().map(|(text, _)| text.as_str()).collect()
 }
 
 /// Draws a tapering trail behind a message. Three layers on top of each other make it fade toward its end.

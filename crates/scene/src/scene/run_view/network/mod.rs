@@ -5,6 +5,8 @@
 
 // In reading order. (Empty lines keep rustfmt from sorting them.)
 
+mod labels;
+
 mod sides;
 
 mod layout;
@@ -30,18 +32,17 @@ use orrery_core::internal::with_process_names;
 use super::legend::{self, Symbol};
 use super::options::RunOptions;
 use super::outline::Outline;
-use super::rich_text::TextBlock;
 use super::sizes::Sizes;
 use super::table::model::StateTable;
 use super::{RunPicture, phases};
 use crate::model::ProcessId;
-use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, HitTarget, Stroke};
+use crate::scene::draw::display_list::{DisplayList, Fill, HitTarget, Stroke};
 use crate::scene::draw::path::{Point, Rect, pt};
-use crate::scene::draw::text::LabelPlacer;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::Shape;
+use labels::Labels;
 use layout::Layout;
 
 /// The height of the strip above the network, where the page puts its controls. It is scaled like the symbols.
@@ -86,7 +87,7 @@ struct Network<'a> {
     layout: Layout,
     /// Whether this is the whole picture, and not an inset.
     is_whole: bool,
-    labels: LabelPlacer,
+    labels: Labels,
     /// What the legend has to explain.
     symbols: Vec<Symbol>,
 }
@@ -102,7 +103,7 @@ impl<'a> Network<'a> {
         let sizes = Sizes::of(options.screen);
         let shape = input.viewpoint().is_none().then(|| input.world.shape(input.acting_process())).flatten();
         let layout = Layout::new(input, shape.as_ref(), (area, sizes), options.clock.is_some(), is_whole);
-        let (palette, labels) = (Palette::of(input), LabelPlacer::new(1.0));
+        let (palette, labels) = (Palette::of(input), Labels::within(area.inflate(2.0)));
         Network { input, outline, options, sizes, palette, shape, layout, is_whole, labels, symbols: Vec::new() }
     }
 
@@ -110,10 +111,8 @@ impl<'a> Network<'a> {
     fn draw(&mut self, list: &mut DisplayList, table: &StateTable, path: &[ProcessId]) {
         let flights = self.flights();
         self.explain_messages(&flights);
-        if !self.layout.is_crowd {
-            for (_, at) in self.layout.discs() {
-                self.labels.block(Rect::centred(at, 2.0 * self.layout.radius, 2.0 * self.layout.radius));
-            }
+        for (_, at) in self.layout.named_discs() {
+            self.labels.block_disc(at, self.layout.outer_radius().max(self.layout.named_radius()));
         }
         self.draw_islands(list);
         self.draw_ring(list);
@@ -121,9 +120,8 @@ impl<'a> Network<'a> {
         self.draw_trails(list, &flights);
         if self.layout.is_crowd {
             self.draw_crowd(list, path);
-        } else {
-            self.draw_processes(list, table);
         }
+        self.draw_processes(list, table);
         self.draw_keys(list);
         self.draw_messages(list, &flights);
     }
@@ -137,46 +135,6 @@ impl<'a> Network<'a> {
     /// Whether this is selected or under the pointer.
     fn is_pointed_at(&self, target: HitTarget) -> bool {
         self.input.hover == Some(target) || self.input.selection.hit() == Some(target)
-    }
-
-    /// Writes a label beside a mark that reaches `clearance` from its center in x and y. It goes in the free direction
-    /// that crosses the fewest links, as close to `toward` as possible. Returns its area, if there was room.
-    fn draw_label(
-        &mut self,
-        list: &mut DisplayList,
-        label: &TextBlock,
-        (center, clearance): (Point, Point),
-        toward: Point,
-    ) -> Option<Rect> {
-        let (width, height, bounds) = (label.width(), label.height(), self.layout.area.inflate(4.0));
-        let place = |eighths: f32| {
-            let direction = toward.unit().rotated(eighths * std::f32::consts::FRAC_PI_4);
-            let edge = pt(direction.x * clearance.x, direction.y * clearance.y);
-            let side = pt((1.6 * direction.x).clamp(-1.0, 1.0) * width, (1.6 * direction.y).clamp(-1.0, 1.0) * height);
-            Rect::centred(center + edge + side * 0.5, width, height)
-        };
-        let is_inside = |area: &Rect| {
-            area.x >= bounds.x
-                && area.y >= bounds.y
-                && area.right() <= bounds.right()
-                && area.bottom() <= bounds.bottom()
-        };
-        let places: Vec<Rect> =
-            [0.0, 2.0, -2.0, 1.0, -1.0, 3.0, -3.0, 4.0].into_iter().map(place).filter(is_inside).collect();
-        let area = places[self.labels.place_clear(if width > 0.0 { &places } else { &[] })?];
-        let (x, anchor) = match area.centre().x - center.x {
-            offset if offset > 0.4 * width => (area.x, Anchor::Start),
-            offset if offset < -0.4 * width => (area.right(), Anchor::End),
-            _ => (area.centre().x, Anchor::Middle),
-        };
-        let first = list.items.len();
-        label.draw(list, pt(x, area.y), anchor);
-        for item in &mut list.items[first..] {
-            if let DrawItem::Text(text) = item {
-                text.halo = Some(Tone::Canvas);
-            }
-        }
-        Some(area)
     }
 }
 

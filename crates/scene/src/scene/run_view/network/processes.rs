@@ -1,12 +1,13 @@
 //! Draws the processes as discs, each with its main timer as an arc and its role as a caption.
 
 use super::Network;
+use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::draw::path::{Point, pt};
+use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_stale};
@@ -14,16 +15,20 @@ use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::table::model::{StateTable, TableRow};
 use crate::scene::words::sentence;
-use crate::sim::{ArmedTimer, ColumnStyle, EventKind, Shape, StateCell, ViewSpec};
+use crate::sim::{ArmedTimer, CellItem, ColumnStyle, EventKind, Shape, StateCell, ViewSpec};
 
 /// The color of a timer is taken from this many first events.
 const MAX_EVENTS_READ: u32 = 600;
 /// A value that is longer than this is left to the table.
-const MAX_VALUE_CHARS: usize = 20;
+const MAX_VALUE_CHARS: usize = 19;
+/// A queue shows at most this many rows of boxes, each with this many.
+const QUEUE_ROWS: usize = 8;
+const QUEUE_COLUMNS: usize = 8;
 
 impl Network<'_> {
     pub(super) fn draw_processes(&mut self, list: &mut DisplayList, table: &StateTable) {
-        let (input, radius, outer) = (self.input, self.layout.radius, self.layout.outer_radius());
+        let (input, radius) = (self.input, self.layout.named_radius());
+        let outer = self.layout.outer_radius().max(radius);
         if let Some((one, other)) = conflict(input) {
             let stroke = Stroke::new(Tone::Hue(Hue::Red), 3.5);
             list.polyline(self.layout.link(one, other).inset(outer).line(0.0, 1.0), stroke.dash(Dash::Gaps));
@@ -31,14 +36,16 @@ impl Network<'_> {
                 list.circle(self.layout.place(process), outer + 6.0, Some(Fill::Solid(Tone::Tint(Hue::Red))), None);
             }
         }
-        let discs = self.layout.discs();
+        let discs = self.layout.named_discs();
         for &(process, at) in &discs {
             let target = HitTarget::Process(process.0);
             if self.is_pointed_at(target) {
                 list.faded(0.2, |list| list.circle(at, outer + 8.0, Some(Fill::Solid(Tone::Focus)), None));
             }
-            self.draw_timer(list, process, at);
-            draw_process(list, input, self.options, process, (at, radius), self.tint(process));
+            if !self.layout.is_crowd {
+                self.draw_timer(list, process, at);
+            }
+            draw_process(list, input, self.options, process, (at, radius), tint_of(input.world.style(process)));
             if self.options.preview == Some(Fault::Crash { process }) {
                 list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(1.5 * radius));
             }
@@ -52,40 +59,71 @@ impl Network<'_> {
             };
             let gap = outer + if self.layout.sides.is_empty() { 7.0 } else { 14.0 };
             let row = table.rows.iter().find(|row| row.process == process).filter(|_| at == self.layout.place(process));
+            let row = row.filter(|_| self.is_captioned(process));
+            if let Some((_, StateCell::Queue(items))) = row.and_then(|row| first_cell(row, table)) {
+                self.draw_queue(list, items, (at, outer));
+            }
             let lines = self.caption((process, at), row, table);
-            // Where space is short, a caption loses its last lines.
+            // Where space is short, a caption loses its last lines. Only an unusual role may then lie across links.
+            let is_usual = row.is_some_and(|row| !row.is_down) && input.world.style(process) == RoleStyle::Plain;
+            let is_needed = !is_usual || abbreviation(&process.to_string()) != process.to_string();
             for count in (1..=lines.len()).rev() {
                 let caption = lines[..count].iter().cloned().fold(TextBlock::default(), TextBlock::above);
-                if self.draw_label(list, &caption, (at, pt(gap, gap - 4.0)), toward).is_some() {
+                let may_cross = count == 1 && (is_needed || self.shape.is_some());
+                if self.labels.draw(
+                    list,
+                    &caption,
+                    Beside { center: at, clearance: pt(gap, gap - 4.0), toward, may_cross },
+                ) {
                     break;
                 }
             }
         }
     }
 
+    fn is_captioned(&self, process: ProcessId) -> bool {
+        self.is_known(process) && (self.input.process_count() <= MAX_CAPTIONED || self.layout.hubs.contains(&process))
+    }
+
+    /// Draws a box for each item of a queue, in rows under the disc, so that a backlog is seen to grow.
+    fn draw_queue(&mut self, list: &mut DisplayList, items: &[CellItem], (at, outer): (Point, f32)) {
+        let (pitch, count) = (8.0 * self.sizes.scale, items.len().min(QUEUE_ROWS * QUEUE_COLUMNS));
+        let size = pt(QUEUE_COLUMNS as f32, count.div_ceil(QUEUE_COLUMNS) as f32) * pitch;
+        let places =
+            [1.0, -1.0].map(|side| Rect::centred(at + pt(0.0, side * (outer + 7.0 + 0.5 * size.y)), size.x, size.y));
+        let Some(area) = places.into_iter().find(|area| count > 0 && self.labels.is_free(area, 0.0)) else { return };
+        for index in 0..count {
+            let corner =
+                pt(area.x, area.y) + pt((index % QUEUE_COLUMNS) as f32, (index / QUEUE_COLUMNS) as f32) * pitch;
+            list.rect(
+                Rect::new(corner.x, corner.y, pitch - 2.0, pitch - 2.0),
+                1.0,
+                Some(Fill::Solid(Tone::Ink1)),
+                None,
+            );
+        }
+        self.labels.block(area);
+    }
+
     fn is_known(&self, process: ProcessId) -> bool {
         self.input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process)
     }
 
-    /// The color of a role that the diagram doesn't color.
-    pub(super) fn tint(&self, process: ProcessId) -> Option<Hue> {
-        tint_of(self.input.world.style(process))
-    }
-
-    /// The timer that is due next among those of the table, or among all if the table has none.
+    /// The timer that is due next among those in the table, or else among all.
     fn main_timer(&self, process: ProcessId) -> Option<ArmedTimer> {
         let (world, algorithm) = (&self.input.world, self.input.world.algorithm());
-        let declared = algorithm.view_spec().columns.iter().find_map(|column| match column.style {
-            ColumnStyle::Timer(names) => Some(names),
-            _ => None,
-        });
-        // The timers of a recorded run stand for later events, and a question may be about which timer fires first.
-        let is_secret = algorithm.recorded().is_some() || declared.is_none() && self.options.open_question().is_some();
-        let names = declared.unwrap_or_default();
-        let timers =
-            world.host(process).filter(|_| self.is_whole && self.is_known(process) && !is_secret)?.timers.iter();
-        let is_main = |armed: &&ArmedTimer| names.is_empty() || names.contains(&algorithm.timer_name(armed.timer));
-        timers.filter(is_main).min_by_key(|armed| armed.due).copied()
+        // The timers of a recorded run stand for later events.
+        let host = world
+            .host(process)
+            .filter(|_| self.is_whole && self.is_known(process) && algorithm.recorded().is_none())?;
+        let columns = self.outline.samples.wanted();
+        let is_in_table = |armed: &ArmedTimer| {
+            let is_listed = |names: &[&str]| names.is_empty() || names.contains(&algorithm.timer_name(armed.timer));
+            columns.iter().any(|it| matches!(it.column.style, ColumnStyle::Timer(names) if is_listed(names)))
+        };
+        let next = host.timers.iter().min_by_key(|armed| (!is_in_table(armed), armed.due));
+        // A question may be about which timer fires first.
+        next.filter(|armed| is_in_table(armed) || self.options.open_question().is_none()).copied()
     }
 
     /// Draws the time that is left on the main timer, in the color of the message that such a timer first sent.
@@ -117,14 +155,14 @@ impl Network<'_> {
         let mut lines = Vec::new();
         let mut add = |text: &str, weight: FontWeight, tone: Tone| {
             let spans = [Span::new(text, sizes.label().weight(weight), tone)];
-            lines.extend((!text.is_empty()).then(|| TextBlock::wrapped(&spans, 8.5 * sizes.label().size)));
+            lines.extend((!text.is_empty()).then(|| TextBlock::wrapped(&spans, 10.5 * sizes.label().size)));
         };
         let name = process.to_string();
-        let has_long_name = abbreviation(&name) != name && input.process_count() <= 2 * MAX_CAPTIONED;
+        let has_long_name = abbreviation(&name) != name && (input.process_count() <= MAX_CAPTIONED || row.is_some());
         if has_long_name {
             add(&name, FontWeight::Strong, Tone::Ink0);
         }
-        let Some(row) = row.filter(|_| input.process_count() <= MAX_CAPTIONED && self.is_known(process)) else {
+        let Some(row) = row else {
             add(of_shape.unwrap_or_default(), FontWeight::Label, Tone::Ink1);
             return lines;
         };
@@ -146,11 +184,17 @@ impl Network<'_> {
             Some(label) => label.to_owned(),
             None => first_value(row, table).unwrap_or_else(|| row.role_note.clone()),
         };
-        add(&fact, FontWeight::Text, Tone::Ink1);
+        let is_alone = role.is_empty() && !has_long_name;
+        add(
+            &fact,
+            if is_alone { FontWeight::Label } else { FontWeight::Text },
+            if is_alone { plain } else { Tone::Ink1 },
+        );
         lines
     }
 }
 
+/// The color of a role that the diagram doesn't color.
 pub fn tint_of(style: RoleStyle) -> Option<Hue> {
     match style {
         RoleStyle::Candidate => Some(Hue::Blue),
@@ -159,16 +203,30 @@ pub fn tint_of(style: RoleStyle) -> Option<Hue> {
     }
 }
 
-/// The first cell of a row with its heading, such as "term 2", if it's short.
-fn first_value(row: &TableRow, table: &StateTable) -> Option<String> {
+/// The most important cell of a row, with its heading.
+fn first_cell<'a>(row: &'a TableRow, table: &StateTable) -> Option<(&'static str, &'a StateCell)> {
     let in_column = table.columns.first().map(|first| first.column.short_heading).zip(row.cells.first());
     let (heading, cell) = row.pairs.first().map(|(name, cell)| (*name, cell)).or(in_column)?;
-    let value = match &cell.content {
+    Some((heading, &cell.content))
+}
+
+/// The first cell of a row in words, such as "term: 2", if it's short.
+fn first_value(row: &TableRow, table: &StateTable) -> Option<String> {
+    let (heading, cell) = first_cell(row, table)?;
+    let value = match cell {
         StateCell::Value(item) if !item.value.is_empty() => item.value.clone(),
-        StateCell::Slots(_) => cell.content.to_string(),
+        StateCell::Slots(_) => cell.to_string(),
+        StateCell::Queue(items) if items.len() > 1 => format!("{} items", items.len()),
+        StateCell::Queue(items) | StateCell::Versions(items) if !items.is_empty() => {
+            items.iter().map(|item| item.value.as_str()).collect::<Vec<_>>().join(", ")
+        }
+        StateCell::Queue(_) => "empty".to_owned(),
         _ => return None,
     };
-    let is_number = value.starts_with(|first: char| first.is_ascii_digit() || first == '[' || first == '(');
-    let text = format!("{heading}{} {value}", if is_number || heading.is_empty() { "" } else { ":" });
-    (text.chars().count() <= MAX_VALUE_CHARS).then(|| text.trim_start().to_owned())
+    let separator = match heading.len() {
+        0 => "",
+        1 | 2 => " = ",
+        _ => ": ",
+    };
+    Some(format!("{heading}{separator}{value}")).filter(|text| text.chars().count() <= MAX_VALUE_CHARS)
 }

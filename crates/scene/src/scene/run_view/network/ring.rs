@@ -2,6 +2,7 @@
 
 use std::f32::consts::PI;
 
+use super::labels::Beside;
 use super::links::draw_arrowhead;
 use super::{Network, dot};
 use crate::model::ProcessId;
@@ -34,7 +35,7 @@ impl Ring {
     /// The largest ring that fits with discs of this radius and their labels.
     pub fn new(shape: &RingShape, area: Rect, (radius, sizes): (f32, &Sizes)) -> Ring {
         let rim = 1.4 * radius + 6.0;
-        let half_height = (0.5 * area.h - rim).max(1.0);
+        let half_height = (0.5 * area.h - rim - 0.9 * sizes.label().size).max(1.0);
         let half_width = (0.5 * area.w - rim - 1.6 * sizes.label().size).clamp(1.0, 1.45 * half_height);
         let radii = pt(half_width, half_height.min(1.2 * half_width));
         let position_count = shape.position_count.max(1) as f32;
@@ -122,7 +123,9 @@ impl Network<'_> {
         if shape.one_way {
             return;
         }
-        list.polyline(ring.line(0.0, 0.0), Stroke::new(Tone::Ink2, 2.0).round());
+        let outline = ring.line(0.0, 0.0);
+        outline.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
+        list.polyline(outline, Stroke::new(Tone::Ink2, 2.0).round());
         // These belong to the process that acted last, which changes too quickly in a live run.
         if self.options.clock.is_some() {
             return;
@@ -176,7 +179,8 @@ impl Network<'_> {
             labels.push((TextBlock::line([Span::new(text, font, Tone::TextHue(Hue::Green))]), at, inward));
         }
         for (label, at, inward) in labels {
-            self.draw_label(list, &label, (at, pt(0.45, 0.45) * size), inward);
+            let beside = Beside { center: at, clearance: pt(0.45, 0.45) * size, toward: inward, may_cross: true };
+            self.labels.draw(list, &label, beside);
             self.explain(Symbol::Event(GlyphKind::Change, green, "key"));
         }
     }

@@ -30,9 +30,14 @@ const PHONE_TABLE_SHARE: f32 = 0.46;
 /// The least width of a table that counts roles, on a laptop.
 const MIN_COUNTS_WIDTH: f32 = 230.0;
 
-/// The height of the counts above the rows. A phone has them on two lines.
+/// The number of roles that are counted on one line.
+fn counts_per_line(geometry: &Geometry) -> u8 {
+    if geometry.is_vertical() || geometry.table.w >= 25.0 * geometry.sizes.label().size { 2 } else { 1 }
+}
+
+/// The height of the counts above the rows.
 fn counts_height(geometry: &Geometry) -> f32 {
-    let lines = if geometry.is_vertical() { COUNT_LINES / 2 } else { COUNT_LINES };
+    let lines = COUNT_LINES / usize::from(counts_per_line(geometry));
     geometry.others.map_or(0.0, |_| (lines as f32 + 0.4) * 1.9 * geometry.sizes.label().size)
 }
 
@@ -52,7 +57,11 @@ pub fn lay_out(
     if is_vertical || geometry.others.is_some() {
         let (count, tallest) = (input.lanes().len(), if is_vertical { PHONE_TABLE_SHARE * bottom } else { bottom });
         let header = table_sizes(&geometry).header;
-        let fits_all = is_vertical && header + count as f32 * 0.72 * PHONE_PITCH <= tallest;
+        let fits_all = header + count as f32 * 0.74 * PHONE_PITCH * sizes.scale <= tallest;
+        if !is_vertical && !fits_all {
+            geometry.now = geometry.now.min(width - MIN_COUNTS_WIDTH * sizes.scale).max(0.4 * width).round();
+            geometry.table = Rect::new(geometry.now, 0.0, width - geometry.now, bottom);
+        }
         geometry.others = (!fits_all).then_some(0.0);
         let room = (tallest - header - counts_height(&geometry)).max(1.0);
         let rows = if fits_all { count } else { (room / (PHONE_PITCH * sizes.scale)) as usize }.clamp(1, count.max(1));
@@ -61,9 +70,6 @@ pub fn lay_out(
         if is_vertical {
             geometry.now = (bottom - table_height).round();
             geometry.table = Rect::new(0.0, geometry.now, width, bottom - geometry.now);
-        } else {
-            geometry.now = geometry.now.min(width - MIN_COUNTS_WIDTH * sizes.scale).max(0.4 * width).round();
-            geometry.table = Rect::new(geometry.now, 0.0, width - geometry.now, bottom);
         }
         let first = geometry.table.y + header + counts_height(&geometry) + 0.5 * geometry.pitch;
         let middles = (0..rows).map(|row| first + row as f32 * geometry.pitch);
@@ -151,7 +157,7 @@ pub fn draw(
 /// Says how many processes have each role. One process's view knows no roles but its own.
 fn draw_counts(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry) {
     let (sizes, area, size) = (geometry.sizes, geometry.table, geometry.sizes.label().size);
-    let per_line: u8 = if geometry.is_vertical() { 2 } else { 1 };
+    let per_line = counts_per_line(geometry);
     let (left, width) = (area.x + 1.8 * size, (area.w - 1.8 * size) / f32::from(per_line));
     let counts = if input.viewpoint().is_some() { Vec::new() } else { role_counts(input, &input.lanes()) };
     for ((role, count), index) in counts.into_iter().take(COUNT_LINES).zip(0u8..) {

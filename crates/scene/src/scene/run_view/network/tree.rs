@@ -24,7 +24,8 @@ pub fn places(input: &SceneInput<'_>, shape: &Shape, is_live: bool, frame: Rect)
     let (Shape::Tree(now), ..=MAX_DISCS) = (shape, count) else { return None };
     let Shape::Tree(at_start) = input.recording.world_at(0).shape(None)? else { return None };
     let mut nodes = breadth_first(&at_start);
-    if nodes.len() < usize::from(count) {
+    let is_growing = nodes.len() < usize::from(count);
+    if is_growing {
         if is_live || now.unlinked_label.is_empty() {
             return None;
         }
@@ -34,13 +35,19 @@ pub fn places(input: &SceneInput<'_>, shape: &Shape, is_live: bool, frame: Rect)
         (nodes.last().map_or(0, |node| node.level + 1), usize::from(count).saturating_sub(nodes.len()));
     let rows = f32::from(depth) + if unlinked > 0 { 1.0 } else { 0.0 };
     let spread = |index: f32, count: f32| if count > 1.0 { index / (count - 1.0) } else { 0.5 };
-    let at = |x: f32, row: u16| pt(frame.x + frame.w * x, frame.y + frame.h * spread(f32::from(row), rows));
     let leaves: f32 = nodes.iter().filter(|node| node.parent.is_none()).map(|node| node.leaves).sum();
+    // A wide frame has more room for many levels if the root is on the left.
+    let is_sideways = !is_growing && depth > 3 && frame.w > 1.3 * frame.h;
+    let at = |across: f32, row: u16| {
+        let down = spread(f32::from(row), rows);
+        let (x, y) = if is_sideways { (down, across) } else { (across, down) };
+        pt(frame.x + frame.w * x, frame.y + frame.h * y)
+    };
     let mut placed = -1.0;
     let place = |process| match nodes.iter().find(|node| node.process == process) {
         Some(node) => {
             let x = spread(node.leaves_before + 0.5 * (node.leaves - 1.0), leaves);
-            at(0.5 + (x - 0.5) * (0.3 * leaves).min(1.0), node.level)
+            at(0.5 + (x - 0.5) * (0.34 * leaves).min(1.0), node.level)
         }
         None => {
             placed += 1.0;

@@ -1,0 +1,103 @@
+//! Finds room for captions, capsules, and other labels, so that none covers another or a disc.
+
+use std::f32::consts::FRAC_PI_4;
+
+use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem};
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::theme::Tone;
+use crate::scene::run_view::rich_text::TextBlock;
+
+/// The directions in which a label is tried, in eighths of a turn from the preferred one.
+const DIRECTIONS: [f32; 8] = [0.0, 2.0, -2.0, 1.0, -1.0, 3.0, -3.0, 4.0];
+
+/// A line through a label counts this many times as much as one that passes close by.
+const CROSSING_COST: usize = 2;
+
+pub struct Labels {
+    bounds: Rect,
+    taken: Vec<Rect>,
+    discs: Vec<(Point, f32)>,
+    /// Lines that labels avoid if they can.
+    lines: Vec<(Point, Point)>,
+}
+
+/// Where a label should go.
+#[derive(Clone, Copy)]
+pub struct Beside {
+    /// The center of the mark that is labeled.
+    pub center: Point,
+    /// How far the mark reaches from its center in x and y.
+    pub clearance: Point,
+    /// The preferred direction.
+    pub toward: Point,
+    /// Whether the label is so important that it may lie across links.
+    pub may_cross: bool,
+}
+
+impl Labels {
+    pub fn within(bounds: Rect) -> Labels {
+        Labels { bounds, taken: Vec::new(), discs: Vec::new(), lines: Vec::new() }
+    }
+
+    pub fn block(&mut self, area: Rect) {
+        self.taken.push(area);
+    }
+
+    pub fn block_disc(&mut self, center: Point, radius: f32) {
+        self.discs.push((center, radius));
+    }
+
+    pub fn avoid(&mut self, from: Point, to: Point) {
+        self.lines.push((from, to));
+    }
+
+    /// Whether an area is inside the picture, and clear of the discs and of every other label. It may reach
+    /// `overlap` into a disc.
+    pub fn is_free(&self, area: &Rect, overlap: f32) -> bool {
+        let bounds = self.bounds;
+        let is_inside = area.x >= bounds.x
+            && area.y >= bounds.y
+            && area.right() <= bounds.right()
+            && area.bottom() <= bounds.bottom();
+        is_inside
+            && !self.taken.iter().any(|taken| taken.intersects(area))
+            && self.discs.iter().all(|(center, radius)| area.distance(*center) >= radius - overlap)
+    }
+
+    /// Writes a label in the free place that crosses the fewest lines. Returns whether there was one.
+    pub fn draw(&mut self, list: &mut DisplayList, label: &TextBlock, beside: Beside) -> bool {
+        let (width, height, mut best) = (label.width(), label.height(), None);
+        let mut lowest = if beside.may_cross { usize::MAX } else { CROSSING_COST };
+        for eighths in DIRECTIONS.into_iter().filter(|_| width > 0.0) {
+            let direction = beside.toward.unit().rotated(eighths * FRAC_PI_4);
+            let edge = pt(direction.x * beside.clearance.x, direction.y * beside.clearance.y);
+            let side = pt((1.6 * direction.x).clamp(-1.0, 1.0) * width, (1.6 * direction.y).clamp(-1.0, 1.0) * height);
+            let mut area = Rect::centred(beside.center + edge + side * 0.5, width, height);
+            // Above or below its mark, a label can slide away from the edge of the picture.
+            if direction.y.abs() > 0.6 {
+                area.x = area.x.min(self.bounds.right() - width - 1.0).max(self.bounds.x + 1.0);
+            }
+            let count = |area: Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count();
+            // Messages travel beside their links, so a label also keeps its distance if it can.
+            let cost = CROSSING_COST * count(area) + count(area.inflate(10.0)).min(1);
+            if cost < lowest && self.is_free(&area, 0.0) {
+                (best, lowest) = (Some(area), cost);
+            }
+        }
+        let Some(area) = best else { return false };
+        self.block(area.inflate(2.0));
+        let (x, anchor) = match area.centre().x - beside.center.x {
+            offset if offset > 0.4 * width => (area.x, Anchor::Start),
+            offset if offset < -0.4 * width => (area.right(), Anchor::End),
+            _ => (area.centre().x, Anchor::Middle),
+        };
+        let first = list.items.len();
+        label.draw(list, pt(x, area.y), anchor);
+        for item in &mut list.items[first..] {
+            if let DrawItem::Text(text) = item {
+                text.halo = (lowest >= CROSSING_COST || self.discs.is_empty()).then_some(Tone::Canvas);
+            }
+        }
+        true
+    }
+}

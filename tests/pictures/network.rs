@@ -1,0 +1,222 @@
+//! The Network picture: its reference screens, its motion under a live clock, and its marks for faults.
+
+use std::rc::Rc;
+
+use orrery::catalog;
+use orrery::faults::Fault;
+use orrery::model::{ProcessId, Time};
+use orrery::paint::svg::{SvgOptions, svg};
+use orrery::scene::draw::display_list::{DisplayList, HitTarget};
+use orrery::scene::draw::path::Point;
+use orrery::scene::draw::text::FontTable;
+use orrery::scene::draw::theme::Theme;
+use orrery::scene::input::scene_input::{SceneInput, Selection};
+use orrery::sim::{Action, PendingEvent, Plan};
+use orrery::trace::Recording;
+use orrery_core::internal::{Directive, LinkChange};
+use orrery_scene::internal::{
+    ColumnChoice, LiveClock, Outline, RunOptions, RunPicture, Screen, network_view, run_view,
+};
+
+use super::overlaps::Found;
+use super::watched::{LAPTOP, PHONE, PROJECTOR, Watched, report, texts};
+use super::watched_beyond::{check, discs};
+use crate::support::entries;
+use crate::support::golden::golden;
+use crate::support::run_view::{SCREENS, words};
+
+const A: ProcessId = ProcessId(0);
+const B: ProcessId = ProcessId(1);
+const C: ProcessId = ProcessId(2);
+const D: ProcessId = ProcessId(3);
+const E: ProcessId = ProcessId(4);
+/// A second on screen is 20 ms of the run.
+const SPEED: u64 = 20_000;
+
+fn network(run: &Watched, event: u32, (screen, size): (Screen, (f32, f32))) -> RunPicture {
+    network_view(&run.input(event as f32), &run.outline, &RunOptions { screen, ..RunOptions::default() }, size)
+}
+
+/// A run without a script, recorded to this many events.
+fn free_run(algorithm: &str, processes: u16, events: u32) -> Recording {
+    let entry = catalog::find(algorithm).expect("it is in the catalog");
+    let mut plan = Plan::new(entry.card);
+    plan.processes = processes;
+    let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
+    recording.record_to(events);
+    recording
+}
+
+fn after(recording: &Recording, action: &Action) -> Recording {
+    recording.fork(recording.last(), action).expect("it can happen")
+}
+
+/// The picture of a live run at this time, drawn from a recording that has nothing later.
+fn live(recording: &Recording, now: Time, options: RunOptions) -> RunPicture {
+    let event = recording.last_event_before(now.after(1));
+    let past = recording.truncated_with(event, []);
+    let options = RunOptions { clock: Some(LiveClock { now, micros_per_second: SPEED }), ..options };
+    let outline = Outline::of(&past, &ColumnChoice::default(), event);
+    network_view(&SceneInput::at(&past, event, &FontTable), &outline, &options, LAPTOP.1)
+}
+
+fn newest(recording: &Recording) -> RunPicture {
+    live(recording, recording.head().now(), RunOptions::default())
+}
+
+fn center(list: &DisplayList, target: HitTarget) -> Point {
+    list.hits.iter().find(|hit| hit.id == target).expect("it is drawn").shape.bounds().centre()
+}
+
+fn as_svg(list: &DisplayList, theme: Theme) -> String {
+    svg(list, theme, &SvgOptions { title: "The network", ..SvgOptions::default() })
+}
+
+#[test]
+fn the_reference_screens() {
+    for (name, algorithm, scenario, event, screen, theme) in [
+        ("network_partition_phone.svg", "raft", "two-crowns", 40, PHONE, Theme::Light),
+        ("network_partition_projector.svg", "raft", "two-crowns", 40, PROJECTOR, Theme::Projector),
+        ("network_columns.svg", "pbft", "three-phases", 6, LAPTOP, Theme::Light),
+        ("network_ring.svg", "chord", "ten-nodes", 3, LAPTOP, Theme::Light),
+        ("network_tree.svg", "echo-pif", "grid", 5, LAPTOP, Theme::Light),
+    ] {
+        golden(name, &as_svg(&network(&Watched::new(algorithm, scenario), event, screen).list, theme));
+    }
+    let run = Watched::new("rumor-mongering", "residue");
+    let mut input = run.input(328.0);
+    input.selection = Selection::Process(ProcessId(20));
+    let crowd = network_view(&input, &run.outline, &RunOptions::default(), LAPTOP.1);
+    assert!(crowd.legend.contains(&"how the news reached the selected process".to_owned()));
+    golden("network_crowd.svg", &as_svg(&crowd.list, Theme::Dark));
+}
+
+#[test]
+fn a_live_run_shows_its_partition_and_its_slow_and_cut_links() {
+    let slow = Directive::Link { from: B, to: E, both: true, change: LinkChange { delay_factor: 3, loss_percent: 0 } };
+    let mut run = after(&free_run("raft", 5, 40), &slow.action());
+    run = after(&run, &Action::Fault(Fault::Cut { from: D, to: E, both: false }));
+    run = after(&run, &Action::Fault(Fault::Isolate { group: vec![A, C] }));
+    run.record_to(run.len() + 40);
+    let sent = (0..run.last()).rfind(|event| run.row(*event).is_some_and(|row| row.sent == 4)).expect("a broadcast");
+    let list = live(&run, run.row(sent).expect("it is recorded").at.after(9_000), RunOptions::default()).list;
+    assert_eq!(list.label(HitTarget::Link(1, 4)), Some("The link between B and E: 3× slower."));
+    assert_eq!(list.label(HitTarget::Link(3, 4)), Some("The link between D and E is cut from D to E."));
+    let seam = list.hits.iter().find(|hit| hit.id == HitTarget::Seam(0)).expect("the sides sit together");
+    assert_eq!(seam.label, "The network is partitioned into a group of 2 and a group of 3.");
+    assert!(discs(&list).iter().all(|(at, radius, _)| seam.shape.distance(*at) > *radius));
+    golden("network_live.svg", &as_svg(&list, Theme::Light));
+}
+
+#[test]
+fn under_a_clock_a_message_moves_at_constant_speed_until_it_is_due() {
+    let run = free_run("raft", 5, 12);
+    let world = run.world_at(1);
+    let in_flight = world.pending().iter().find_map(|pending| match &pending.what {
+        PendingEvent::Message(message) => Some((message, pending.due)),
+        PendingEvent::Timer { .. } => None,
+    });
+    let (message, due) = in_flight.expect("the candidate has asked for votes");
+    let distances = [0, 1, 2, 3].map(|third| {
+        let now = message.sent_at.after((due.since(message.sent_at) - 1) * third / 3);
+        let list = live(&run, now, RunOptions::default()).list;
+        let at = center(&list, HitTarget::Message(message.serial));
+        [message.id.from, message.id.to].map(|end| at.distance(center(&list, HitTarget::Process(end.0))))
+    });
+    let steps: Vec<f32> = distances.windows(2).map(|pair| pair[0][1] - pair[1][1]).collect();
+    assert!(steps.iter().all(|step| *step > 10.0 && (step - steps[0]).abs() < 2.0), "{steps:?}");
+    assert!(distances[0][0] < 85.0 && distances[3][1] < 85.0, "{distances:?}");
+}
+
+#[test]
+fn under_a_clock_both_tables_drain_their_timers_and_mark_a_change_for_a_second() {
+    let run = free_run("raft", 5, 2);
+    let (changed, candidate) = (run.head().now(), run.row(1).expect("a timer fires").process);
+    let outline = Outline::of(&run, &ColumnChoice::default(), 1);
+    for draw in [run_view, network_view] {
+        let cells = |micros: u64| {
+            let clock = Some(LiveClock { now: changed.after(micros), micros_per_second: 4_000 });
+            let options = RunOptions { clock, ..RunOptions::default() };
+            let table = draw(&SceneInput::at(&run, 1, &FontTable), &outline, &options, LAPTOP.1).table;
+            let cell = |name: &str| {
+                let index = table.columns.iter().position(|column| column.column.name == name).expect("it is shown");
+                table.rows[candidate.index()].cells[index].clone()
+            };
+            (cell("currentTerm").was.is_some(), cell("Timer").content.to_string())
+        };
+        let ((is_marked, timer), (is_still_marked, later_timer)) = (cells(3_000), cells(5_000));
+        assert!(is_marked && !is_still_marked);
+        assert_ne!(timer, later_timer);
+    }
+}
+
+#[test]
+fn a_preview_shows_the_sides_of_a_partition_without_moving_a_process() {
+    let run = free_run("raft", 5, 40);
+    let preview = RunOptions { preview: Some(Fault::Isolate { group: vec![A, B] }), ..RunOptions::default() };
+    let (plain, previewed) = (newest(&run).list, live(&run, run.head().now(), preview).list);
+    assert!(plain.label(HitTarget::Seam(0)).is_none() && previewed.label(HitTarget::Seam(0)).is_some());
+    assert_eq!(discs(&plain), discs(&previewed));
+}
+
+#[test]
+fn a_click_finds_a_message_before_its_link_and_the_table_stays_where_the_timeline_has_it() {
+    let run = Watched::new("paxos", "two-proposers");
+    let picture = network(&run, 8, LAPTOP);
+    assert_eq!(picture.geometry.now, run.at(8, LAPTOP).geometry.now);
+    let messages: Vec<_> = picture.list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Message(_))).collect();
+    assert!(messages.len() > 1);
+    for at in messages.iter().map(|hit| hit.shape.bounds().centre()) {
+        assert!(matches!(picture.list.hit_test(at.x, at.y), Some(HitTarget::Message(_))));
+    }
+    assert!(texts(&picture.list).contains("PREPARE"));
+}
+
+#[test]
+fn a_crowd_has_a_dot_for_each_process_and_an_island_for_each_side() {
+    let run = free_run("rumor-mongering", 1_000, 1);
+    assert_eq!(discs(&newest(&run).list).len(), 1_000);
+    let run = Watched::new("rumor-mongering", "two-hundred");
+    let halves = Action::Fault(Fault::Isolate { group: ProcessId::all(80).collect() });
+    assert!(newest(&after(&run.recording, &halves)).list.label(HitTarget::Seam(0)).is_some());
+}
+
+/// The first scenario of every algorithm, at three steps and on every screen.
+#[test]
+fn every_algorithm_can_be_read() {
+    let mut found = Found::new();
+    for entry in entries() {
+        let run = Watched::new(entry.card.id, (entry.scenarios)()[0].id);
+        for (event, screen) in
+            [1, 2, 3].into_iter().flat_map(|it| SCREENS.map(|screen| (it * run.recording.last() / 4, screen)))
+        {
+            let (list, place) =
+                (network(&run, event, screen).list, format!("{} at {event}, {:?}", entry.card.id, screen.0));
+            check(&list, &place, &mut found);
+            for word in words(&list).iter().filter(|word| screen.0 == Screen::Room && word.size < 22.0) {
+                found.entry("a word too small for a projector").or_default().push(format!("{place}: {}", word.text));
+            }
+        }
+    }
+    report(&found);
+}
+
+#[test]
+fn a_server_keeps_its_caption_among_many_clients() {
+    for processes in [9, 21, 101] {
+        let picture = newest(&free_run("retry-storm", processes, 300));
+        assert!(texts(&picture.list).contains("queue: "), "{processes} processes");
+    }
+}
+
+#[test]
+fn every_declared_column_has_a_process() {
+    for entry in entries() {
+        let recording = Watched::new(entry.card.id, (entry.scenarios)()[0].id).recording;
+        let (start, all) = (recording.world_at(0), ProcessId::all(recording.plan().processes));
+        let roles: Vec<&str> = all.filter_map(|process| Some(start.role(process)?.name)).collect();
+        for tier in recording.algorithm().view_spec().tiers {
+            assert!(tier.iter().any(|role| roles.contains(role)), "{}: {tier:?} among {roles:?}", entry.card.id);
+        }
+    }
+}
