@@ -43,6 +43,8 @@ struct PlanProbe {
 #[serde(deny_unknown_fields)]
 struct DocumentFile {
     orrery: u64,
+    #[serde(default, skip_serializing_if = "Sections::is_empty")]
+    sections: Sections,
     algorithm: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     origin: Option<String>,
@@ -101,7 +103,18 @@ impl Document {
                 serde_json::to_string_pretty(&RecordedFile { orrery: VERSION, title, recorded, view, exercise })
             }
             None => {
-                let file = DocumentFile { orrery: VERSION, algorithm, origin, title, plan, branches, view, exercise };
+                let sections = Sections::of(&plan, &branches);
+                let file = DocumentFile {
+                    orrery: VERSION,
+                    sections,
+                    algorithm,
+                    origin,
+                    title,
+                    plan,
+                    branches,
+                    view,
+                    exercise,
+                };
                 serde_json::to_string_pretty(&file)
             }
         };
@@ -151,7 +164,7 @@ fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
             None => return Err(json_error("file", &error)),
         },
     };
-    let DocumentFile { orrery: _, algorithm, origin, title, plan, branches, view, exercise } = file;
+    let DocumentFile { algorithm, origin, title, plan, branches, view, exercise, .. } = file;
     let mut document = Document { algorithm, title, plan, branches, view, origin };
     document.migrate(version)?;
     exercise.validate()?;

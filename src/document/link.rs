@@ -119,7 +119,7 @@ struct LinkBody {
     moved: Vec<MovedProcess>,
     #[serde(rename = "q", default, skip_serializing_if = "Exercise::is_empty")]
     exercise: Exercise,
-    #[serde(rename = "z", default, skip_serializing)]
+    #[serde(rename = "z", default, skip_serializing_if = "Sections::is_empty")]
     sections: Sections,
 }
 
@@ -243,7 +243,7 @@ impl Document {
             layout: view.layout.clone(),
             moved: view.moved.clone(),
             exercise: Exercise::default(),
-            sections: Sections::default(),
+            sections: Sections::of(plan, branches),
         }
     }
 }

@@ -6,20 +6,55 @@
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
+use orrery_core::internal::{Act, Directive};
 use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
 
+use super::document::DocumentBranch;
 use super::error::{DocumentError, excerpt};
+use crate::sim::{Action, Plan};
 
-/// The sections of a document, by name.
-#[derive(Default, Deserialize)]
-#[serde(transparent)]
-pub(super) struct Sections(BTreeMap<String, IgnoredAny>);
+/// The sections of a document.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(from = "BTreeMap<String, IgnoredAny>")]
+pub(super) struct Sections {
+    /// Whether a link is changed or requests are automatic. Those directives are saved as requests, which a reader
+    /// that doesn't know them would skip.
+    directives: bool,
+    /// The name of the first section that this release doesn't know.
+    #[serde(skip)]
+    unknown: Option<String>,
+}
+
+impl From<BTreeMap<String, IgnoredAny>> for Sections {
+    fn from(sections: BTreeMap<String, IgnoredAny>) -> Sections {
+        let unknown = sections.keys().find(|name| *name != "directives").cloned();
+        Sections { directives: sections.keys().any(|name| name == "directives"), unknown }
+    }
+}
 
 impl Sections {
+    /// The sections that a document with this content needs.
+    pub fn of(plan: &Plan, branches: &[DocumentBranch]) -> Sections {
+        let needs_section = |action: &Action| {
+            matches!(Act::of(action), Act::Directive(Directive::Link { .. } | Directive::AutomaticRequests { .. }))
+        };
+        let in_branch = |branch: &DocumentBranch| {
+            branch.decisions.iter().any(|decision| needs_section(&decision.action))
+                || branch.script.iter().flatten().any(|entry| needs_section(&entry.act))
+        };
+        let directives = plan.script.iter().any(|entry| needs_section(&entry.act)) || branches.iter().any(in_branch);
+        Sections { directives, unknown: None }
+    }
+
+    /// Whether there is nothing to write.
+    pub fn is_empty(&self) -> bool {
+        !self.directives
+    }
+
     /// Refuses a document that has a section from a later release. `what` is "file" or "link".
     pub fn validate(&self, what: &'static str) -> Result<(), DocumentError> {
-        let Some(name) = self.0.keys().next() else { return Ok(()) };
+        let Some(name) = &self.unknown else { return Ok(()) };
         let problem = format!(
             "its “{}” section requires a newer version of Orrery; reload the page or update Orrery",
             excerpt(name)

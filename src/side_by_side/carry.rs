@@ -1,6 +1,6 @@
 //! Carries the requests and faults of one run over to another, and says what doesn't fit.
 
-use orrery_core::internal::arguments_of;
+use orrery_core::internal::{Act, Directive, arguments_of};
 
 use super::setup::Setup;
 use crate::faults::{ByzantineStrategy, EventPattern, Fault, When};
@@ -79,25 +79,38 @@ impl Translator<'_> {
             When::Once(pattern) => When::Once(EventPattern { kind: self.kind(pattern.kind)?, ..pattern }),
             when => when,
         };
-        let act = match &entry.act {
-            Action::Request { process, offer, argument } => self.request(*process, *offer, *argument)?,
-            Action::Fire { .. } if !self.is_same_algorithm => return Err(self.lacks("that timer")),
-            Action::Fault(fault) => Action::Fault(self.fault(fault.clone())?),
-            other => other.clone(),
+        let act = match Act::of(&entry.act) {
+            Act::Request { process, offer, argument } => self.request(process, offer, argument)?,
+            Act::Directive(Directive::AutomaticRequests { offer, interval_ms: interval_ms @ 1.. }) => {
+                Directive::AutomaticRequests { offer: self.offer(offer)?.0, interval_ms }.action()
+            }
+            Act::Directive(Directive::Link { from, to, .. }) => {
+                self.require_processes(&[from, to])?;
+                entry.act.clone()
+            }
+            Act::Fire { .. } if !self.is_same_algorithm => return Err(self.lacks("that timer")),
+            Act::Fault(fault) => Action::Fault(self.fault(fault.clone())?),
+            _ => entry.act.clone(),
         };
         Ok(ScriptEntry { when, act })
     }
 
-    fn request(&self, process: ProcessId, offer: u8, argument: u32) -> Result<Action, String> {
-        self.require_processes(&[process])?;
+    /// The index and the name of the matching kind of request.
+    fn offer(&self, offer: u8) -> Result<(u8, &str), String> {
         let original = self.from.offers().get(usize::from(offer)).ok_or_else(|| self.lacks("that request"))?;
         let replacement = self.requests.iter().find(|(name, _)| name == original.name);
         let name = replacement.map_or(original.name, |(_, name)| name);
-        let given = arguments_of(self.from, offer);
         let (offer, _) = (0..=u8::MAX)
             .zip(self.to.offers())
             .find(|(_, kind)| kind.name == name)
             .ok_or_else(|| self.lacks(&format!("a “{name}” request")))?;
+        Ok((offer, name))
+    }
+
+    fn request(&self, process: ProcessId, offer: u8, argument: u32) -> Result<Action, String> {
+        self.require_processes(&[process])?;
+        let given = arguments_of(self.from, offer);
+        let (offer, name) = self.offer(offer)?;
         let mut number = 0;
         for (index, range) in arguments_of(self.to, offer).iter().enumerate() {
             let value = given.get(index).map_or(range.default, |given| given.value_in(argument));

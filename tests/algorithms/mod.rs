@@ -54,6 +54,7 @@ mod paxos_flexible_and_fast;
 mod pbft;
 mod percolator;
 mod phi_accrual;
+mod playgrounds;
 mod plumtree;
 mod primary_backup;
 mod raft;

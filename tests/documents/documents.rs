@@ -265,7 +265,7 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
     );
     refused(
         "{\"orrery\": 1, \"algoritm\": \"raft\"}",
-        "the file is invalid: line 1, column 24: unknown field `algoritm`, expected one of `orrery`, `algorithm`, \
+        "the file is invalid: line 1, column 24: unknown field `algoritm`, expected one of `orrery`, `sections`, `algorithm`, \
          `origin`, `title`, `plan`, `branches`, `view`, `exercise`",
     );
     refused("#s=AQ", "the link is corrupted: the end is missing; copy the whole link again");

@@ -3,6 +3,7 @@
 mod composition;
 mod contract;
 mod digests;
+mod directives;
 mod figures;
 mod forks;
 mod from_text;

@@ -8,6 +8,7 @@ mod declarations;
 mod former_text;
 mod guide_index;
 mod listing;
+mod playground;
 mod program;
 mod texts;
 

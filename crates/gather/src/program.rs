@@ -20,6 +20,8 @@ pub struct Program {
     pub takeaway: String,
     /// The id of the algorithm to look at next.
     pub next: String,
+    /// The calls on `PlaygroundSpec` that declare its playground, as Rust.
+    pub playground: String,
     pub assumes: String,
     pub cost: String,
     pub sources: Vec<String>,
@@ -37,7 +39,8 @@ pub(crate) struct Placement {
 
 impl Program {
     /// The keys of the front matter that only the guide of a program has.
-    pub const KEYS: [&str; 7] = ["chapter", "rank", "other-names", "idea", "takeaway", "next", "simplified"];
+    pub const KEYS: [&str; 8] =
+        ["chapter", "rank", "other-names", "idea", "takeaway", "next", "simplified", "playground"];
     /// What the card calls the one cost that the guide states.
     pub const COST_LABEL: &str = "in short";
 
@@ -82,6 +85,8 @@ impl Program {
             idea: required("idea")?,
             takeaway: required("takeaway")?,
             next: required("next")?,
+            playground: crate::playground::builder_calls(&optional("playground").unwrap_or_default())
+                .map_err(|problem| Error::new(&guide_file, problem))?,
             assumes: sentence(&required("needs")?),
             cost: required("costs")?,
             sources: footnotes(&guide),

@@ -1,12 +1,14 @@
 //! *Find a bug* on the page *Write*: the search with the requests of the run, and the run that it finds.
 
+use orrery_core::internal::Act;
+
 use crate::session::CheckJob;
 use crate::session::analysis::check::{CheckPanel, MAX_STATES};
 use crate::session::message::{CheckMessage, Continuation, PropertyReply, WriteContinuation};
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
 use crate::session::write::act::{FoundBug, WritingPanel};
-use crate::sim::{Action, PropertyStatus};
+use crate::sim::PropertyStatus;
 
 /// Stands in for a budget of faults when the user wants a plain check to keep going.
 pub(crate) const KEEP_GOING: &str = "keep going";
@@ -35,7 +37,7 @@ impl WritingPanel {
         }
         self.searched_plan = Some(shown.recording().plan().clone());
         let script = &shown.recording().plan().script;
-        let request_count = script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count();
+        let request_count = script.iter().filter(|entry| Act::of(&entry.act).is_request()).count();
         let budget = match faults {
             "" | KEEP_GOING => String::new(),
             faults => format!("{faults},timers={TIMER_BUDGET},requests={}", request_count.clamp(2, MAX_REQUESTS)),

@@ -1,6 +1,6 @@
 //! Carries a run over to an edited program, so that its requests, timers and faults keep their meaning.
 
-use orrery_core::internal::Directive;
+use orrery_core::internal::{Act, Directive};
 
 use crate::document::Document;
 use crate::program::ProgramText;
@@ -20,11 +20,17 @@ struct IndexMapping<'a> {
 impl IndexMapping<'_> {
     /// `None` if the new program has no such request or timer.
     fn map_action(&self, action: &Action) -> Option<Action> {
-        match action {
-            directive if Directive::is_reserved(directive) => Some(directive.clone()),
-            &Action::Request { process, offer, argument } => {
-                let old = self.old.requests.get(usize::from(offer))?;
-                let (offer, new) = (0..).zip(&self.new.requests).find(|(_, new)| new.name.name == old.name.name)?;
+        let renumbered = |offer: u8| {
+            let old = self.old.requests.get(usize::from(offer))?;
+            Some((old, (0..).zip(&self.new.requests).find(|(_, new)| new.name.name == old.name.name)?))
+        };
+        match Act::of(action) {
+            Act::Directive(Directive::AutomaticRequests { offer, interval_ms: interval_ms @ 1.. }) => {
+                let (_, (offer, _)) = renumbered(offer)?;
+                Some(Directive::AutomaticRequests { offer, interval_ms }.action())
+            }
+            Act::Request { process, offer, argument } => {
+                let (old, (offer, new)) = renumbered(offer)?;
                 let mut number = 0;
                 for (index, wanted) in new.arguments.iter().enumerate() {
                     // An argument keeps its value if it is moved or renamed.
@@ -36,17 +42,17 @@ impl IndexMapping<'_> {
                 Some(Action::Request { process, offer, argument: number })
             }
             // This is the end of a `busy for`, which has no name.
-            &Action::Fire { timer, .. } if usize::from(timer_index(timer)) >= self.old.timers.len() => {
+            Act::Fire { timer, .. } if usize::from(timer_index(timer)) >= self.old.timers.len() => {
                 (self.old.takes_time && self.new.takes_time).then(|| action.clone())
             }
-            &Action::Fire { process, timer } => {
+            Act::Fire { process, timer } => {
                 let old_index = timer_index(timer);
                 let name = &self.old.timers.get(usize::from(old_index))?.name;
                 let index = self.new.timers.iter().position(|timer| timer.name == *name)?;
                 // The rest of the id stands for the timer's key.
                 Some(Action::Fire { process, timer: timer - u32::from(old_index) + u32::try_from(index).ok()? })
             }
-            other => Some(other.clone()),
+            _ => Some(action.clone()),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, definition_of, trace_lines};
+use orrery_core::internal::{Act, Definition, definition_of, trace_lines};
 
 use orrery_scene::internal::{Outline, RunOptions, Screen, run_view};
 
@@ -40,7 +40,7 @@ pub(crate) fn executed_lines(shown: &Shown, event: u32) -> Vec<LineTrace> {
     // Tracing repeats the step with the seed's draws, so its values would be wrong if a counterexample prescribed others.
     let is_draw = |action: &Action| {
         matches!(
-            Directive::of(&**recording.algorithm(), action),
+            Act::of(action).directive(),
             Some(Directive::Draw(process, _) | Directive::InitialDraw(process, _)) if event == 0 || process == row.process
         )
     };

@@ -2,10 +2,12 @@
 
 use crate::faults::{Fault, When};
 use crate::model::Time;
+use crate::sim::act::Act;
+use crate::sim::directive::Directive;
 use crate::sim::{Action, ScriptEntry, Step, World};
 
 /// Applies the entries of the script that configure the system before anything happens: who is byzantine, who omits,
-/// who is slow, what the clocks show. Returns the number of events that it took.
+/// who is slow, what the clocks show, which links are changed. Returns the number of events that it took.
 pub fn apply_initial_faults(world: &mut World) -> u32 {
     let (mut step, mut event_count) = (Step::default(), 0);
     while world.next_entry().is_some_and(|entry| is_initial_fault(entry, world.events())) && world.advance(&mut step) {
@@ -30,5 +32,7 @@ fn is_initial_fault(entry: &ScriptEntry, event_count: u32) -> bool {
                 | Fault::SlewClock { .. }
         )
     );
-    is_due && is_configuration
+    let is_setting =
+        matches!(Act::of(&entry.act), Act::Directive(Directive::Link { .. } | Directive::AutomaticRequests { .. }));
+    is_due && (is_configuration || is_setting)
 }

@@ -32,6 +32,11 @@ impl Schedule {
         (0..).zip(self.moves()).filter_map(indexed_action).collect()
     }
 
+    pub(super) fn begin_with(&mut self, action: Action) {
+        self.choices.insert(0, vec![ReplayStep::Act(action)]);
+        self.round = self.round.map(|start| start + 1);
+    }
+
     /// Number of choices that contain a fault.
     pub fn faults(&self) -> usize {
         self.choices.iter().filter(|steps| steps.iter().any(is_fault)).count()

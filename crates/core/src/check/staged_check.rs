@@ -22,6 +22,7 @@ use super::symmetry::{Symmetry, SymmetryError};
 use super::transition_system::TransitionSystem;
 use super::world_system::{WorldSystem, is_safety_property};
 use crate::model::interned;
+use crate::sim::act::Act;
 use crate::sim::{Action, PropertyKind, World};
 
 /// Request for a check. Options that are `None` are chosen automatically.
@@ -60,6 +61,10 @@ pub struct StagedCheck {
     search: Search<WorldSystem>,
     prepare_search: Option<PrepareSearch>,
     counterexamples: Vec<Option<Counterexample>>,
+    /// The action with which the search turned automatic requests off, if they were on.
+    stop_requests: Option<Action>,
+    /// The counterexamples as they are reported, which is with that action in front.
+    reported: Vec<Option<Counterexample>>,
     /// Whether each goal is settled: its last round was searched completely, or found the nearest counterexample.
     is_settled: Vec<bool>,
     /// Coverage of the last round that searched for each goal.
@@ -166,7 +171,8 @@ impl StagedCheck {
         StagedCheck::with_min_clock_depth(world, request, 0)
     }
 
-    fn with_min_clock_depth(world: World, request: CheckRequest, min_clock_depth: u32) -> StagedCheck {
+    fn with_min_clock_depth(mut world: World, request: CheckRequest, min_clock_depth: u32) -> StagedCheck {
+        let stop_requests = world.stop_automatic_requests();
         let mut rounds = plan_rounds(&world, &request);
         // Where nothing is to be found, the first state is enough.
         let states = if request.goals.is_empty() { 1 } else { request.limits.states };
@@ -184,6 +190,8 @@ impl StagedCheck {
             search,
             prepare_search: None,
             counterexamples: found,
+            stop_requests,
+            reported: Vec::new(),
             is_settled: settled,
             coverage,
             wait_reasons: vec![None; goal_count],
@@ -209,6 +217,10 @@ impl StagedCheck {
         }
         self.record_round();
         self.add_shortening_rounds();
+        self.reported = self.counterexamples.clone();
+        for found in self.reported.iter_mut().flatten().filter(|found| !found.is_at_start()) {
+            self.stop_requests.iter().for_each(|stop| found.schedule.begin_with(stop.clone()));
+        }
         let progress = self.search.progress();
         for &goal in &self.rounds[self.round_index].goals {
             self.states_left[goal] = self.states_left[goal].saturating_sub(progress.states);
@@ -366,14 +378,14 @@ impl StagedCheck {
 
     /// Counterexample for this goal that an earlier round has found, while others look for one with fewer steps.
     pub fn best_counterexample(&self, goal: usize) -> Option<&Counterexample> {
-        self.counterexamples.get(goal)?.as_ref()
+        self.reported.get(goal)?.as_ref()
     }
 
     /// Result for this goal so far. It is valid also if the search is stopped early.
     pub fn answer(&mut self, goal: usize) -> PropertyResult {
         self.record_round();
         let coverage = self.coverage.get(goal).copied().flatten();
-        match (self.counterexamples.get(goal).cloned().flatten(), coverage) {
+        match (self.reported.get(goal).cloned().flatten(), coverage) {
             (Some(counterexample), _) => PropertyResult::Found(counterexample),
             (None, Some(coverage)) if coverage.whole && coverage.is_last_round => PropertyResult::Nothing(coverage),
             (None, coverage) => PropertyResult::Unknown(coverage),
@@ -393,7 +405,7 @@ impl StagedCheck {
         let is_exhausted = self.search.is_exhausted();
         let has_unfired_timer = self.search.system.has_unfired_timer.get();
         let has_scripted_request =
-            |world: &World| world.plan().script.iter().any(|entry| matches!(entry.act, Action::Request { .. }));
+            |world: &World| world.plan().script.iter().any(|entry| Act::of(&entry.act).is_request());
         let covers_requests = query.budget.allows(Budgeted::Requests)
             || query.requests.is_empty()
             || (query.pace == SchedulingMode::Clock && has_scripted_request(&self.world));

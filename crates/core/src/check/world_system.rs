@@ -44,6 +44,7 @@ pub struct WorldSystem {
 
 impl WorldSystem {
     pub fn new(mut world: World, query: SearchQuery) -> WorldSystem {
+        world.stop_automatic_requests();
         world.keep_client_monitor_if(|monitored| query.goals.iter().any(|(property, _)| *property == monitored));
         let network = &world.plan().network;
         let is_fifo = network.fifo || world.plan().links.iter().filter_map(|link| link.network).any(|link| link.fifo);

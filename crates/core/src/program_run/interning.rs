@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::model::interned;
 use crate::program::definition::Definition;
-use crate::sim::ViewSpec;
+use crate::sim::{PlaygroundSpec, ViewSpec};
 
 /// Greatest total size of the interned names, in bytes: enough for some ten thousand edits.
 const MAX_BYTES: usize = 1_000_000;
@@ -42,14 +42,19 @@ pub fn intern_bounded(text: &str) -> &'static str {
 }
 
 /// A view that declares the program's phases. If the program has only one role, that is the view's plain role.
-pub fn view_of(program: &Definition) -> &'static ViewSpec {
+pub fn view_of(program: &Definition, playground: PlaygroundSpec) -> &'static ViewSpec {
+    // A program's timeouts were chosen for the delays of its default plan.
+    let playground = playground.constant_delay();
     let sequences = &program.phases[..];
     let plain_role = match &program.roles[..] {
         [only] => intern_bounded(&only.description),
         _ => ViewSpec::new().plain_role,
     };
     VIEWS.with_borrow_mut(|views| {
-        if let Some(known) = views.iter().find(|view| view.phases == sequences && view.plain_role == plain_role) {
+        let is_same = |view: &&&ViewSpec| {
+            view.phases == sequences && view.plain_role == plain_role && view.playground == playground
+        };
+        if let Some(known) = views.iter().find(is_same) {
             return *known;
         }
         if views.len() >= MAX_VIEWS {
@@ -57,7 +62,7 @@ pub fn view_of(program: &Definition) -> &'static ViewSpec {
         }
         let leak = |sequence: &Vec<String>| &*sequence.iter().map(|it| intern_bounded(it)).collect::<Vec<_>>().leak();
         let phases = sequences.iter().map(leak).collect::<Vec<_>>().leak();
-        let view = &*Box::leak(Box::new(ViewSpec::new().phases(phases).plain_role(plain_role)));
+        let view = &*Box::leak(Box::new(ViewSpec::new().phases(phases).plain_role(plain_role).playground(playground)));
         views.push(view);
         view
     })

@@ -8,6 +8,7 @@
 
 use super::action::{Action, Refusal};
 use super::arguments::arguments_of;
+use super::directive::Directive;
 use super::erased::DynAlgorithm;
 use super::play::{RequestValues, main_offer, offer_named};
 use super::step::{Cause, Step};
@@ -49,6 +50,12 @@ impl World {
     #[doc(hidden)]
     pub fn automatic_requests(&self) -> Option<(u8, u32)> {
         self.generator().map(|generator| (generator.offer, generator.interval_ms))
+    }
+
+    /// Turns automatic requests off for a search, which makes its own. Returns the action that did so, if they were on.
+    pub(crate) fn stop_automatic_requests(&mut self) -> Option<Action> {
+        let stop = Directive::AutomaticRequests { offer: self.generator()?.offer, interval_ms: 0 }.action();
+        self.apply(&stop, Cause::User, &mut Step::default()).ok().map(|()| stop)
     }
 
     pub(super) fn generator(&self) -> Option<Generator> {

@@ -11,7 +11,6 @@ use super::act::Act;
 use super::action::{Action, Refusal};
 use super::automatic::Generator;
 use super::draw::{self, DrawOutcome};
-use super::erased::DynAlgorithm;
 use super::link_change::LinkChange;
 use super::step::{Cause, EventKind, NO_PROCESS, Step};
 use super::world::World;
@@ -66,13 +65,6 @@ pub(super) struct Directions {
 }
 
 impl Directive {
-    /// The directive that an action stands for, if any.
-    pub fn of(algorithm: &dyn DynAlgorithm, action: &Action) -> Option<Directive> {
-        let is_offered =
-            matches!(action, Action::Request { offer, .. } if usize::from(*offer) < algorithm.offers().len());
-        Act::of(action).directive().filter(|_| !is_offered)
-    }
-
     /// The directive that is saved as this request, if its number is reserved.
     pub(super) fn decode(process: ProcessId, offer: u8, argument: u32) -> Option<Directive> {
         let [high, second, delay_factor, loss_percent] = argument.to_be_bytes();
@@ -94,11 +86,6 @@ impl Directive {
             AUTOMATIC_REQUESTS => Directive::AutomaticRequests { offer: high, interval_ms: argument & INTERVAL_BITS },
             _ => return None,
         })
-    }
-
-    /// Whether an action uses one of the request numbers that are reserved for directives.
-    pub fn is_reserved(action: &Action) -> bool {
-        matches!(action, Action::Request { offer: AUTOMATIC_REQUESTS.., .. })
     }
 
     /// The action that stands for this directive.
@@ -190,11 +177,18 @@ impl fmt::Display for Directive {
 }
 
 impl World {
+    /// The directive that an action stands for. An algorithm with more than 246 kinds of request keeps the reserved
+    /// numbers that it uses.
+    pub(super) fn directive_in(&self, action: &Action) -> Option<Directive> {
+        let is_offered = |offer: u8| usize::from(offer) < self.algorithm.offers().len();
+        Act::of(action).directive().filter(|_| !matches!(*action, Action::Request { offer, .. } if is_offered(offer)))
+    }
+
     /// Takes the initial draws from the beginning of the script.
     pub(super) fn take_initial_draws(&mut self) {
         let plan = self.plan.clone();
         for entry in plan.script.iter().take(MAX_PRESCRIBED) {
-            let Some(Directive::InitialDraw(process, outcome)) = Directive::of(&*self.algorithm, &entry.act) else {
+            let Some(Directive::InitialDraw(process, outcome)) = self.directive_in(&entry.act) else {
                 break;
             };
             self.directions_mut().draws.push((process, outcome));

@@ -2,7 +2,6 @@
 
 use super::action::{Action, Refusal};
 use super::contract::RequestKind;
-use super::directive::Directive;
 use super::parts::{Pending, PendingEvent, ProcessStatus};
 use super::world::World;
 use crate::faults::Fault;
@@ -96,7 +95,7 @@ impl World {
                 self.find_timer(*process, *timer).is_none().then_some(Refusal::NotArmed)
             }
             Action::Request { process, offer, argument } => {
-                if let Some(directive) = Directive::of(&*self.algorithm, action) {
+                if let Some(directive) = self.directive_in(action) {
                     return self.directive_refusal(directive);
                 }
                 if let Some(refusal) = self.process_refusal(*process) {

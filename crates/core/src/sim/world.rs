@@ -7,7 +7,7 @@ use super::action::{Action, Refusal};
 use super::automatic::PastRequests;
 use super::budget::Account;
 use super::client_monitor::ClientMonitor;
-use super::directive::{Directions, Directive};
+use super::directive::Directions;
 use super::dyn_value::DynValue;
 use super::erased::DynAlgorithm;
 use super::known_handler::Expectation;
@@ -144,7 +144,7 @@ impl World {
     /// Applies an action, or returns the reason why it cannot happen. A refused action changes nothing.
     pub fn apply(&mut self, action: &Action, cause: Cause, step: &mut Step) -> Result<(), Refusal> {
         self.refusal(action).map_or(Ok(()), Err)?;
-        if let Some(directive) = Directive::of(&*self.algorithm, action) {
+        if let Some(directive) = self.directive_in(action) {
             self.apply_directive(directive, cause, step);
             step.act = Some(action.clone());
             self.last_disturbance = self.last_disturbance.max(self.now);

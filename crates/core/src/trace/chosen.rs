@@ -2,6 +2,7 @@
 
 use super::recording::Recording;
 use crate::sim::EventKind;
+use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawOutcome, watch_choices};
 
@@ -10,7 +11,7 @@ const MAX_DISTANCE: u32 = 64;
 
 /// The element that this event prescribes, as text. It's `None` until the handler that chooses it has been recorded.
 pub fn chosen_element(recording: &Recording, event: u32) -> Option<String> {
-    let directive_at = |event: u32| Directive::of(&**recording.algorithm(), recording.act(event)?);
+    let directive_at = |event: u32| Act::of(recording.act(event)?).directive();
     let Directive::Draw(process, outcome @ DrawOutcome::Element(_)) = directive_at(event)? else { return None };
     let is_handler = |later: &u32| {
         recording

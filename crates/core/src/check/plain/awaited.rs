@@ -9,7 +9,7 @@ use super::settle::{Ending, FEW_STEPS, Patience, settle};
 use super::subject::start_world;
 use crate::check::ReplayStep;
 use crate::model::ProcessId;
-use crate::sim::directive::Directive;
+use crate::sim::act::Act;
 use crate::sim::{Action, Plan, ScriptEntry, World};
 
 /// The greatest number of awaited requests, which a search keeps track of in the bits of one byte.
@@ -45,8 +45,8 @@ pub(super) fn needed_requests(
 }
 
 fn request_of(action: &Action) -> Option<(ProcessId, u8)> {
-    match *action {
-        Action::Request { process, offer, .. } if !Directive::is_reserved(action) => Some((process, offer)),
+    match Act::of(action) {
+        Act::Request { process, offer, .. } => Some((process, offer)),
         _ => None,
     }
 }

@@ -85,6 +85,7 @@ pub struct PlainCheck {
 
 impl PlainCheck {
     pub fn new(subject: Subject, limits: PlainLimits) -> PlainCheck {
+        let subject = subject.without_automatic_requests();
         let rules: Vec<Arc<Rules>> = Rules::all(&subject).into_iter().map(Arc::new).collect();
         let starts = [false, true].map(|reorders| subject.search_world(reorders));
         let is_searchable = messages(&starts[0]).count() <= MAX_MESSAGES;

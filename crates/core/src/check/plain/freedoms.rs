@@ -7,6 +7,7 @@ use super::trace::messages;
 use crate::check::{ReplayStep, Schedule, SchedulingMode};
 use crate::faults::Fault;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
+use crate::sim::act::Act;
 use crate::sim::arguments::arguments_text;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawOutcome, watch_choices, watch_draws};
@@ -182,17 +183,14 @@ impl Explanation<'_> {
     fn note_initial_draws(&mut self, start: &World) {
         let restart = || drop(World::new(start.algorithm().clone(), start.plan().clone(), &mut Step::default()));
         let mut chosen = watch_choices(&mut { restart });
-        let prescribed =
-            start.plan().script.iter().filter_map(|entry| match Directive::of(&**start.algorithm(), &entry.act)? {
-                Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
-                    Some(format!("{process} draws {number}"))
-                }
-                Directive::InitialDraw(process, outcome) => {
-                    let index = chosen.iter().position(|it| (it.0, it.1) == (process, outcome))?;
-                    Some(format!("{process} chooses {}", chosen.remove(index).2))
-                }
-                _ => None,
-            });
+        let prescribed = start.plan().script.iter().filter_map(|entry| match Act::of(&entry.act).directive()? {
+            Directive::InitialDraw(process, DrawOutcome::Number(number)) => Some(format!("{process} draws {number}")),
+            Directive::InitialDraw(process, outcome) => {
+                let index = chosen.iter().position(|it| (it.0, it.1) == (process, outcome))?;
+                Some(format!("{process} chooses {}", chosen.remove(index).2))
+            }
+            _ => None,
+        });
         let prescribed: Vec<String> = prescribed.collect();
         let draws = watch_draws(restart);
         if (1..=MAX_LISTED_DRAWS).contains(&prescribed.len()) {
@@ -227,7 +225,7 @@ impl Explanation<'_> {
         let synchronous = (card.timing != Synchrony::Synchronous).then_some("synchronous");
         let perfect_links = (card.links == LinkGuarantee::FairLoss).then_some("perfect links");
         let described = |id| world.message(id).map_or_else(String::new, |message| describe(world, message));
-        match (action, Directive::of(&**world.algorithm(), action)) {
+        match (action, Act::of(action).directive()) {
             (_, Some(Directive::LoopStarts)) => self.is_in_loop = true,
             (_, Some(Directive::Wait { micros })) if self.is_alone => match delayed_messages(world) {
                 Some(delayed) => self.add(

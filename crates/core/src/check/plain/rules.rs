@@ -6,6 +6,7 @@ use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::faults::{Fault, When};
 use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony, Time};
+use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::{Action, InFlight, Plan, PropertyKind, ScriptEntry, SearchHints, World};
 
@@ -112,8 +113,8 @@ impl Rules {
             }
             None => tolerated_crashes(subject, world.plan()),
         };
-        let scripted_argument = |entry: &ScriptEntry| match entry.act {
-            Action::Request { offer, argument, .. } => Some((offer, argument)),
+        let scripted_argument = |entry: &ScriptEntry| match Act::of(&entry.act) {
+            Act::Request { offer, argument, .. } => Some((offer, argument)),
             _ => None,
         };
         Rules {

@@ -7,6 +7,7 @@ use super::values::Pick;
 use crate::check::apply_initial_faults;
 use crate::faults::When;
 use crate::model::Time;
+use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::{DynAlgorithm, Plan, ScriptEntry, ScriptEntryStatus, Step, World};
 
@@ -25,6 +26,13 @@ pub struct Subject {
 }
 
 impl Subject {
+    /// The same subject with automatic requests off, because a run that has them never settles.
+    pub(super) fn without_automatic_requests(mut self) -> Subject {
+        let is_automatic = |act| matches!(act, Some(Directive::AutomaticRequests { .. }));
+        self.plan.script.retain(|entry| !is_automatic(Act::of(&entry.act).directive()));
+        self
+    }
+
     /// The start of the run with this plan.
     pub(super) fn world(&self, plan: &Plan) -> World {
         start_world((self.build)(plan), plan.clone())
@@ -35,10 +43,15 @@ impl Subject {
     pub(super) fn search_world(&self, reorders: bool) -> World {
         let world = self.world(&self.plan);
         let mut plan = Plan { script: script_so_far(&world), ..self.plan.clone() };
-        plan.script.retain(|entry| Directive::of(&**world.algorithm(), &entry.act).is_none());
+        plan.script.retain(|entry| !is_checker_step(entry));
         plan.network.fifo &= !reorders;
         start_world(world.algorithm().clone(), plan)
     }
+}
+
+/// Whether an entry is a directive that the search chooses for itself. A changed link is part of the system instead.
+pub(super) fn is_checker_step(entry: &ScriptEntry) -> bool {
+    Act::of(&entry.act).directive().is_some_and(|directive| !matches!(directive, Directive::Link { .. }))
 }
 
 pub(super) fn start_world(algorithm: Rc<dyn DynAlgorithm>, plan: Plan) -> World {

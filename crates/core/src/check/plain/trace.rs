@@ -4,12 +4,13 @@ use super::freedoms::{Freedom, freedoms};
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
 use super::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, settle};
-use super::subject::{Subject, start_world};
+use super::subject::{Subject, is_checker_step, start_world};
 use super::values::Pick;
 use crate::check::{Budget, Counterexample, ReplayStep, Schedule, SchedulingMode, SearchGoal};
 use crate::faults::Fault;
 use crate::model::id::with_process_names;
 use crate::model::{MessageId, ProcessId};
+use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{Draw, watch_draws};
 use crate::sim::{Action, EventKind, InFlight, PendingEvent, Plan, PropertyStatus, ScriptEntry, Step, World, flags};
@@ -112,11 +113,12 @@ fn make_move(world: &mut World, wanted: &NamedMove, rules: &Rules, step: &mut St
         (*id, name) = (message.id, Some((message.kind, message.fingerprint())));
     }
     if let ReplayStep::Act(action) = &event {
-        let is_late = matches!(Directive::of(&**world.algorithm(), action), Some(Directive::Wait { micros }) if !rules.allows_wait(world, micros));
+        let is_late =
+            matches!(Act::of(action), Act::Directive(Directive::Wait { micros }) if !rules.allows_wait(world, micros));
         let is_early =
             matches!(action, Action::Fault(Fault::Recover { process }) if !rules.allows_restart(world, *process));
         (world.refusal(action).is_none() && !is_late && !is_early).then_some(())?;
-        let is_wait = |step: &ReplayStep| matches!(step, ReplayStep::Act(action) if matches!(Directive::of(&**world.algorithm(), action), Some(Directive::Wait { .. })));
+        let is_wait = |step: &ReplayStep| matches!(step, ReplayStep::Act(action) if matches!(Act::of(action), Act::Directive(Directive::Wait { .. })));
         steps.retain(|step| !is_wait(step));
         steps.splice(..0, rules.wait_before(world, &event));
     } else if world.pending().is_empty() {
@@ -396,7 +398,7 @@ impl Trace {
         };
         let start = starts.into_iter().find(can_start)?;
         let script = start.plan().script.clone();
-        let is_directive = |entry: &&ScriptEntry| Directive::of(&**start.algorithm(), &entry.act).is_some();
+        let is_directive = |entry: &&ScriptEntry| is_checker_step(entry);
         let own_script = subject.plan.script.iter().filter(|entry| !is_directive(entry));
         let full_script = script.iter().filter(is_directive).chain(own_script).cloned().collect();
         let plan = Plan { script: full_script, ..Plan::clone(start.plan()) };

@@ -9,7 +9,7 @@ use crate::model::Card;
 use crate::program::ProgramText;
 use crate::program_run::algorithm::listed_algorithm;
 use crate::program_run::planned::definition_of;
-use crate::sim::{BuiltinScenario, CURRENT_RULES, DynAlgorithm, ExpectedOutcome, Plan};
+use crate::sim::{BuiltinScenario, CURRENT_RULES, DynAlgorithm, ExpectedOutcome, Plan, PlaygroundSpec};
 
 /// A program of the catalog, with the card that was generated for it.
 pub struct ListedProgram {
@@ -20,6 +20,7 @@ pub struct ListedProgram {
     pub next: &'static str,
     /// The texts from before each correction, oldest first.
     pub former: &'static [FormerProgram],
+    pub playground: PlaygroundSpec,
     /// This is a pointer so that the page's first download can ask for scenarios without containing the interpreter.
     read: fn(&'static ListedProgram) -> Vec<ListedScenario>,
     scenarios: OnceLock<Vec<ListedScenario>>,
@@ -51,7 +52,22 @@ impl ListedProgram {
         next: &'static str,
         former: &'static [FormerProgram],
     ) -> Self {
-        ListedProgram { card, text, takeaway, next, former, read: read_scenarios, scenarios: OnceLock::new() }
+        let playground = PlaygroundSpec::new();
+        ListedProgram {
+            card,
+            text,
+            takeaway,
+            next,
+            former,
+            playground,
+            read: read_scenarios,
+            scenarios: OnceLock::new(),
+        }
+    }
+
+    pub const fn with_playground(mut self, playground: PlaygroundSpec) -> Self {
+        self.playground = playground;
+        self
     }
 
     /// The same plan with the program's text in it, as a user's own copy of the program has it. The text is the one

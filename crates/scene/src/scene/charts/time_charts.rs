@@ -3,6 +3,8 @@
 //!
 //! Everything is read off the worlds of a few moments ([`super::samples`]).
 
+use orrery_core::internal::Act;
+
 use super::chart::{Chart, InFlightSpan};
 use super::samples::{ChartSample, ChartSamples, FAMILY_FILLS, chart_count, first_value_row, next_result};
 use super::space::ChartSpace;
@@ -16,7 +18,7 @@ use crate::scene::input::scene_input::{SceneInput, tint_of};
 use crate::scene::input::time_scale::MAX_SCANNED_EVENTS;
 use crate::scene::symbols::mark::FUTURE_OPACITY;
 use crate::scene::words::sentence;
-use crate::sim::{Action, flags};
+use crate::sim::flags;
 use crate::trace::NEVER;
 
 /// Greatest number of processes with lines of their own.
@@ -352,7 +354,7 @@ impl Chart<'_> {
         let actions = self.input.recording.acts(self.visible_events.0.saturating_sub(2_000), self.visible_events.1);
         for (event, action) in actions.iter().rev().take(400).rev() {
             let row = self.input.recording.row(*event);
-            let (&Action::Request { process, .. }, Some(row)) = (action, row) else { continue };
+            let (Act::Request { process, .. }, Some(row)) = (Act::of(action), row) else { continue };
             let ignored = row.has(flags::IGNORED);
             let result = (!ignored).then(|| next_result(self.input, process, *event)).flatten();
             let from = self.event_px(*event, process);

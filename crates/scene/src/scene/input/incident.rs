@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Directive, RETRY, with_process_names};
+use orrery_core::internal::{Act, Directive, RETRY, with_process_names};
 
 use super::scene_input::SceneInput;
 use crate::model::{ProcessId, Time};
@@ -103,7 +103,7 @@ impl Incident {
         }
         for (event, row) in recording.rows(first, self.end) {
             let replayed = recording.replayed(event);
-            let directive = recording.act(event).and_then(|act| Directive::of(&**recording.algorithm(), act));
+            let directive = recording.act(event).and_then(|act| Act::of(act).directive());
             if directive == Some(Directive::LoopStarts) {
                 self.loop_start = Some(event);
             }

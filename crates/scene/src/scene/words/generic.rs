@@ -1,6 +1,6 @@
 //! Narrates the events that any run can have, such as faults, and steps that an algorithm says nothing about.
 
-use orrery_core::internal::Directive;
+use orrery_core::internal::{Act, Directive};
 
 use super::sentence;
 use super::telling::has_new_disk;
@@ -88,9 +88,9 @@ pub(super) fn caption(recording: &Recording, event: u32, row: &EventRow) -> Stri
     caption.to_owned()
 }
 
-/// The step of a counterexample that this event is, if it is one that only the model checker takes.
+/// The directive that this event carries out, if any.
 fn directive_of(recording: &Recording, event: u32) -> Option<Directive> {
-    Directive::of(&**recording.algorithm(), recording.act(event)?)
+    Act::of(recording.act(event)?).directive()
 }
 
 /// "A, B, and C", or "7 processes".

@@ -1,6 +1,6 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{Directive, arguments_text, chosen_element, sent_serials};
+use orrery_core::internal::{Act, arguments_text, chosen_element, sent_serials};
 
 use super::generic::{message_name, message_noun};
 use super::{knowledge, recorded};
@@ -258,22 +258,20 @@ fn describe_group(group: &[ProcessId]) -> String {
 
 /// Action as an imperative without a full stop: "crash A", "deliver A→B #1".
 pub fn action(algorithm: &dyn DynAlgorithm, action: &Action) -> String {
-    match action {
-        Action::Deliver { message } => format!("deliver {message}"),
-        Action::Fire { process, timer } => match algorithm.recorded() {
-            Some(run) => recorded::next(run, *process, *timer),
-            None => format!("fire {}", self::timer(algorithm, *process, *timer)),
+    match Act::of(action) {
+        Act::Deliver { message } => format!("deliver {message}"),
+        Act::Fire { process, timer } => match algorithm.recorded() {
+            Some(run) => recorded::next(run, process, timer),
+            None => format!("fire {}", self::timer(algorithm, process, timer)),
         },
-        Action::Request { process, offer, argument } => {
-            if let Some(directive) = Directive::of(algorithm, action) {
-                return directive.to_string();
-            }
-            let Some(kind) = algorithm.offers().get(usize::from(*offer)) else {
+        Act::Directive(directive) => directive.to_string(),
+        Act::Request { process, offer, argument } => {
+            let Some(kind) = algorithm.offers().get(usize::from(offer)) else {
                 return format!("send a request to {process}");
             };
-            format!("{}{} at {process}", kind.name, arguments_text(algorithm, *offer, *argument))
+            format!("{}{} at {process}", kind.name, arguments_text(algorithm, offer, argument))
         }
-        Action::Fault(fault) => self::describe_fault(algorithm, fault),
+        Act::Fault(fault) => self::describe_fault(algorithm, fault),
     }
 }
 

@@ -10,6 +10,7 @@ pub const READING: &str = "Snapshot read";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["client"], &["shard"]])
+    .playground(PlaygroundSpec::new().requests(&["write both", "read both", "write x", "write y"]).every(12))
     .columns(&[
         StateColumn::new("TT.now()").note("earliest to latest, in ms"),
         StateColumn::new("versions").note("value and timestamp"),

@@ -9,6 +9,7 @@ pub const TERMINATING: &str = "Termination protocol";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["coordinator"], &["participant"]])
+    .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
     .columns(&[
         StateColumn::new("state"),
         StateColumn::new("coordinator").short("coord.").note("as far as it knows"),

@@ -8,6 +8,7 @@ pub const RECOVERING: &str = "Recovery";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["coordinator"], &["participant"]])
+    .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
     .columns(&[
         StateColumn::new("State"),
         StateColumn::new("log").note("write-ahead log").on_disk(),

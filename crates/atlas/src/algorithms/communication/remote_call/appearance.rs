@@ -9,6 +9,7 @@ impl Appearance for RemoteCall {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["idle"], &["server"]])
+        .playground(PlaygroundSpec::new().values(RequestValues::Default).every(5))
         .columns(&[
             StateColumn::new("total").note("charged"),
             StateColumn::new("answered").shown_as("saved reply").short("saved"),

@@ -13,6 +13,7 @@ pub(super) const CHECKPOINT: &str = "Checkpoint";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["client"]])
+    .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(12))
     .columns(&[
         StateColumn::new("view"),
         StateColumn::new("numbers").shown_as("log").log(),

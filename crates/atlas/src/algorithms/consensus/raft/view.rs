@@ -11,6 +11,7 @@ pub(super) const MEMBERSHIP: &str = "Membership change";
 pub(super) const READ: &str = "Read";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .playground(PlaygroundSpec::new().manual().every(30))
     .columns(&[
         StateColumn::new("currentTerm").short("term"),
         StateColumn::new("votedFor").optional(),

@@ -12,6 +12,7 @@ pub(super) const STATE_TRANSFER: &str = "State transfer";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["client"]])
+    .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(15))
     .columns(&[
         StateColumn::new("view").shown_as("view-number").short("view"),
         StateColumn::new("log").log(),

@@ -9,6 +9,7 @@ impl Appearance for WorkQueue {
     const CHARTED: &'static [&'static str] = &["open tasks"];
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["supervisor"], &["idle"], &["storage"]])
+        .playground(PlaygroundSpec::new().every(3))
         .columns(&[
             StateColumn::new("tasks").note("the queue").queue(),
             StateColumn::new("task").note("current lease"),

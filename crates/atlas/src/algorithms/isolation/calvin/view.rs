@@ -10,6 +10,7 @@ pub const EXECUTING: &str = "Execute";
 pub const RECOVERING: &str = "Recovery";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .playground(PlaygroundSpec::new().requests(&["transfer", "deposit"]).values(RequestValues::Default).in_turn())
     .columns(&[
         StateColumn::new("balance"),
         StateColumn::new("lock queue").short("queue").note("the first holds the lock"),

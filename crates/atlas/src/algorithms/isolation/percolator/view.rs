@@ -10,6 +10,7 @@ pub const RESOLVING: &str = "Resolve a lock";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["oracle"], &["client"], &["row"]])
+    .playground(PlaygroundSpec::new().requests(&["transfer", "read"]).values(RequestValues::Scattered).every(20))
     .columns(&[
         StateColumn::new("data").note("balance"),
         StateColumn::new("lock").note("open transaction"),

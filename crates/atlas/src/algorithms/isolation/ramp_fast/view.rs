@@ -10,6 +10,7 @@ pub const REPAIRING: &str = "Round 2: Repair";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["client"], &["partition"]])
+    .playground(PlaygroundSpec::new().requests(&["write all", "read all"]).every(4))
     .columns(&[
         StateColumn::new("versions").note("timestamp and metadata"),
         StateColumn::new("latestCommit").short("latest").note("timestamp"),

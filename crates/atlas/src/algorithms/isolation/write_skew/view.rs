@@ -8,6 +8,7 @@ pub const VALIDATING: &str = "Validate and commit";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["database"], &["on call"]])
+    .playground(PlaygroundSpec::new().requests(&["sign off", "sign off", "sign on"]))
     .columns(&[
         StateColumn::new("state").note("as the doctor knows it"),
         StateColumn::new("transaction").short("txn"),

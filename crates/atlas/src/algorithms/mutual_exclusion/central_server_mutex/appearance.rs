@@ -11,6 +11,7 @@ impl Appearance for CentralServerMutex {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["server"], &["released"]])
+        .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("state"),
             StateColumn::new("holder").note("has the lock"),

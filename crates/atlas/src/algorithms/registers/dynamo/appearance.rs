@@ -8,6 +8,7 @@ impl Appearance for Dynamo {
         "With R + W > N, every read quorum overlaps the quorum of the last successful write.";
     const NEXT: &'static str = "merkle-anti-entropy";
     const VIEW: ViewSpec = ViewSpec::new()
+        .playground(PlaygroundSpec::new().requests(&["write", "read"]).in_turn())
         .columns(&[
             StateColumn::new("store").note("value (dot, context)").versions(),
             StateColumn::new("hints").note("for other nodes"),

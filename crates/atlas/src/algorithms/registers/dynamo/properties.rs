@@ -162,7 +162,16 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
         }
     }
     kept.extend(ghost.collected.iter().copied());
-    let (dot, value) = ghost.written.iter().find(|(dot, _)| !kept.iter().any(|kept| ghost.covers(*kept, **dot)))?;
+    // The writes and the sets of replaced versions are sorted, so one pass over each of them is enough.
+    let kept: Set<Dot> = kept.into_iter().collect();
+    let mut replaced: Vec<_> = kept.iter().filter_map(|id| Some(ghost.replaced.get(id)?.iter().peekable())).collect();
+    let mut is_replaced = |dot: &Dot| {
+        replaced.iter_mut().any(|dots| {
+            while dots.next_if(|other| *other < dot).is_some() {}
+            dots.peek() == Some(&dot)
+        })
+    };
+    let (dot, value) = ghost.written.iter().find(|(dot, _)| !is_replaced(dot) && !kept.contains(dot))?;
     let value = value_text(*value);
     let sentence = format!("the write of {value} is lost, even though no later writer had read it");
     Some(Violation { process: Some(dot.replica), variable: "store", sentence })

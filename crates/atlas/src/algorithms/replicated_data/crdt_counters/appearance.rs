@@ -7,6 +7,7 @@ impl Appearance for CrdtCounters {
         "If merging is commutative, associative, and idempotent, the replicas always converge.";
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
+        .playground(PlaygroundSpec::new().requests(&["increment", "increment", "decrement"]))
         .columns(&[
             StateColumn::new("P").shown_as("increments (P)").short("P").slots(),
             StateColumn::new("M").shown_as("decrements (M)").short("M").slots(),

@@ -43,13 +43,25 @@ fn add_wins(view: &GlobalState<'_, CrdtOrSet>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
     let counts = replica.updates();
     let known = || view.ghost().0.iter().filter(|((process, number), _)| *number <= counts[process.index()]);
+    // For each element, the number of each replica's updates that some remove of it has observed.
+    let mut observed = vec![vec![0; counts.len()]; 10];
+    for (_, update) in known() {
+        if let Indication::Remove { element } = update.operation {
+            let pairs = observed[element as usize].iter_mut().zip(update.causal_past.iter());
+            pairs.for_each(|(highest, count)| *highest = (*count).max(*highest));
+        }
+    }
+    let mut surviving_adders = [None; 10];
+    for (&(adder, number), update) in known() {
+        if let Indication::Add { element } = update.operation
+            && observed[element as usize][adder.index()] < number
+        {
+            surviving_adders[element as usize].get_or_insert(adder);
+        }
+    }
     for element in 1..=9 {
-        let removes = || known().filter(|(_, update)| update.operation == Indication::Remove { element });
-        let mut adds = known().filter(|(_, update)| update.operation == Indication::Add { element });
-        let surviving_add =
-            adds.find(|((adder, number), _)| removes().all(|(_, remove)| remove.causal_past[adder.index()] < *number));
-        let sentence = match (surviving_add, replica.object().lookup(element)) {
-            (Some(((adder, _), _)), false) => {
+        let sentence = match (surviving_adders[element as usize], replica.object().lookup(element)) {
+            (Some(adder), false) => {
                 format!("{id} is missing {element}, even though no remove observed {adder}’s add")
             }
             (None, true) => format!(

@@ -9,6 +9,12 @@ impl Appearance for CrdtRga {
         "When edits refer to unique IDs instead of positions, all replicas converge on the same text.";
     const NEXT: &'static str = "dynamo-quorum";
     const VIEW: ViewSpec = ViewSpec::new()
+        .playground(
+            PlaygroundSpec::new()
+                .requests(&["insert at", "insert at", "delete at"])
+                .values(RequestValues::Default)
+                .every(3),
+        )
         .columns(&[
             StateColumn::new("list").note("characters with IDs"),
             StateColumn::new("text"),

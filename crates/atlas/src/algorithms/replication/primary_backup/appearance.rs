@@ -9,6 +9,7 @@ impl Appearance for PrimaryBackup {
     const NEXT: &'static str = "chain-replication";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["client", "view service"]])
+        .playground(PlaygroundSpec::new().requests(&["write", "read"]))
         .columns(&[
             StateColumn::new("log").log(),
             StateColumn::new("view").note("and its primary"),

@@ -8,6 +8,7 @@ impl Appearance for SessionGuarantees {
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["client"], &["server"]])
+        .playground(PlaygroundSpec::new().requests(&["write", "read", "change the server", "read", "read"]))
         .columns(&[
             StateColumn::new("writes").shown_as("version vector").short("vector").note("writes per server"),
             StateColumn::new("waiting").note("requests"),

@@ -8,6 +8,7 @@ impl Appearance for ChandyLamport {
     const NEXT: &'static str = "dijkstra-scholten";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .playground(PlaygroundSpec::new().manual().opening(&[(25, A, "snapshot")]).parameters(&[("payments", 8)]))
         .columns(&[
             StateColumn::new("balance"),
             StateColumn::new("recorded").shown_as("recorded state").short("recorded"),

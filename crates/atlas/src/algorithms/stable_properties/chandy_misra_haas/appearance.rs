@@ -8,6 +8,12 @@ impl Appearance for ChandyMisraHaas {
     const NEXT: &'static str = "two-phase-commit";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .playground(PlaygroundSpec::new().manual().opening(&[
+            (1, A, "wait for B"),
+            (15, B, "wait for C"),
+            (30, C, "wait for D"),
+            (45, D, "wait for A"),
+        ]))
         .columns(&[
             StateColumn::new("waits for"),
             StateColumn::new("owes").shown_as("waited on by").short("waiters"),

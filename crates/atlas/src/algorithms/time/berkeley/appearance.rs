@@ -11,6 +11,12 @@ impl Appearance for Berkeley {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["master"], &["client"]])
+        .playground(PlaygroundSpec::new().processes(4).manual().clocks(&[
+            (0, 0),
+            (40_000, 50),
+            (-25_000, -50),
+            (15_000, 20),
+        ]))
         .plain_role("member")
         .columns(&[
             StateColumn::new("Clock"),

@@ -10,6 +10,12 @@ impl Appearance for Cristian {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["server"], &["client"]])
+        .playground(PlaygroundSpec::new().processes(3).manual().clocks(&[
+            (0, 0),
+            (40_000, 50),
+            (-25_000, -50),
+            (15_000, 20),
+        ]))
         .columns(&[
             StateColumn::new("Clock"),
             StateColumn::new("T0").note("request sent"),

@@ -10,6 +10,11 @@ impl Appearance for HybridClock {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Hybrid);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .playground(PlaygroundSpec::new().requests(&["send to A", "send to A", "local event"]).every(2).clocks(&[
+            (0, 0),
+            (8_000, 0),
+            (-5_000, 0),
+        ]))
         .columns(&[
             StateColumn::new("pt").shown_as("physical clock").short("pt").note("pt, at last event"),
             StateColumn::new("l").shown_as("time l").note("highest time seen"),

@@ -1,0 +1,48 @@
+//! Reads the line `playground:` in the front matter of a program's guide.
+
+/// The calls on `PlaygroundSpec` that the line stands for, as Rust. Its clauses are separated by semicolons.
+pub(crate) fn builder_calls(line: &str) -> Result<String, String> {
+    let clauses = line.split(';').map(str::trim).filter(|clause| !clause.is_empty());
+    let invalid = |clause| format!("invalid clause \"{clause}\" in \"playground:\"; see docs/adding-an-algorithm.md");
+    clauses.map(|clause| builder_call(clause).ok_or_else(|| invalid(clause))).collect()
+}
+
+fn builder_call(clause: &str) -> Option<String> {
+    let (word, rest) = clause.split_once(' ').unwrap_or((clause, ""));
+    let items = rest.split(',').map(str::trim);
+    Some(match word {
+        "manual" if rest.is_empty() => ".manual()".to_owned(),
+        "processes" | "every" => format!(".{word}({})", rest.parse::<u16>().ok()?),
+        "requests" => format!(".requests(&{:?})", items.collect::<Vec<_>>()),
+        "set" => format!(".parameters(&{:?})", items.map(parameter).collect::<Option<Vec<_>>>()?),
+        "open" => format!(".opening(&[{}])", items.map(opening_request).collect::<Option<Vec<_>>>()?.join(", ")),
+        _ => return None,
+    })
+}
+
+/// Reads `period = 100`.
+fn parameter(item: &str) -> Option<(&str, i64)> {
+    let (name, value) = item.split_once('=')?;
+    Some((name.trim(), value.trim().parse().ok()?))
+}
+
+/// Reads `5 ms elect at A`.
+fn opening_request(item: &str) -> Option<String> {
+    let (at_ms, request) = item.split_once(" ms ")?;
+    let (name, process) = request.split_once(" at ")?;
+    let &[letter @ b'A'..=b'Z'] = process.as_bytes() else { return None };
+    Some(format!("({}, ProcessId({}), {name:?})", at_ms.parse::<u32>().ok()?, letter - b'A'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clauses_become_calls_and_an_unknown_one_is_named() {
+        let calls = builder_calls("manual; set period = 100; open 5 ms elect at B");
+        let expected = r#".manual().parameters(&[("period", 100)]).opening(&[(5, ProcessId(1), "elect")])"#;
+        assert_eq!(calls.as_deref(), Ok(expected));
+        assert!(builder_calls("manual; often").is_err_and(|error| error.contains("\"often\"")));
+    }
+}

@@ -1,0 +1,122 @@
+//! Every algorithm has a playground that runs by itself, and whose buttons know what to aim at.
+
+use std::rc::Rc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use orrery::catalog::{self, CatalogEntry};
+use orrery::faults::Fault;
+use orrery::model::{ProcessId, RoleStyle, Time};
+use orrery::sim::{Action, EventKind, Plan, PropertyStatus, ScriptEntryStatus, flags};
+use orrery::trace::Recording;
+use orrery_core::internal::{Act, RunVerdict, main_request, play_target, playground_plan};
+
+const EVENTS: u32 = 20_000;
+
+fn playground(entry: &CatalogEntry, change: impl FnOnce(Plan) -> Plan) -> Recording {
+    let default = Plan::new(entry.card);
+    let plan = change(playground_plan(&*entry.algorithm(&default), default));
+    assert_eq!(entry.validate(&plan), Ok(()), "{}", entry.card.id);
+    Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new())
+}
+
+/// What is wrong with the playground of this algorithm.
+fn fault_of(entry: &CatalogEntry) -> Option<String> {
+    let mut run = playground(entry, |plan| plan);
+    let is_long = run.record_to(EVENTS);
+    let (world, algorithm) = (run.head(), run.algorithm());
+    let spec = algorithm.view_spec().playground;
+    let mut names = spec.requests.iter().chain(spec.opening.iter().map(|(_, _, name)| name));
+    let late = || run.rows(EVENTS * 9 / 10, EVENTS).map(|(_, row)| row);
+    let is_refused = |status: &ScriptEntryStatus| matches!(status, ScriptEntryStatus::Refused { .. });
+    let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
+    Some(if let Some(name) = names.find(|name| algorithm.offers().iter().all(|kind| kind.name != **name)) {
+        format!("there is no request “{name}”")
+    } else if let Some(unmet) = run.unmet_assumptions().first() {
+        unmet.to_string()
+    } else if let Some(refused) = world.script_status().into_iter().find(is_refused) {
+        format!("{refused:?}")
+    } else if let Some(broken) = world.property_statuses().into_iter().find(is_broken) {
+        format!("{broken:?}")
+    } else if let Some(undecided) = world.open_questions(world.cutoff(EVENTS)).undecided.first() {
+        undecided.why.clone()
+    } else if !is_long && (!world.is_over() || run.messages() < 3) {
+        format!("it ends after {} events and {} messages", run.len(), run.messages())
+    } else if !is_long && run.len() > 200 {
+        format!("it runs out of requests after {} events", run.len())
+    } else if is_long && late().all(|row| row.sent == 0) {
+        "it stops sending messages".to_owned()
+    } else if late().any(|row| row.kind == EventKind::Request && row.has(flags::IGNORED)) {
+        "it ignores its automatic requests".to_owned()
+    } else {
+        return None;
+    })
+}
+
+#[test]
+fn every_playground_keeps_its_properties_and_reaches_20_000_events_or_its_result() {
+    let next = AtomicUsize::new(0);
+    let work = || {
+        // The consensus algorithms are at the end, and they take longest.
+        let entries = std::iter::from_fn(|| catalog::ALL.iter().rev().nth(next.fetch_add(1, Ordering::Relaxed)));
+        entries.filter_map(|entry| Some(format!("{}: {}", entry.card.id, fault_of(entry)?))).collect::<Vec<_>>()
+    };
+    let faults = std::thread::scope(|scope| {
+        let helper = scope.spawn(work);
+        [work(), helper.join().unwrap()].concat()
+    });
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
+
+fn act(run: &mut Recording, action: &Action) {
+    *run = run.fork(run.last(), action).unwrap();
+}
+
+fn run_for_a_second(run: &mut Recording) {
+    let end = run.head().now().after(1_000_000);
+    while run.head().now() < end && run.record() {}
+}
+
+/// Makes the main request, and returns its process and its argument.
+fn press(run: &mut Recording) -> (ProcessId, u32) {
+    let request = main_request(run, run.last()).unwrap();
+    act(run, &request);
+    run_for_a_second(run);
+    let Act::Request { process, argument, .. } = Act::of(&request) else { panic!("{request:?}") };
+    (process, argument)
+}
+
+#[test]
+fn the_buttons_follow_rafts_newest_leader_and_a_stale_read_is_not_linearizable() {
+    let mut run = playground(catalog::find("raft").unwrap(), |plan| plan.variant("local-read"));
+    assert_eq!((run.plan().processes, run.plan().script.len()), (5, 0));
+    run_for_a_second(&mut run);
+    let old = play_target(&run, run.last());
+    assert_eq!(press(&mut run), (old, 1));
+    act(&mut run, &Action::Fault(Fault::Isolate { group: vec![old] }));
+    run_for_a_second(&mut run);
+    let new = play_target(&run, run.last());
+    assert!(new != old && [old, new].iter().all(|leader| run.head().style(*leader) == RoleStyle::Leader));
+    assert_eq!(press(&mut run), (new, 2));
+
+    assert!(run.head().violations().is_empty());
+    act(&mut run, &Action::Request { process: old, offer: 1, argument: 0 });
+    let properties = run.algorithm().properties();
+    let violated: Vec<_> = run.head().violations().iter().map(|it| properties[usize::from(it.property)].name).collect();
+    assert!(violated.contains(&"linearizable"), "{violated:?}");
+}
+
+#[test]
+fn automatic_requests_take_turns_and_their_values_start_over() {
+    let mut run = playground(catalog::find("abd-register").unwrap(), |plan| plan);
+    run.record_to(3_000);
+    let requests = run.acts(0, run.last()).iter().filter_map(|(event, action)| match Act::of(action) {
+        Act::Request { process, offer, argument } => Some((*run.row(*event).unwrap(), process.0, offer, argument)),
+        _ => None,
+    });
+    let requests: Vec<_> = requests.collect();
+    let first: Vec<_> = requests[..4].iter().map(|(row, process, ..)| (row.at, *process)).collect();
+    assert_eq!(first, [(Time(1_000), 0), (Time(81_000), 1), (Time(161_000), 2), (Time(241_000), 0)]);
+    let written = requests.iter().filter(|(_, _, offer, _)| *offer == 1).map(|(.., value)| *value);
+    assert!(written.take(102).eq((1..=99).chain(1..=3)));
+    assert!(requests.iter().all(|(row, ..)| !row.has(flags::USER | flags::SCRIPT)) && run.decisions().is_empty());
+}
