@@ -21,6 +21,7 @@ mod lessons;
 mod own_questions;
 mod points;
 mod questions;
+mod restarting;
 mod room;
 mod settings;
 mod shipped_questions;

@@ -3,6 +3,7 @@
 pub(in crate::session) mod ahead;
 pub(in crate::session) mod branches;
 pub(in crate::session) mod document;
+mod moves;
 pub(in crate::session) mod other_fork;
 pub(in crate::session) mod playback;
 pub(in crate::session) mod policy;

@@ -1,14 +1,17 @@
 //! The run that is shown: its algorithm, its plan, its branches.
 
+use std::rc::Rc;
+
 use crate::catalog::CatalogEntry;
 use crate::document::{DocumentReplay, Exercise, Warning};
 use crate::links::Network;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
+use crate::session::run::moves::Replay;
 use crate::session::run::stage::Stage;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
 use crate::sim::{BuiltinScenario, CURRENT_RULES, Plan};
-use crate::trace::BranchTree;
+use crate::trace::{BranchTree, Recording};
 
 /// The run that is shown.
 pub struct Run {
@@ -75,7 +78,8 @@ impl Stage<'_> {
         self.restart_with_plan(plan);
     }
 
-    /// Starts the run again from another plan, unless it contradicts itself or the algorithm.
+    /// Starts the run again from another plan and replays the user's moves, unless the plan contradicts itself or the
+    /// algorithm.
     pub(in crate::session) fn restart_with_plan(&mut self, plan: Plan) {
         if let Err(error) = self.run.entry.validate(&plan) {
             return self.refuse(format!("{error}."));
@@ -86,11 +90,16 @@ impl Stage<'_> {
             _ => false,
         };
         let selection = Some(self.selection.selection).filter(is_still_valid).unwrap_or(Selection::Nothing);
-        let (event_count, event) = (self.run.branches.get(0).recording.len(), self.playback.event);
         let lens = self.lens.process.filter(|process| process.0 < plan.processes);
         let (panel, title, shipped, zoom) =
             (self.view.panel, self.run.title.clone(), self.run.shipped.clone(), self.diagram.zoom);
-        let mut next = Shown::with_plan(self.run.entry, plan, event_count.clamp(RECORDED_AHEAD, 2_000), event);
+        let start = Recording::new(self.run.entry.algorithm(&plan), Rc::new(plan), Vec::new());
+        let replay = Replay::of(self.recording(), self.playback.event, start);
+        let has_past = self.playback.event > 0 || !self.recording().decisions().is_empty();
+        let notice = has_past.then(|| replay.notice());
+        let branches = self.branches_around(replay.recording);
+        let branch = branches.list().len() - 1;
+        let mut next = Shown::from_branches(self.run.entry, branches, branch, replay.playhead);
         next.view.looks =
             self.view.looks.for_changed_plan(self.recording().plan().processes, next.recording().plan().processes);
         (next.view.panel, next.diagram.zoom) = (panel, zoom);
@@ -100,6 +109,26 @@ impl Stage<'_> {
         next.causality.explained = self.causality.explained;
         next.pins = self.pins.for_processes(next.recording().plan().processes);
         self.replace_run_with_undo(next);
+        if let Some(notice) = notice {
+            self.notify(notice);
+        }
+    }
+
+    /// Records the replayed run about as far as the shown one. If that is a fork, the new one is too, so that it can
+    /// still be compared with the run that has no moves.
+    fn branches_around(&self, mut replayed: Recording) -> BranchTree {
+        let length = |branch: usize| self.run.branches.get(branch).recording.len().clamp(RECORDED_AHEAD, 2_000);
+        replayed.record_to(length(self.run.branch));
+        let shown = self.run.branches.get(self.run.branch);
+        let Some(first_move) = replayed.decisions().first().filter(|_| shown.parent.is_some()).map(|first| first.after)
+        else {
+            return BranchTree::new(replayed);
+        };
+        let mut original = replayed.truncated_with(first_move, []);
+        original.record_to(length(0).max(first_move + RECORDED_AHEAD));
+        let mut branches = BranchTree::new(original);
+        branches.add(shown.name.clone(), (0, first_move), shown.starred, replayed);
+        branches
     }
 
     pub(in crate::session) fn use_current_rules(&mut self) {

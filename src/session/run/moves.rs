@@ -1,0 +1,123 @@
+//! Replays the user's moves in a run with other settings, each at its simulated time.
+//!
+//! The moves become decisions of the new run, so they are still the user's, and another change replays them again.
+
+use orrery_core::internal::{Act, Directive};
+
+use crate::model::Time;
+use crate::scene::words::sentence;
+use crate::sim::flags;
+use crate::trace::{Decision, Recording};
+
+/// A replay may always record this many events, and at most the second number, unless the old run was longer.
+const EVENT_LIMITS: (u32, u32) = (20_000, 100_000);
+/// Between those limits, the new run may have this many times as many events as the old one.
+const MAX_GROWTH: u32 = 20;
+/// The notice names this many of the moves that no longer apply.
+const MAX_LISTED_MOVES: usize = 5;
+
+/// A position in a run that has a counterpart in any other run.
+#[derive(Clone, Copy)]
+struct Moment {
+    at: Time,
+    /// The number of events that have already happened by themselves at that very time.
+    rank: usize,
+}
+
+impl Moment {
+    /// The moment at the time `at` that follows this event.
+    fn after(recording: &Recording, event: u32, at: Time) -> Moment {
+        let rows = (1..=event).rev().map_while(|event| recording.row(event).filter(|row| row.at == at));
+        Moment { at, rank: rows.filter(|row| !row.has(flags::USER)).count() }
+    }
+}
+
+/// A new run, with the moves of an old one.
+pub(super) struct Replay {
+    pub recording: Recording,
+    /// The event that corresponds to the old playhead.
+    pub playhead: u32,
+    max_events: u32,
+    replayed_count: usize,
+    /// A description of each move that no longer applies.
+    dropped: Vec<String>,
+}
+
+impl Replay {
+    /// Continues `start`, which has no events yet, up to the playhead and the last move of `old`.
+    pub fn of(old: &Recording, playhead: u32, start: Recording) -> Replay {
+        let max_events = old.len().saturating_mul(MAX_GROWTH).clamp(EVENT_LIMITS.0, EVENT_LIMITS.1).max(old.len());
+        let mut replay = Replay { recording: start, playhead: 0, max_events, replayed_count: 0, dropped: Vec::new() };
+        let (past, future) = old.decisions().split_at(old.decisions().partition_point(|made| made.after < playhead));
+        past.iter().for_each(|decision| replay.repeat(old, decision));
+        replay.run_to(Moment::after(old, playhead, time_of(old, playhead)));
+        replay.playhead = replay.recording.last();
+        future.iter().for_each(|decision| replay.repeat(old, decision));
+        replay
+    }
+
+    /// Lets the run go on by itself up to this moment. Returns false if that takes too many events.
+    fn run_to(&mut self, moment: Moment) -> bool {
+        let mut rank = Moment::after(&self.recording, self.recording.last(), moment.at).rank;
+        while let Some(next) = self.recording.head().next_event_time()
+            && (next < moment.at || next == moment.at && rank < moment.rank)
+        {
+            if self.recording.len() >= self.max_events || !self.recording.record() {
+                return false;
+            }
+            rank += usize::from(next == moment.at);
+        }
+        true
+    }
+
+    fn repeat(&mut self, old: &Recording, Decision { after, action }: &Decision) {
+        let Some(row) = old.row(after + 1) else { return };
+        let is_wait = matches!(Act::of(action), Act::Directive(Directive::Wait { .. }));
+        // A wait that only leads up to the next move is made again for that move. One that makes an event late is
+        // part of a counterexample.
+        if is_wait && old.world_at(*after).next_event_time().is_none_or(|next| next >= row.at) {
+            return;
+        }
+        let at = if is_wait { time_of(old, *after) } else { row.at };
+        let is_reached = self.run_to(Moment::after(old, *after, at));
+        let world = self.recording.head();
+        // Messages are numbered on each link, so the same number may now belong to a different one.
+        let is_same_message = old.message(row.message).is_none_or(|message| {
+            world.message(message.id).is_some_and(|other| message.forged || other.kind == message.kind)
+        });
+        if !is_reached || !is_same_message || world.refusal(action).is_some() {
+            let what = sentence::action_in_plan(&**old.algorithm(), old.plan(), action);
+            return self.dropped.push(format!("“{what}” at {at}"));
+        }
+        let micros = u32::try_from(at.since(world.now())).unwrap_or(u32::MAX);
+        let wait = (micros > 0).then(|| Directive::Wait { micros }.action());
+        let last = self.recording.last();
+        let decisions = (last..).zip(wait.into_iter().chain([action.clone()]));
+        self.recording =
+            self.recording.truncated_with(last, decisions.map(|(after, action)| Decision { after, action }));
+        self.recording.record_to(last + 2 + u32::from(micros > 0));
+        self.replayed_count += usize::from(!is_wait);
+    }
+
+    /// Says that the run restarted, and what became of the moves.
+    pub fn notice(&self) -> String {
+        let replayed = match (self.replayed_count, self.dropped.len()) {
+            (0, _) => String::new(),
+            (1, 0) => " and replayed your move".to_owned(),
+            (count, 0) => format!(" and replayed your {count} moves"),
+            (count, _) => format!(" and replayed {count} of your moves"),
+        };
+        let listed = self.dropped[..self.dropped.len().min(MAX_LISTED_MOVES)].join("; ");
+        let dropped = match self.dropped.len() {
+            0 => String::new(),
+            1 => format!(" This move no longer applies: {listed}."),
+            2..=MAX_LISTED_MOVES => format!(" These moves no longer apply: {listed}."),
+            count => format!(" {count} moves no longer apply, starting with these: {listed}."),
+        };
+        format!("Orrery restarted the run with the new settings{replayed}.{dropped}")
+    }
+}
+
+fn time_of(recording: &Recording, event: u32) -> Time {
+    recording.row(event).map_or(Time::ZERO, |row| row.at)
+}

@@ -1,0 +1,100 @@
+//! Changing a setting restarts the run and replays the user's moves at their simulated times.
+
+use orrery::catalog;
+use orrery::faults::Fault;
+use orrery::model::{ProcessId, Time};
+use orrery::session::{ActMessage, BranchMessage, PlaybackMessage, RunMessage, Session, SetupMessage};
+use orrery::sim::prelude::{B, E};
+use orrery::sim::{Action, PendingEvent, flags};
+use orrery_core::internal::Act;
+
+fn crash(process: ProcessId) -> Action {
+    Action::Fault(Fault::Crash { process })
+}
+
+fn step(session: &mut Session, steps: i32) {
+    session.update(PlaybackMessage::Step(steps));
+}
+
+/// Changes a setting, and returns the notice.
+fn change(session: &mut Session, setting: SetupMessage) -> String {
+    session.update(RunMessage::Configure(setting));
+    session.feedback.notice.as_ref().map_or(String::new(), |notice| notice.text.clone())
+}
+
+fn moves(session: &Session) -> Vec<(Time, Action)> {
+    let run = session.recording();
+    let acts = run.acts(0, run.last()).iter().filter(|(_, action)| Act::of(action).directive().is_none());
+    let rows = acts.map(|(event, action)| (run.row(*event).unwrap(), action));
+    rows.filter(|(row, _)| row.has(flags::USER)).map(|(row, action)| (row.at, action.clone())).collect()
+}
+
+/// Raft, in which the user has crashed B and later E.
+fn raft_with_two_crashes() -> Session {
+    let mut session = Session::free_run(catalog::find("raft").unwrap());
+    for process in [B, E] {
+        step(&mut session, 15);
+        session.update(ActMessage::Action(crash(process)));
+    }
+    step(&mut session, 10);
+    session
+}
+
+#[test]
+fn moves_keep_their_times_through_one_change_after_another_and_it_can_be_undone() {
+    let mut session = raft_with_two_crashes();
+    let (made, now, digest) = (moves(&session), session.world().now(), session.world().digest());
+    assert_eq!(made.len(), 2);
+
+    let notice = change(&mut session, SetupMessage::Seed(7));
+    assert_eq!(notice, "Orrery restarted the run with the new settings and replayed your 2 moves.");
+    assert_eq!(moves(&session), made);
+    let next = session.world().next_event_time().unwrap();
+    assert!(session.world().now() <= now && now <= next, "the current step is the last one up to {now}");
+    assert_ne!(session.world().digest(), digest);
+    let mut reopened = Session::free_run(catalog::find("paxos").unwrap());
+    reopened.update(RunMessage::Open(session.fragment()));
+    assert_eq!(reopened.world().digest(), session.world().digest());
+
+    change(&mut session, SetupMessage::Parameter("heartbeat".to_owned(), 30));
+    assert_eq!(moves(&session), made);
+    session.update(BranchMessage::Undo);
+    session.update(BranchMessage::Undo);
+    assert_eq!(session.world().digest(), digest);
+}
+
+#[test]
+fn the_notice_lists_a_move_that_no_longer_applies() {
+    let mut session = raft_with_two_crashes();
+    let made = moves(&session);
+    let notice = change(&mut session, SetupMessage::Processes(4));
+    let expected =
+        "Orrery restarted the run with the new settings and replayed 1 of your moves. This move no longer applies";
+    assert_eq!(notice, format!("{expected}: “crash E” at {}.", made[1].0));
+    assert_eq!(moves(&session), made[..1]);
+}
+
+#[test]
+fn a_scenario_stays_a_fork_of_its_original_and_the_same_settings_give_the_same_run() {
+    let mut session = Session::free_run(catalog::find("raft").unwrap());
+    session.update(RunMessage::Load {
+        algorithm: "two-phase-commit".to_owned(),
+        scenario: Some("both-voted-yes".to_owned()),
+    });
+    session.update(PlaybackMessage::Seek(2));
+    let in_flight = session.world().pending().iter().find_map(|pending| match &pending.what {
+        PendingEvent::Message(message) => Some(message.id),
+        PendingEvent::Timer { .. } => None,
+    });
+    session.update(ActMessage::Action(Action::Fault(Fault::Drop { message: in_flight.unwrap() })));
+    // The move is now in the future of the current step.
+    session.update(PlaybackMessage::Seek(1));
+    let (last, seed) = (session.recording().last(), session.recording().plan().seed);
+    let digest = session.recording().head().digest();
+
+    let notice = change(&mut session, SetupMessage::Seed(seed));
+    assert_eq!(notice, "Orrery restarted the run with the new settings and replayed your move.");
+    assert_eq!((session.playback.event, session.recording().world_at(last).digest()), (1, digest));
+    assert_eq!(session.run.branches.get(session.run.branch).parent, Some((0, 2)));
+    assert!(session.run.branches.get(0).recording.decisions().is_empty());
+}
