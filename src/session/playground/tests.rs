@@ -243,7 +243,10 @@ fn a_headline_stays_for_a_while_and_then_gives_way_to_the_next_key_event() {
 fn a_change_of_settings_keeps_the_playground_running_with_its_faults() {
     let mut session = raft();
     choose(&mut session, Selection::Process(ProcessId(2)), "Crash C");
+    run_for(&mut session, 1);
+    let before = now(&session);
     session.update(RunMessage::Configure(SetupMessage::Processes(6)));
+    assert_eq!(now(&session), before);
     assert_eq!((session.world().plan().processes, chip_labels(&session)), (6, vec!["C crashed".to_owned()]));
     assert!(session.is_live() && session.playback.playing);
     play(&mut session, PlayMessage::StartAgain);

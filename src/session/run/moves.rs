@@ -44,13 +44,14 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    /// Continues `start`, which has no events yet, up to the playhead and the last move of `old`.
-    pub fn of(old: &Recording, playhead: u32, start: Recording) -> Replay {
+    /// Continues `start`, which has no events yet, up to the playhead and the last move of `old`. In a playground,
+    /// the time `now` may lie after the playhead's event.
+    pub fn of(old: &Recording, playhead: u32, now: Time, start: Recording) -> Replay {
         let max_events = old.len().saturating_mul(MAX_GROWTH).clamp(EVENT_LIMITS.0, EVENT_LIMITS.1).max(old.len());
         let mut replay = Replay { recording: start, playhead: 0, max_events, replayed_count: 0, dropped: Vec::new() };
         let (past, future) = old.decisions().split_at(old.decisions().partition_point(|made| made.after < playhead));
         past.iter().for_each(|decision| replay.repeat(old, decision));
-        replay.run_to(Moment::after(old, playhead, time_of(old, playhead)));
+        replay.run_to(Moment::after(old, playhead, now));
         replay.playhead = replay.recording.last();
         future.iter().for_each(|decision| replay.repeat(old, decision));
         replay

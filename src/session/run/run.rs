@@ -94,7 +94,8 @@ impl Stage<'_> {
         let (panel, title, shipped, zoom) =
             (self.view.panel, self.run.title.clone(), self.run.shipped.clone(), self.diagram.zoom);
         let start = Recording::new(self.run.entry.algorithm(&plan), Rc::new(plan), Vec::new());
-        let replay = Replay::of(self.recording(), self.playback.event, start);
+        let now = self.world().now().after(self.waited());
+        let replay = Replay::of(self.recording(), self.playback.event, now, start);
         let has_past = self.playback.event > 0 || !self.recording().decisions().is_empty();
         let notice = has_past.then(|| replay.notice());
         let branches = self.branches_around(replay.recording);
@@ -108,7 +109,9 @@ impl Stage<'_> {
         (next.selection.selection, next.lens.process) = (selection, lens);
         next.causality.explained = self.causality.explained;
         next.pins = self.pins.for_processes(next.recording().plan().processes);
+        let waited = now.since(next.world().now());
         self.replace_run_with_undo(next);
+        self.live.iter_mut().for_each(|live| live.waited = waited);
         if let Some(notice) = notice {
             self.notify(notice);
         }
