@@ -35,6 +35,8 @@ const MAX_ROLE_WIDTH: f32 = 108.0;
 pub struct Geometry {
     pub(super) screen: Screen,
     pub(super) sizes: &'static Sizes,
+    /// Whether a live clock drives the picture, which then has no current step.
+    pub(super) is_live: bool,
     pub width: f32,
     pub height: f32,
     /// Each process that has a lane, with its position across time.
@@ -91,6 +93,7 @@ impl Geometry {
         let mut geometry = Geometry {
             screen,
             sizes,
+            is_live: options.clock.is_some(),
             width,
             height,
             lanes: processes

@@ -201,6 +201,7 @@ pub fn draw(
     geometry: &Geometry,
 ) -> Vec<String> {
     add_new(&mut symbols, table_symbols(table, plan, geometry.screen));
+    symbols.retain(|symbol| !geometry.is_live || *symbol != Symbol::ThisStep);
     let sizes = geometry.sizes;
     let area = Rect::new(0.0, geometry.height - sizes.legend, geometry.width, sizes.legend);
     list.fill_rect(area, Fill::Solid(Tone::Panel));

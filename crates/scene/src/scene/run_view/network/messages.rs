@@ -64,8 +64,8 @@ impl Network<'_> {
             (None, None) => first.clone(),
         };
         let short = algorithm.kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
-        // The name says nothing if there is only one kind of message.
-        let needs_name = algorithm.kinds().len() > 1;
+        // The name says nothing if there is only one kind of message, and a ring has no room for it.
+        let needs_name = algorithm.kinds().len() > 1 && (field.is_empty() || self.layout.ring.is_none());
         let fits = |text: &str, most: usize| (1..=most).contains(&text.chars().count());
         let both = format!("{name} {detail}");
         let text = match () {
@@ -79,7 +79,9 @@ impl Network<'_> {
 
     /// The way of a message whose mark has this size: to the right of its link, and clear of both discs.
     fn way(&self, row: &MessageRow, size: Point) -> FlightPath {
-        let (layout, outer) = (&self.layout, self.layout.outer_radius());
+        let layout = &self.layout;
+        let has_hub = layout.hubs.iter().any(|hub| [row.id.from, row.id.to].contains(hub));
+        let outer = layout.outer_radius().max(if has_hub { layout.named_radius() } else { 0.0 });
         if row.id.from == row.id.to {
             let at = layout.place(row.id.from);
             let beside =
@@ -224,11 +226,11 @@ impl Network<'_> {
         };
         if matches!(flight.stage, Stage::Lost(_)) || will_be_lost && flight.stage == Stage::Moving {
             self.draw_cross(list, corner, 0.0);
-        } else if flight.is_held || row.sign == Some(ReplyVerdict::No) && text.is_some() {
-            let (kind, size) =
-                (if flight.is_held { GlyphKind::Pause } else { GlyphKind::Minus }, 12.0 * self.sizes.scale);
-            list.circle(corner, 0.6 * size, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Hue(hue), 1.25)));
-            list.glyph(Glyph::new(kind, corner, solid).size(size));
+        } else if flight.is_held {
+            list.circle(corner, 8.0 * self.sizes.scale, Some(Fill::Solid(Tone::Canvas)), None);
+            list.glyph(Glyph::new(GlyphKind::Pause, corner, solid).size(14.0 * self.sizes.scale));
+        } else if row.sign == Some(ReplyVerdict::No) && text.is_some() {
+            list.glyph(Glyph::new(GlyphKind::Minus, corner, solid).size(16.0 * self.sizes.scale));
         }
         let sentence = match flight.stage {
             // The usual sentence would say when the message will arrive.

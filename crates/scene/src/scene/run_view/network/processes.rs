@@ -87,7 +87,7 @@ impl Network<'_> {
 
     /// Draws a box for each item of a queue, in rows under the disc, so that a backlog is seen to grow.
     fn draw_queue(&mut self, list: &mut DisplayList, items: &[CellItem], (at, outer): (Point, f32)) {
-        let (pitch, count) = (8.0 * self.sizes.scale, items.len().min(QUEUE_ROWS * QUEUE_COLUMNS));
+        let (pitch, count) = (9.0 * self.sizes.scale, items.len().min(QUEUE_ROWS * QUEUE_COLUMNS));
         let size = pt(QUEUE_COLUMNS as f32, count.div_ceil(QUEUE_COLUMNS) as f32) * pitch;
         let places =
             [1.0, -1.0].map(|side| Rect::centred(at + pt(0.0, side * (outer + 7.0 + 0.5 * size.y)), size.x, size.y));

@@ -120,14 +120,14 @@ impl Network<'_> {
     /// Draws the ring of a hash space, the arc of a sought key's owner, and the way of the current lookup.
     pub(super) fn draw_ring(&mut self, list: &mut DisplayList) {
         let (Some(ring), Some(Shape::Ring(shape))) = (&self.layout.ring, &self.shape) else { return };
-        if shape.one_way {
+        if shape.one_way && !self.layout.is_crowd {
             return;
         }
         let outline = ring.line(0.0, 0.0);
         outline.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
         list.polyline(outline, Stroke::new(Tone::Ink2, 2.0).round());
         // These belong to the process that acted last, which changes too quickly in a live run.
-        if self.options.clock.is_some() {
+        if self.options.clock.is_some() || shape.one_way {
             return;
         }
         let owner = shape.keys.iter().filter(|key| key.is_sought).find_map(|key| key.owner);
