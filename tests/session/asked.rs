@@ -3,17 +3,19 @@
 use orrery::faults::Fault;
 use orrery::model::ProcessId;
 use orrery::question::{GivenAnswer, QuestionRef, Questions};
+use orrery::scene::draw::display_list::DisplayList;
 use orrery::scene::draw::theme::Theme;
+use orrery::scene::input::scene_input::SceneInput;
 use orrery::session::{
     ActMessage, BranchMessage, Density, EventFilter, Panel, Phase, PlaybackMessage, QuestionMessage, QuestionView,
     RunMessage, Session, ShownEvents, outside,
 };
 use orrery::sim::Action;
 use orrery::trace::ExchangePattern;
-use orrery_scene::internal::QuestionMarks;
+use orrery_scene::internal::{ColumnChoice, Outline, QuestionMarks, RunOptions, network_view};
 
 use crate::support::entries;
-use crate::support::run_view::network;
+use crate::support::run_view::SCREENS;
 use crate::support::sessions::play;
 
 fn next(algorithm: &str, scenario: &str, index: u16) -> QuestionRef {
@@ -90,6 +92,14 @@ fn while_a_question_is_open_keys_go_back_and_return_and_no_further() {
     session.update(ActMessage::Choose(3));
     play(&mut session);
     assert_eq!(view(&session).is_right, Some(true), "a digit answers");
+}
+
+/// The Network picture on a laptop, with an outline that ends at the current event. To save time, one process's
+/// view gets an empty outline, because its recording has only what that process knows.
+pub fn network(input: &SceneInput<'_>, question: Option<QuestionMarks>) -> DisplayList {
+    let read = || Outline::of(input.recording, &ColumnChoice::default(), input.event);
+    let outline = if input.viewpoint().is_some() { Outline::default() } else { read() };
+    network_view(input, &outline, &RunOptions { question, ..RunOptions::default() }, SCREENS[0].1).list
 }
 
 /// All that the page shows or says, as text.

@@ -139,8 +139,7 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         let views = views
             .map(|(axis, view, size)| picture_on(axis, shown, view, Theme::Light, size).expect("a view that there is"));
         say("charts in words", format!("{:?}", shown.chart_rows()));
-        let network =
-            crate::support::run_view::network(&shown.scene_input(shown.playback.event as f32, None, 1.0), None);
+        let network = super::asked::network(&shown.scene_input(shown.playback.event as f32, None, 1.0), None);
         for list in views.into_iter().chain([
             network,
             strip(&shown.scene_input(shown.playback.event as f32, None, 1.0), &shown.strip_tracks(), 1000.0, 40.0),

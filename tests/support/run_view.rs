@@ -6,10 +6,7 @@ use orrery::scene::draw::text::{FontTable, TextMeasure};
 use orrery::scene::draw::theme::Tone;
 use orrery::scene::input::scene_input::SceneInput;
 use orrery::sim::{ColumnStyle, EventKind, StateCell};
-use orrery_scene::internal::{
-    ColumnChoice, Outline, QuestionMarks, RunOptions, RunPicture, Screen, message_name, network_view, run_view,
-    state_table,
-};
+use orrery_scene::internal::{Outline, RunOptions, RunPicture, Screen, message_name, run_view, state_table};
 
 /// The room that the picture has in a window of 1366×657, on a phone of 390×844, and on a projector of 1280×720.
 pub const SCREENS: [(Screen, (f32, f32)); 3] =
@@ -55,14 +52,6 @@ pub fn words(list: &DisplayList) -> Vec<Word> {
 pub fn picture(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
     let picture = run_view(input, outline, options, size);
     if picture.min_width > size.0 { run_view(input, outline, options, (picture.min_width, size.1)) } else { picture }
-}
-
-/// The Network picture on a laptop, with an outline that ends at the current event. To save time, one process's
-/// view gets an empty outline, because its recording has only what that process knows.
-pub fn network(input: &SceneInput<'_>, question: Option<QuestionMarks>) -> DisplayList {
-    let read = || Outline::of(input.recording, &ColumnChoice::default(), input.event);
-    let outline = if input.viewpoint().is_some() { Outline::default() } else { read() };
-    network_view(input, &outline, &RunOptions { question, ..RunOptions::default() }, SCREENS[0].1).list
 }
 
 /// Everything that is missing from the picture, overlaps, or is cut off.

@@ -1,5 +1,7 @@
 //! Messages that change how the page shows the run.
 
+pub use orrery_scene::internal::Picture;
+
 use crate::model::ProcessId;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::arrangement::{ArenaLayout, ArenaOffset};
@@ -48,28 +50,6 @@ pub enum PinMessage {
     Lane(ProcessId),
     /// The picture beside the state table. Choosing the same one again changes nothing.
     Picture(Picture),
-}
-
-/// The two pictures of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Picture {
-    /// The space-time diagram.
-    Timeline,
-    /// The processes and the messages in flight at one moment.
-    Network,
-}
-
-#[cfg(target_arch = "wasm32")]
-impl Picture {
-    pub const ALL: [Picture; 2] = [Picture::Timeline, Picture::Network];
-
-    /// Its name in an address.
-    pub fn id(self) -> &'static str {
-        match self {
-            Picture::Timeline => "timeline",
-            Picture::Network => "network",
-        }
-    }
 }
 
 /// A part of the view *All tools* that can be folded away.

@@ -1,7 +1,8 @@
 //! What the user has pinned in the Simple view: extra columns, lanes, and the picture.
 
+use orrery_scene::internal::Picture;
+
 use crate::model::ProcessId;
-use crate::session::message::Picture;
 
 /// The most columns, and the most lanes, that can be pinned. Pinning another one unpins the oldest.
 const MAX_PINS: usize = 4;

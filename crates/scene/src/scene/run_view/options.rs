@@ -17,6 +17,27 @@ pub enum Screen {
     Card,
 }
 
+/// The two pictures of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picture {
+    /// The space-time diagram.
+    Timeline,
+    /// The processes and the messages in flight at one moment.
+    Network,
+}
+
+impl Picture {
+    pub const ALL: [Picture; 2] = [Picture::Timeline, Picture::Network];
+
+    /// Its name in an address.
+    pub fn id(self) -> &'static str {
+        match self {
+            Picture::Timeline => "timeline",
+            Picture::Network => "network",
+        }
+    }
+}
+
 /// What the picture shows besides the run. The default shows the run up to the current step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RunOptions {
