@@ -139,7 +139,10 @@ impl Network<'_> {
         let recording = self.input.recording;
         let way = |from, to| self.layout.link(from, to).inset(self.layout.outer_radius());
         for (actor, finger) in shape.fingers.iter().filter_map(|finger| Some((self.input.acting_process()?, *finger))) {
-            list.polyline(way(actor, finger).line(0.0, 1.0), Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight));
+            // The ring itself already leads to a near neighbor.
+            if self.layout.place(actor).distance(self.layout.place(finger)) > 5.0 * self.layout.radius {
+                list.polyline(way(actor, finger).line(0.0, 1.0), Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight));
+            }
         }
         let mut event = self.input.event;
         for _ in 0..MAX_ROUTE_LENGTH {
