@@ -7,6 +7,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, orrery, painted, serve, start } from "./harness.mjs";
+import { playgroundFrames } from "./bench-playground.mjs";
 import { shippedStory } from "./texts.mjs";
 
 const option = (name, usual) =>
@@ -112,6 +113,7 @@ async function links(site) {
     ["a link to Raft", repeated(`?view=watch${fragments.raft}`), true],
     ["a link to a question on Raft", repeated("#question=raft/split-vote/1"), true],
     ["a link to each algorithm", Object.values(fragments).map((fragment) => `?view=watch${fragment}`), true],
+    ["a link to each playground", Object.keys(fragments).map((algorithm) => `?algorithm=${algorithm}&page=playground`), true],
     ["a link to Raft in All tools", repeated(fragments.raft), false],
   ];
   // The server compresses a file when it is first asked for it, which must not be measured.
@@ -794,6 +796,8 @@ function print(rows) {
   }
 }
 
+const playground = (site) => playgroundFrames(site, RUNS);
+
 const MEASURES = [
   download,
   links,
@@ -805,6 +809,7 @@ const MEASURES = [
   steps,
   cones,
   watching,
+  playground,
   sweep,
   slider,
   gossip,

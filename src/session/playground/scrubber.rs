@@ -43,7 +43,7 @@ pub(crate) fn scrubber(shown: &Shown) -> Scrubber {
     let end = time_of(shown, recording.last()).max(now);
     let position = |time: Time| (time.0 * TRACK).checked_div(end.0).unwrap_or(TRACK);
     let mut dots: Vec<Dot> = Vec::new();
-    let mut last_label = TRACK + LABEL_GAP / 4;
+    let mut last_label = TRACK;
     for event in (0..SLOTS).rev().filter_map(|slot| key_event_in(recording, slot, end)) {
         let position = position(time_of(shown, event));
         let has_room = position >= LABEL_GAP / 3 && position + LABEL_GAP <= last_label;

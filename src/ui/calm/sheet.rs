@@ -17,7 +17,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::page::calm_export::calm_timing;
 use crate::session::page::run_picture::run_options;
 use crate::session::watch::outline::outline;
-use crate::session::{Session, Shown};
+use crate::session::{Picture, Session, Shown};
 use crate::ui::browser::browser;
 use crate::ui::canvas::motion::Motion;
 use crate::ui::canvas::surface::Surface;
@@ -198,11 +198,17 @@ impl CalmPicture {
         let links = self.link_segments().into_iter().filter(|(.., ends)| HitTarget::Link(ends.0, ends.1) == target);
         let points = points.chain(links.map(|(from, to, _)| from.lerp(to, 0.5)));
         let distance_from_now = |point: &Point| (point.x - self.playhead_px).abs();
+        let is_network = shown.picture() == Picture::Network;
+        // In Network, a process also has a disc on the now line, which belongs to the table.
+        let points = points.filter(|point| !is_network || point.x < self.playhead_px - 1.0);
         let nearest = points.min_by(|a, b| distance_from_now(a).total_cmp(&distance_from_now(b)));
         let mark = nearest.unwrap_or(pt(self.playhead_px, 0.5 * height));
         let rightmost = (self.playhead_px - POPOVER_GAP).min(width) - popover_width;
+        // There it is better to cover some of the table than the mark itself.
+        let rightmost = if is_network { width - popover_width - POPOVER_MARGIN } else { rightmost };
         let before_mark = mark.x - POPOVER_GAP - popover_width;
-        let left = if before_mark >= POPOVER_MARGIN { before_mark } else { mark.x + 3.0 * POPOVER_GAP };
+        let after_gap = if is_network { POPOVER_GAP } else { 3.0 * POPOVER_GAP };
+        let left = if before_mark >= POPOVER_MARGIN { before_mark } else { mark.x + after_gap };
         let top = (mark.y - 0.5 * popover_height).min(height - popover_height - POPOVER_MARGIN);
         let beside = Rect::new(left.min(rightmost), top, popover_width, popover_height);
         let place = self.clear_of_arrow(target, beside, (rightmost, height)).unwrap_or(beside);

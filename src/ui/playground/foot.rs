@@ -26,7 +26,7 @@ pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
         <footer class={classes!("foot", "play-foot", violated.map(|_| "is-violated"))}>
             <div class="play-actions" role="group" aria-label="Actions" onpointerenter={hold(true)} onpointerleave={hold(false)}>
                 <button type="button" class="wide play-undo" aria-label="Undo" title="Undo your last change"
-                    aria-disabled={undo.is_none().then_some("true")} onclick={undo}>{ icon(GlyphKind::IconBack) }<span>{ "Undo" }</span></button>
+                    aria-disabled={undo.is_none().then_some("true")} onclick={undo}>{ icon(GlyphKind::IconTurn) }<span>{ "Undo" }</span></button>
                 if let Some(property) = violated {
                     <button type="button" class="wide boxed" onclick={on_click_send(dispatch, PlaybackMessage::TogglePlay)}>{ "Keep running" }</button>
                     <button type="button" class="wide primary" aria-expanded={session.causality.explained.is_some().to_string()}

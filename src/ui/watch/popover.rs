@@ -10,19 +10,21 @@ use super::on_choose;
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
+use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::session::page::popover::{self, Entry, Section};
 use crate::session::{Input, MenuChoice, PinMessage, RequestValue, SelectionMessage, Session, SessionMessage};
 use crate::ui::browser::browser;
 use crate::ui::calm::{POPOVER_ID, VARIABLES_ID, with_names};
 use crate::ui::layout::header::on_click_send;
-use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::icon::{icon, sized_icon};
 
 pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(view) = popover::popover(session) else { return html! {} };
     let close = on_click_send(dispatch, SelectionMessage::Select(Default::default()));
     let choices = || view.actions.iter().flatten();
-    let notes = choices().filter_map(|choice| choice.refusal.as_ref().or(choice.effect.as_ref()));
-    let is_menu = matches!(session.selection.selection, Selection::Process(_)) && !view.actions.is_empty();
+    let refusal = |choice: &MenuChoice| choice.refusal.as_deref().map(|text| with_full_stop(capital(text)));
+    let notes = choices().filter_map(|choice| refusal(choice).or_else(|| choice.effect.clone()));
+    let is_menu = !matches!(session.selection.selection, Selection::Message(_)) && !view.actions.is_empty();
     let contents = html! {
         if !view.sections.is_empty() {
             // It can take the focus, so that the keyboard can scroll it.
@@ -48,7 +50,7 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
                             onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
                     }
                     if !view.links.is_empty() { { link_buttons(&view.links, dispatch) } }
-                    { for notes.map(|note| html! { <p>{ with_names(session, note) }</p> }) }
+                    { for notes.map(|note| html! { <p>{ with_names(session, &note) }</p> }) }
                 </div>
             }
             if let Some(contents) = folded.filter(|_| !view.sections.is_empty()) {
@@ -134,7 +136,7 @@ fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) ->
             <button type="button" class="boxed" disabled={choice.refusal.is_some()} {onclick}
                 onpointerenter={send_on_event(dispatch, choice.preview_message())} onpointerleave={send_on_event(dispatch, SelectionMessage::Preview(None))}
                 onfocus={send_on_event(dispatch, choice.preview_message())} onblur={send_on_event(dispatch, SelectionMessage::Preview(None))}>
-                { choice.name.clone() }
+                { sized_icon(choice.icon, 16, "") }{ choice.name.clone() }
                 if let Some(key) = &choice.shortcut { <kbd class="kbd">{ key.clone() }</kbd> }
             </button>
             if let Some(value) = &choice.request_value {

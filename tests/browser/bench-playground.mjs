@@ -1,0 +1,45 @@
+// The frames of a running playground, for `cargo xtask bench-web --only playground`.
+
+import { open, orrery, painted, press } from "./harness.mjs";
+import { playgroundPath } from "./live.mjs";
+
+const SECONDS = 3;
+
+/** Runs in the page. Counts the frames of the next few seconds. */
+async function countFrames(seconds) {
+  let frames = 0;
+  for (const end = performance.now() + 1000 * seconds; performance.now() < end; frames++) await new Promise(requestAnimationFrame);
+  return frames;
+}
+
+/** The main thread's processor time for a frame, including layout and painting, after this many events. */
+async function frameTimes(site, runs, algorithm, events) {
+  const { page, context } = await open(site, { width: 1366, height: 657, reducedMotion: false, path: `${playgroundPath(algorithm)}&view=watch` });
+  const session = await context.newCDPSession(page);
+  await session.send("Performance.enable", { timeDomain: "threadTicks" });
+  const busy = async () => (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value * 1000;
+  await orrery(page, "step", events);
+  await painted(page);
+  await press(page, " ");
+  const values = [];
+  for (let run = 0; run < runs; run++) {
+    const before = await busy();
+    const frames = await page.evaluate(countFrames, SECONDS);
+    values.push(((await busy()) - before) / frames);
+  }
+  await context.close();
+  return values;
+}
+
+export async function playgroundFrames(site, runs) {
+  const cases = [
+    ["Raft with 5 processes after 1,000 events", "raft", 1_000, "≤ 8"],
+    ["Raft with 5 processes after 99,000 events", "raft", 99_000, "≤ twice that"],
+    ["gossip among 100 processes", "rumor-mongering", 30, "≤ 16"],
+  ];
+  const rows = [];
+  for (const [name, algorithm, events, target] of cases) {
+    rows.push({ what: `a frame of the playground, ${name}`, unit: "ms", target, values: await frameTimes(site, runs, algorithm, events) });
+  }
+  return rows;
+}

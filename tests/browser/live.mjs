@@ -1,0 +1,71 @@
+// What the tests and the measurements of the playground share: a clock that they move by hand, and the parts of its page.
+
+import { open, painted } from "./harness.mjs";
+
+/** Runs in the page. Animation frames keep coming, but their time stands still except during `elapse`. */
+function installManualClock() {
+  const request = globalThis.requestAnimationFrame.bind(globalThis);
+  let now = 0;
+  globalThis.frameRequests = 0;
+  globalThis.requestAnimationFrame = (callback) => {
+    globalThis.frameRequests += 1;
+    return request(() => callback(now));
+  };
+  globalThis.elapse = async (seconds) => {
+    // The page counts at most 100 ms for one frame.
+    for (let frame = 0; frame < 10 * seconds; frame++) {
+      now += 100;
+      await new Promise(request);
+    }
+    await new Promise(request);
+  };
+}
+
+export const playgroundPath = (algorithm) => `/?algorithm=${algorithm}&page=playground`;
+
+/** Opens a playground as on a first visit. It is running, but time passes only in `elapse`. */
+export function openPlayground(site, algorithm, options = {}) {
+  const prepare = (page) => page.addInitScript(installManualClock);
+  return open(site, { width: 1366, height: 657, reducedMotion: false, view: null, path: playgroundPath(algorithm), prepare, ...options });
+}
+
+/** Lets this many seconds pass on the page's clock. */
+export const elapse = (page, seconds) => page.evaluate((seconds) => globalThis.elapse(seconds), seconds);
+
+export const headline = (page) => page.locator(".ask h1").textContent();
+
+export const isRunning = (page) => page.getByRole("button", { name: "Pause", exact: true }).isVisible();
+
+export const chips = (page) => page.locator(".fault-chips button").allTextContents();
+
+/** The state table as a screen reader gets it: for each process, its cells by the first word of their heading. */
+export function stateTable(page) {
+  return page.getByRole("table", { name: "State of the processes" }).evaluate((table) => {
+    const [headings, ...rows] = [...table.rows].map((row) => [...row.cells].map((cell) => cell.textContent));
+    const cells = (row) => Object.fromEntries(row.map((text, index) => [headings[index].split(",")[0], text]));
+    return Object.fromEntries(rows.map((row) => [row[0], cells(row)]));
+  });
+}
+
+/** The center of a process's disc. Processes are numbered from 0. */
+export async function centerOf(page, process) {
+  const { x, y, width, height } = await page.locator(`#mark-process-${process}`).boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+export async function clickAt(page, { x, y }) {
+  await page.mouse.click(x, y);
+  await painted(page);
+}
+
+export async function clickButton(page, name) {
+  await page.getByRole("button", { name }).first().click();
+  await painted(page);
+}
+
+/** Two clicks: one on the process with this letter, and one in its menu. */
+export async function chooseAt(page, letter, name) {
+  await clickAt(page, await centerOf(page, letter.charCodeAt(0) - "A".charCodeAt(0)));
+  await page.getByRole("dialog").getByRole("button", { name }).first().click();
+  await painted(page);
+}

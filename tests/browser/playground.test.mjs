@@ -1,0 +1,251 @@
+// The playground: what a class might call out while you present, and the same page by keyboard, on a phone, and from a link.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { addressed, axe, open, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
+import { centerOf, chips, chooseAt, clickAt, clickButton, elapse, headline, isRunning, openPlayground, stateTable } from "./live.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site.close());
+
+const withRole = async (page, role) => Object.values(await stateTable(page)).filter((row) => role.test(row.Role)).map((row) => row.Process);
+const leaderOf = async (page) => (await withRole(page, /^leader/))[0];
+
+/** Lets time pass until `check` gives something, and returns that. */
+async function runUntil(page, check) {
+  for (let seconds = 0; seconds < 120; seconds += 0.5) {
+    const found = await check();
+    if (found) return found;
+    await elapse(page, 0.5);
+  }
+  assert.fail(`after two minutes, the headline says “${await headline(page)}”`);
+}
+
+const untilHeadline = (page, pattern) => runUntil(page, async () => pattern.exec(await headline(page)));
+
+/** Presents a playground, runs `improvise`, and checks that the run is still going and has never forked. */
+async function present(algorithm, improvise) {
+  const { page, context, faults } = await openPlayground(site, algorithm, { width: 1280, height: 720 });
+  await clickButton(page, "Present");
+  await improvise(page);
+  assert.ok(await isRunning(page));
+  assert.equal((await where(page)).forks, 1);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+}
+
+test("the class kills Raft's leader, wipes a disk, forces a timeout, adds a server, and goes back", () =>
+  present("raft", async (page) => {
+    const leader = await runUntil(page, () => leaderOf(page));
+    await clickButton(page, `Crash ${leader}`);
+    assert.match(await headline(page), new RegExp(`^${leader} crashes`));
+    assert.deepEqual([await chips(page), await isRunning(page)], [[`${leader} crashed`], true]);
+    const successor = await runUntil(page, () => leaderOf(page));
+    await untilHeadline(page, new RegExp(`^${successor} .*(leader|wins|elected)`));
+
+    const [first, second] = await withRole(page, /^follower/);
+    await chooseAt(page, first, /^Restart with an empty disk/);
+    assert.match(await headline(page), new RegExp(`^${first} .*empty disk`));
+    assert.match((await stateTable(page))[first].currentTerm, /^0/);
+
+    await chooseAt(page, second, /^Time out now/);
+    assert.match(await headline(page), new RegExp(`^${second} .*times out`));
+    assert.match((await stateTable(page))[second].Role, /^candidate/);
+    await clickButton(page, "Undo");
+    assert.match((await stateTable(page))[second].Role, /^follower/);
+
+    await clickButton(page, "Increase processes");
+    assert.deepEqual(Object.keys(await stateTable(page)), [..."ABCDEF"]);
+    assert.deepEqual(await chips(page), [`${leader} crashed`]);
+    assert.match(await page.locator(".notice").textContent(), /replay/);
+  }));
+
+test("the class partitions Raft, writes to the old leader, heals the network, and slows a link", () =>
+  present("raft", async (page) => {
+    const old = await runUntil(page, () => leaderOf(page));
+    await clickButton(page, "Partition");
+    assert.match(await headline(page), new RegExp(`separating (\\w and )?${old}( and \\w)? from \\w, \\w, and \\w`));
+    await runUntil(page, async () => (await withRole(page, /^leader/)).some((leader) => leader !== old));
+
+    await chooseAt(page, old, /^Write x=1/);
+    await untilHeadline(page, new RegExp(`^${old} can't commit x=1, because it reaches only 2 of 5 servers`));
+    assert.match((await stateTable(page))[old].log, /x=1/);
+    await clickButton(page, "Write x=2");
+    await untilHeadline(page, /commit.* x=2|x=2 .*commit/);
+
+    await clickButton(page, /^Heal$/);
+    assert.deepEqual(await chips(page), []);
+    await untilHeadline(page, /x=1 is overwritten/);
+    assert.doesNotMatch((await stateTable(page))[old].log.split(", was")[0], /x=1/);
+
+    const [from, to] = [await centerOf(page, 0), await centerOf(page, 1)];
+    await clickAt(page, { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 });
+    await clickButton(page, "Slow down 3×");
+    assert.equal(await headline(page), "The link between A and B is now 3× slower.");
+    assert.deepEqual(await chips(page), ["A–B slow"]);
+    await clickButton(page, /^A–B slow/);
+    assert.deepEqual(await chips(page), []);
+  }));
+
+test("the class changes Dynamo's read quorum", () =>
+  present("dynamo-quorum", async (page) => {
+    await elapse(page, 3);
+    await clickButton(page, "Decrease read quorum");
+    assert.ok(await page.getByText("R = 1").isVisible());
+    await clickButton(page, /^(Put|Write)/);
+    assert.match(await headline(page), /put|writ/i);
+  }));
+
+test("the class adds a Paxos proposer, and a second one right after it", () =>
+  present("paxos", async (page) => {
+    await elapse(page, 1);
+    for (const letter of "BC") {
+      await chooseAt(page, letter, /^Propose/);
+      assert.match(await headline(page), new RegExp(`^${letter} .*(propos|PREPARE)`, "i"));
+    }
+    await untilHeadline(page, /chosen|learns/);
+  }));
+
+test("the class sends a message with a vector clock, and nothing else happens", () =>
+  present("vector-clock", async (page) => {
+    await clickButton(page, /^Automatic requests\./);
+    await chooseAt(page, "A", /^Send/);
+    assert.match(await headline(page), /^A sends .*\(1, 0, 0/);
+    await elapse(page, 6);
+    assert.match(await headline(page), /receives/);
+    assert.equal(Object.values(await stateTable(page)).filter((row) => /[1-9]/.test(Object.values(row).join(" "))).length, 2);
+  }));
+
+test("the class makes PBFT's primary lie", () =>
+  present("pbft", async (page) => {
+    await chooseAt(page, "A", /^Make it lie/);
+    assert.match(await headline(page), /^A .*Byzantine/);
+    assert.ok((await chips(page)).includes("A Byzantine"));
+    await untilHeadline(page, /view|forg|lie/i);
+  }));
+
+test("Page Down runs to the next key event and stays in the playground", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft");
+  await clickButton(page, "Present");
+  await press(page, "PageDown");
+  await runUntil(page, async () => !(await isRunning(page)));
+  assert.match(await headline(page), /times out/);
+  await press(page, "PageDown");
+  await runUntil(page, async () => !(await isRunning(page)));
+  await press(page, "PageUp");
+  assert.match(await headline(page), /times out/);
+  assert.match(await page.locator(".title-line").textContent(), /Raft · Playground/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a presented scenario has a chip that heals it, and Undo", async () => {
+  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&scenario=cold-start", view: "simple" });
+  await clickButton(page, "Present");
+  await press(page, "PageDown", "PageDown");
+  await chooseAt(page, "B", /^Isolate B/);
+  await press(page, ...Array(8).fill("PageDown"));
+  await clickButton(page, /^Partition\. Heal it/);
+  assert.deepEqual(await chips(page), ["Undo"]);
+  await clickButton(page, "Undo");
+  assert.deepEqual(await chips(page), ["Partition", "Undo"]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a scenario continues in the playground, where a violation pauses the run and is explained", async () => {
+  const path = "/?algorithm=raft&scenario=short-log";
+  const { page, context, faults } = await openPlayground(site, "raft", { path });
+  await press(page, "End", "ArrowLeft");
+  await page.locator(".what-if summary").click();
+  await clickButton(page, "Continue in the playground");
+  await runUntil(page, async () => !(await isRunning(page)));
+  assert.match(await page.locator(".play-status").textContent(), /^Violated: /);
+  await clickButton(page, /^Show why$/);
+  const why = page.getByRole("region", { name: "Why the property is violated" });
+  assert.ok((await why.getByRole("listitem").count()) >= 2);
+  assert.equal(await page.getByRole("button", { name: "Timeline" }).getAttribute("aria-pressed"), "true");
+  assert.deepEqual(await axe(page), []);
+  await clickButton(page, "Replay with the rule");
+  assert.equal(await page.locator(".play-status").textContent(), "No violations");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("you can drag a partition, scrub back, fork, and share a link that replays exactly", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft");
+  await runUntil(page, () => leaderOf(page));
+  assert.match(page.url(), /page=playground$/, "an untouched playground keeps its address");
+  const [a, c] = [await centerOf(page, 0), await centerOf(page, 2)];
+  await page.mouse.move((a.x + c.x) / 2, c.y - 20);
+  await page.mouse.down();
+  await page.mouse.move((a.x + c.x) / 2, a.y + 60, { steps: 4 });
+  await page.mouse.up();
+  await painted(page);
+  assert.match(await headline(page), /A and B/);
+  assert.deepEqual(await chips(page), ["Partition"]);
+  await elapse(page, 3);
+
+  await page.getByRole("slider", { name: "Time" }).fill("100");
+  assert.deepEqual([await chips(page), await isRunning(page)], [[], false]);
+  await clickButton(page, "Back to live");
+  assert.deepEqual([await chips(page), await isRunning(page)], [["Partition"], true]);
+  await page.getByRole("slider", { name: "Time" }).fill("100");
+  await clickButton(page, /^Crash/);
+  assert.deepEqual([(await where(page)).forks, await isRunning(page)], [2, false]);
+
+  await addressed(page);
+  const friend = await context.newPage();
+  await friend.goto(page.url());
+  await ready(friend);
+  assert.deepEqual([await where(friend), await chips(friend)], [await where(page), await chips(page)]);
+  assert.ok(await friend.getByRole("slider", { name: "Speed" }).isVisible());
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the keyboard reaches the buttons, the speed, and a link, and a paused playground asks for no frames", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft");
+  const speed = () => page.getByRole("slider", { name: "Speed" }).getAttribute("aria-valuetext");
+  const usual = await speed();
+  await press(page, "+");
+  assert.notEqual(await speed(), usual);
+  const leader = await runUntil(page, () => leaderOf(page));
+  await press(page, "w");
+  assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /x=1/);
+  await press(page, "i", "x");
+  assert.deepEqual(await chips(page), ["Partition", `${leader} crashed`]);
+  await press(page, "i", "x");
+  for (const control of [page.locator("#mark-process-0"), page.getByRole("button", { name: "Link A–C" }), page.getByRole("button", { name: /^Cut the link/ })]) {
+    await control.focus();
+    await press(page, "Enter");
+  }
+  assert.deepEqual(await chips(page), ["A–C cut"]);
+  assert.deepEqual(await axe(page), []);
+
+  await clickButton(page, /^Pause$/);
+  await addressed(page);
+  await elapse(page, 0.5);
+  const requested = await page.evaluate(() => globalThis.frameRequests);
+  await elapse(page, 1);
+  assert.equal(await page.evaluate(() => globalThis.frameRequests), requested);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("on a phone with reduced motion, it waits to be started, and everything has its room", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft", { width: 390, height: 844, theme: "dark", reducedMotion: true });
+  await elapse(page, 6);
+  assert.equal(await orrery(page, "event"), 0);
+  await clickButton(page, /^Play$/);
+  await runUntil(page, () => leaderOf(page));
+  await page.getByLabel("More requests").click();
+  await page.getByLabel("Automatic requests", { exact: true }).check();
+  await press(page, "Escape");
+  await runUntil(page, async () => /x=2/.test((await stateTable(page)).A.log));
+  assert.equal(await overflow(page), 0);
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
