@@ -38,12 +38,12 @@
     if (!list || meta("stored") || (location.hash.length < 2 && !query.has("compare") && !isPlayground)) return undefined;
     const { digest, algorithms, programs } = list;
     const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
-    if (!algorithms.includes(algorithm)) return void start(["watch", "parser", "interpreter", "tools", "everything"]);
+    if (!algorithms.includes(algorithm)) return void start(["watch", "shared", "parser", "interpreter", "tools", "everything"]);
     const isQuestion = location.hash.startsWith("#question=") && query.get("embed") !== "1";
     const isWatched = isQuestion || isPlayground || ["watch", "simple"].includes(query.get("view") ?? "");
     // An algorithm that is a program needs the interpreter, and it has its questions in its own text.
     const isProgram = programs.includes(algorithm);
-    start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : []), `algorithm-${algorithm}`, ...(isWatched ? [] : ["parser", "tools"])])]);
+    start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${algorithm}`, ...(isWatched ? [] : ["shared", "parser", "tools"])])]);
     if (scenario && !isProgram) orreryFiles.prefetch?.(`questions/${algorithm}.json`);
     const texts = await orreryFiles.text(`parts/algorithm-${algorithm}-${digest}.txt`);
     return texts === null ? undefined : [algorithm, texts];

@@ -1,7 +1,7 @@
 //! Opens an address of the app without a browser, with the readers that the page uses, to find out whether it works.
 
 use crate::session::address::{open_message, part_message};
-use crate::session::{OpenMessage, RunMessage, Session, SessionMessage};
+use crate::session::{Input, OpenMessage, PlayMessage, RunMessage, Session, SessionMessage};
 use crate::{charts, side_by_side};
 
 /// The parameters of the query that only change how the page presents what it has opened.
@@ -10,7 +10,7 @@ const PRESENTATION: [&str; 2] = ["view", "section"];
 /// Opens an address such as `?charts=time#run=…` in this session. The error is what the page would say.
 pub fn check_link(session: &mut Session, address: &str) -> Result<(), String> {
     let (query, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
-    let mut part = None;
+    let (mut part, mut algorithm) = (None, None);
     for parameter in query.trim_start_matches('?').split('&').filter(|parameter| !parameter.is_empty()) {
         match parameter.split_once('=').unwrap_or((parameter, "")) {
             ("charts", view) => {
@@ -20,10 +20,18 @@ pub fn check_link(session: &mut Session, address: &str) -> Result<(), String> {
             ("compare", id) => {
                 return side_by_side::viewer::Viewer::open(id, fragment).map(drop).map_err(|error| error.to_string());
             }
+            ("algorithm", id) => algorithm = Some(id.to_owned()),
+            ("page", "playground") => {
+                session.handle(Input::Play(PlayMessage::Open(algorithm)));
+                return refusal(session);
+            }
             ("open", name) => part = Some(name),
             (name, _) if PRESENTATION.contains(&name) => {}
             (name, _) => return Err(format!("unknown parameter “{name}”")),
         }
+    }
+    if let Some(algorithm) = algorithm {
+        deliver(session, RunMessage::Load { algorithm, scenario: None }.into())?;
     }
     if !fragment.is_empty() {
         deliver(session, open_message(fragment.to_owned()))?;
@@ -40,5 +48,9 @@ fn deliver(session: &mut Session, message: SessionMessage) -> Result<(), String>
     while session.run.opening.is_some() {
         session.update(RunMessage::Opening(OpenMessage::Go(0)));
     }
+    refusal(session)
+}
+
+fn refusal(session: &mut Session) -> Result<(), String> {
     session.feedback.notice.take().filter(|notice| notice.bad).map_or(Ok(()), |notice| Err(notice.text))
 }

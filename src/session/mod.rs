@@ -144,10 +144,10 @@ pub(crate) use lecture::place::Bookmark;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{ChartsCommand, PlayButton, PlayMessage, SideBySideCommand};
+pub(crate) use message::{ChartsCommand, PlayButton, SideBySideCommand};
+pub(crate) use message::{Input, Picture, PlayMessage, address};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{Input, ItemKind, Pane, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
-pub(crate) use message::{Picture, address};
+pub(crate) use message::{ItemKind, Pane, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]

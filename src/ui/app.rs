@@ -249,7 +249,9 @@ impl Component for App {
             calm::fit_text();
             self.question_focus.follow(None);
         }
-        self.lesson_focus.follow(&self.session.borrow());
+        if let Some(tools) = tools::loaded() {
+            (tools.follow_lesson)(&mut self.lesson_focus, &self.session.borrow());
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: AppMessage) -> bool {

@@ -21,6 +21,7 @@ use super::canvas::export;
 use super::challenge;
 use super::charts;
 use super::layout::coming;
+use super::learn::LessonFocus;
 use super::playground::{self, LiveFrames};
 use super::side_by_side;
 use super::watch;
@@ -86,6 +87,8 @@ pub struct Tools {
     pub charts_button: fn(&Shown, &'static str, &Callback<Input>) -> Html,
     /// Marks the events that belong to lines of the user's program.
     pub mark_program_events: fn(&Shown, &mut RunOptions),
+    /// Moves the focus along with the open lesson.
+    pub follow_lesson: fn(&mut LessonFocus, &Session),
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
     /// Draws a frame of the workbench's pictures. Returns the number of events by which playback must advance, and
     /// whether another frame is needed.
@@ -183,6 +186,7 @@ pub fn install_tools() {
         compare_button: side_by_side::compare_button,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,
+        follow_lesson: LessonFocus::follow,
         update: workbench::update,
         tick: Canvases::tick,
         connect_store: work::connect,

@@ -125,6 +125,31 @@ test("the class makes PBFT's primary lie", () =>
     await untilHeadline(page, /view|forg|lie/i);
   }));
 
+test("a guide, search, and Explore lead to a playground, and so does your own program", async () => {
+  const { page, context, faults } = await open(site, { path: "/guides/paxos/", wait: false, view: null });
+  const opens = (name) => page.locator(".title-line", { hasText: new RegExp(`${name}.* · Playground`) }).waitFor();
+  await page.getByRole("link", { name: "Open the playground" }).click();
+  await opens("Paxos");
+  await ready(page);
+  await press(page, "/");
+  await page.keyboard.type("swim sandbox");
+  await page.getByText("SWIM playground").click();
+  await opens("SWIM");
+  await ready(page);
+  await orrery(page, "show", "scenarios");
+  await page.locator(".shelves .is-free").click();
+  await opens("SWIM");
+  await page.locator(".top").getByRole("button", { name: "Write" }).click();
+  await page.getByRole("button", { name: /Greeting/i }).click();
+  await page.locator(".what-if summary").click();
+  await clickButton(page, "Continue in the playground");
+  await clickButton(page, /^Crash/);
+  assert.match((await chips(page)).join(), /crashed/);
+  assert.ok(await page.locator("#program").isVisible());
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
 test("Page Down runs to the next key event and stays in the playground", async () => {
   const { page, context, faults } = await openPlayground(site, "raft");
   await clickButton(page, "Present");

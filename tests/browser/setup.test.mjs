@@ -138,7 +138,6 @@ test("Explore opens scenarios of every chapter", async () => {
       await press(page, "g");
       await chapters.nth(chapter).press("Enter");
       const card = runs.nth(place);
-      const free = (await card.getAttribute("class")).includes("is-free");
       const title = await card.locator("> b").textContent();
       // By key: the list may still move under a pointer while fonts arrive.
       await card.press("Enter");
@@ -146,18 +145,16 @@ test("Explore opens scenarios of every chapter", async () => {
       // A long run is opened in slices, and the page stays usable meanwhile.
       await page.locator(".heading-row").waitFor();
       await page.waitForFunction((title) => orrery.scenario().title === title, title);
-      if (!free) assert.notEqual((await page.locator(".say h2").textContent()).trim(), "");
+      assert.notEqual((await page.locator(".say h2").textContent()).trim(), "");
       await press(page, "End", "ArrowDown", "ArrowLeft", "Home");
       assert.equal(await orrery(page, "event"), 0, title);
       // The heavy look only at some.
       if (place === 0 && chapter % 2 === 1) assert.deepEqual(await axe(page), [], title);
       assert.deepEqual(await faults(), [], title);
-      if (!free) {
-        // Explore is where it was left, and marks the run that is shown.
-        await press(page, "g");
-        assert.equal(await page.locator(".shelves .run[aria-current=true] > b").textContent(), title);
-        await press(page, "Escape", "Escape");
-      }
+      // Explore is where it was left, and marks the run that is shown.
+      await press(page, "g");
+      assert.equal(await page.locator(".shelves .run[aria-current=true] > b").textContent(), title);
+      await press(page, "Escape", "Escape");
     }
   }
   await context.close();

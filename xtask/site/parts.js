@@ -5,7 +5,8 @@
 // The cutter writes one piece for each split point, and one for each set of split points that share some code. This script merges
 // them into these parts, optimizes those, and bundles the script that loads them with the program's own script:
 //
-//   watch          what watching a run needs, and the code that algorithms share with each other or with the tools
+//   watch          what watching a run needs, and the code that both kinds of algorithms use
+//   shared         what the algorithms that aren't programs share with each other or with the tools
 //   algorithm-ID   what only this algorithm needs
 //   parser         what the algorithms that are programs share with the tools
 //   interpreter    the rest of what they share
@@ -41,8 +42,9 @@ function partOf(/** @type {string} */ piece) {
   if (users.every(({ isProgram }) => isProgram) && (users.length > 1 || isFor("tools") || isFor("everything"))) {
     return isFor("tools") ? "parser" : "interpreter";
   }
-  // Little is shared: all of it together is about as large as three algorithms.
-  return users.length === 1 && !isFor("tools") ? `algorithm-${users[0].id}` : "watch";
+  if (users.length === 1 && !isFor("tools")) return `algorithm-${users[0].id}`;
+  // Links to programs are the largest, so they don't get what only the other algorithms use.
+  return users.some(({ isProgram }) => isProgram) ? "watch" : "shared";
 }
 
 /** Makes one module of these pieces. */
@@ -105,15 +107,15 @@ const allPieces = [...new Set(Object.values(pieces).flat())].sort().map((piece) 
 const piecesOf = (/** @type {string} */ name) => allPieces.filter(({ part }) => part === name).map(({ piece }) => piece);
 const packed = algorithms.map(({ id }) => `algorithm-${id}`);
 
-const merged = new Map(["watch", "parser", "interpreter", "tools", "everything", ...packed].map((part) => [part, merge(piecesOf(part))]));
+const merged = new Map(["watch", "shared", "parser", "interpreter", "tools", "everything", ...packed].map((part) => [part, merge(piecesOf(part))]));
 const modules = await optimize(merged.set("main", readPiece("main_bg")), join(cut, "../optimized"));
 const bytesOf = (/** @type {string} */ part) => /** @type {Buffer} */ (modules.get(part));
 const { program: plainProgram, glue } = shortenImports(bytesOf("main"), readFileSync(join(cut, "main.js"), "utf8"));
 modules.delete("main");
 
-// Every link waits for these. Joining the streams of a part as large as the tools would make a running page stutter.
+// Links wait for these. Joining the streams of a part as large as the tools would make a running page stutter.
 const program = splitIntoStreams(plainProgram);
-for (const part of ["watch", "parser"]) modules.set(part, splitIntoStreams(bytesOf(part)));
+for (const part of ["watch", "shared", "parser"]) modules.set(part, splitIntoStreams(bytesOf(part)));
 
 /** @type {import("./wasm.js").Section[]} */
 const copies = packed.map((part) => [CUSTOM, Buffer.concat([block(part), bytesOf(part)])]);
@@ -122,10 +124,10 @@ modules.set("everything", writeSections([...readSections(bytesOf("everything")),
 /** @type {[string, string[]][]} */
 const needs = [
   ["watch", ["watch"]],
-  ["tools", ["watch", "parser", "tools"]],
-  ["everything", ["watch", "parser", "interpreter", "tools", "everything"]],
+  ["tools", ["watch", "shared", "parser", "tools"]],
+  ["everything", ["watch", "shared", "parser", "interpreter", "tools", "everything"]],
 ];
-for (const { id, split, isProgram } of algorithms) needs.push([split, ["watch", ...(isProgram ? ["parser", "interpreter"] : []), `algorithm-${id}`]]);
+for (const { id, split, isProgram } of algorithms) needs.push([split, ["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${id}`]]);
 
 // A part only fits the program that it was cut from, so all files are named after one digest of them all.
 const hash = createHash("sha256").update(program).update(bundle(glue, "", packed, needs));

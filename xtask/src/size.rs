@@ -33,7 +33,8 @@ pub fn check() -> TaskResult {
     let dist = root().join("dist");
     let first = first_files(&dist)?;
     let parts = Parts::named_in(&read(&dist, "index.html")?)?;
-    let mut later = ["watch", "parser", "interpreter", "tools", "everything"].map(|part| parts.file(part)).to_vec();
+    let mut later =
+        ["watch", "shared", "parser", "interpreter", "tools", "everything"].map(|part| parts.file(part)).to_vec();
     later.extend(names_in(&dist)?.into_iter().filter(|name| name.starts_with(TEXTS)));
     let links = parts.files_of_links(&dist);
     let all = first.iter().chain(&later).chain(links.values().flatten());
@@ -82,13 +83,15 @@ impl Parts {
         self.0["programs"].as_array().is_some_and(|programs| programs.iter().any(|program| program == id))
     }
 
-    /// For each algorithm, what a link to one of its scenarios downloads in addition to the first download.
+    /// For each algorithm, what a link to its playground or to one of its scenarios downloads in addition to the first download.
     fn files_of_links(&self, dist: &Path) -> BTreeMap<String, Vec<String>> {
         let files = |id: &str| {
             let own = self.file(&format!("algorithm-{id}"));
             let mut files = vec![self.file("watch"), own.clone(), own.replace(".wasm", ".txt")];
             if self.is_program(id) {
                 files.extend(["parser", "interpreter"].map(|part| self.file(part)));
+            } else {
+                files.push(self.file("shared"));
             }
             let texts = [format!("questions/{id}.json"), format!("titles/{id}.json"), "version.txt".to_owned()];
             files.extend(texts.into_iter().filter(|file| dist.join(file).is_file()));
@@ -174,7 +177,7 @@ mod tests {
         let list = r#"{"digest":"1f","algorithms":["paxos","raft"]}"#;
         let parts = Parts::named_in(&format!("<meta name=\"orrery:parts\" content='{list}'>")).unwrap();
         let links = parts.files_of_links(Path::new("no-such-folder"));
-        let expected = ["watch-1f.wasm.xz", "algorithm-raft-1f.wasm", "algorithm-raft-1f.txt"];
+        let expected = ["watch-1f.wasm.xz", "algorithm-raft-1f.wasm", "algorithm-raft-1f.txt", "shared-1f.wasm.xz"];
         assert_eq!(links["raft"], expected.map(|file| format!("parts/{file}")));
         assert_eq!(links.len(), 2);
         assert!(Parts::named_in("<title>Orrery</title>").is_err());

@@ -39,7 +39,7 @@ pub struct ShelfView {
 /// A run that can be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CardView {
-    /// The ids of the algorithm and of the scenario; without one it is a run that nobody has scripted.
+    /// The ids of the algorithm and of the scenario; without one it is the playground.
     pub algorithm: &'static str,
     pub scenario: Option<&'static str>,
     pub title: &'static str,
@@ -125,19 +125,19 @@ impl Explore {
     /// All runs of an algorithm.
     fn algorithm_shelf(&self, algorithm: &str, shown: &Shown) -> Option<ShelfView> {
         let (entry, scenarios) = self.scenarios(algorithm)?;
-        let free_run = CardView {
+        let playground = CardView {
             algorithm: entry.card.id,
             scenario: None,
-            title: "Free run",
-            asks: "Start without a script, and then send requests and inject faults yourself.".to_owned(),
+            title: "Playground",
+            asks: "Watch it run without a script, and send requests and inject faults yourself.".to_owned(),
             foot: entry.card.name.to_owned(),
             has_question: false,
-            current: shown.run.entry.card.id == entry.card.id && shown.run.shipped.is_none(),
+            current: shown.run.entry.card.id == entry.card.id && shown.live.is_some(),
         };
         let mut cards: Vec<CardView> =
-            scenarios.iter().map(|scenario| self.scenario_card(entry, scenario, shown)).chain([free_run]).collect();
+            scenarios.iter().map(|scenario| self.scenario_card(entry, scenario, shown)).chain([playground]).collect();
         let starter = explore::starter_among(algorithm, scenarios);
-        cards.sort_by_key(|card| card.scenario != starter);
+        cards.sort_by_key(|card| (card.scenario != starter, card.scenario.is_some()));
         cards[0].foot.push_str(" · start here");
         Some(ShelfView { title: entry.card.name, about: entry.card.purpose, cards, all: None, also: Vec::new() })
     }

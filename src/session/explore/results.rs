@@ -1,5 +1,6 @@
 //! The list under the search field: pages of the guides and everything else that was found, in groups.
 
+use crate::catalog;
 use crate::explore::{Page, PageKind, SearchTarget};
 use crate::session::explore::found::MAX_RESULTS;
 use crate::session::explore::page::Explore;
@@ -7,6 +8,9 @@ use crate::session::shown::Shown;
 
 /// Most rows in a group of pages that don't come first.
 const MAX_TRAILING_PAGES: usize = 4;
+
+/// What people call a playground.
+const PLAYGROUND_WORDS: [&str; 5] = ["playground", "sandbox", "free run", "free play", "live demo"];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Results {
@@ -48,6 +52,9 @@ impl Results {
 impl Explore {
     /// The results for a query. The group with the best answer comes first.
     pub(crate) fn results(&self, query: &str, shown: &Shown) -> Results {
+        if let Some(playgrounds) = self.playgrounds(query) {
+            return Results { gap: None, groups: vec![playgrounds] };
+        }
         let answer = self.answer(query);
         let mut groups = Vec::new();
         for page in &answer.leading {
@@ -66,6 +73,29 @@ impl Explore {
             self.add_page(&mut groups, group_title(page), page, MAX_TRAILING_PAGES);
         }
         Results { gap: answer.gap, groups }
+    }
+
+    /// The playgrounds that a query such as "raft sandbox" asks for.
+    fn playgrounds(&self, query: &str) -> Option<ResultGroup> {
+        let query = query.to_ascii_lowercase();
+        let (before, after) = PLAYGROUND_WORDS.iter().find_map(|word| query.split_once(word))?;
+        let answer = self.answer(format!("{before} {after}").trim());
+        let of_guides =
+            answer.leading.iter().filter_map(|page| page.address.strip_prefix("guides/")?.strip_suffix('/'));
+        let of_hits = answer.hits.iter().filter_map(|hit| match hit.thing {
+            SearchTarget::Algorithm(id) => Some(id),
+            _ => None,
+        });
+        let mut rows: Vec<ResultRow> = Vec::new();
+        for card in of_guides.chain(of_hits).filter_map(catalog::find).map(|entry| entry.card) {
+            let destination = Destination::Page(format!("?algorithm={}&page=playground", card.id));
+            let row =
+                ResultRow { destination, title: format!("{} playground", card.name), about: card.purpose.to_owned() };
+            if rows.len() < MAX_RESULTS && !rows.contains(&row) {
+                rows.push(row);
+            }
+        }
+        (!rows.is_empty()).then_some(ResultGroup { title: "Playgrounds", rows, more: 0 })
     }
 
     /// What Enter opens: the chosen result, or the best one if the list still belongs to an earlier text.

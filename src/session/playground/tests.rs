@@ -341,3 +341,12 @@ fn a_playground_stops_at_its_limit() {
     assert_eq!((session.playback.event, session.playback.playing), (LAST_LIVE_EVENT, false));
     assert!(clock::is_full(&session) && session.feedback.notice.as_ref().is_some_and(|it| it.text.contains("100,000")));
 }
+
+#[test]
+fn search_finds_the_playground_of_an_algorithm() {
+    let session = Session::landing();
+    for query in ["raft playground", "Raft sandbox", "free run raft"] {
+        let results = session.workspace.explore.results(query, &session);
+        assert_eq!(results.rows().next().map(|row| row.title.as_str()), Some("Raft playground"), "{query}");
+    }
+}

@@ -77,7 +77,7 @@ pub fn with_equivalent_program(
 /// Whether the algorithm with this id can be opened as a program.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn has_program(algorithm: &str) -> bool {
-    listed_program(algorithm).is_some() || equivalent_program(algorithm).is_some()
+    listed_program(algorithm).is_some() || super::examples::EQUIVALENT_IDS.contains(&Some(algorithm))
 }
 
 /// The same run with a program's text in its plan, and the settings that the program doesn't have.

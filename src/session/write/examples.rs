@@ -65,6 +65,20 @@ pub fn equivalent_program(algorithm: &str) -> Option<&'static ExampleProgram> {
     all().find(|program| program.equivalent_to == Some(algorithm))
 }
 
+/// The ids of the algorithms that have an equivalent program. Unlike the lists above, it doesn't link their texts.
+#[cfg(target_arch = "wasm32")]
+pub(super) const EQUIVALENT_IDS: [Option<&str>; EXAMPLE_PROGRAMS.len() + EXTRA_EQUIVALENT_PROGRAMS.len()] = {
+    let (mut ids, mut index) = ([None; EXAMPLE_PROGRAMS.len() + EXTRA_EQUIVALENT_PROGRAMS.len()], 0);
+    while index < ids.len() {
+        ids[index] = match index.checked_sub(EXAMPLE_PROGRAMS.len()) {
+            None => EXAMPLE_PROGRAMS[index].equivalent_to,
+            Some(extra) => EXTRA_EQUIVALENT_PROGRAMS[extra].equivalent_to,
+        };
+        index += 1;
+    }
+    ids
+};
+
 impl ExampleProgram {
     /// Title: the name that the program gives itself.
     pub fn name(&self) -> &'static str {

@@ -28,7 +28,8 @@ pub fn fit_text() {
 fn shrink_to_fit(id: &str) -> Option<()> {
     let element = browser::element(id)?;
     let style = web_sys::window()?.get_computed_style(&element).ok()??;
-    let room: f64 = style.get_property_value("min-height").ok()?.strip_suffix("px")?.parse().unwrap_or(0.0);
+    // Rust's own parser of floats would add 12 kB to the first download.
+    let room = js_sys::parse_float(style.get_property_value("min-height").ok()?.strip_suffix("px")?).max(0.0);
     for scale in SCALES {
         browser::set_style(id, &[("--fit", scale.to_owned())]);
         if room == 0.0 || element.get_bounding_client_rect().height() <= room + 0.5 {

@@ -8,7 +8,7 @@ use super::thumbnail::Thumbnail;
 use super::{guides, search};
 use crate::explore::{Chapter, Guides, SearchTarget, chapters, name_and_purpose};
 use crate::question::Questions;
-use crate::session::{CardView, ExploreMessage, ExplorePage, Input, RunMessage, Session, ShelfView, Shown, commands};
+use crate::session::{CardView, ExploreMessage, ExplorePage, Input, PlayMessage, Session, ShelfView, Shown, commands};
 use crate::ui::app::SharedSession;
 use crate::ui::lab;
 use crate::ui::layout::header::on_click_send;
@@ -125,7 +125,7 @@ fn draw_card(card: CardView, shared: &SharedSession, dispatch: &Callback<Input>)
                 (shared.clone(), dispatch.clone(), SearchTarget::Scenario(card.algorithm, scenario));
             Callback::from(move |_: MouseEvent| search::open_result(&shared, &dispatch, target))
         }
-        None => on_click_send(dispatch, RunMessage::Load { algorithm: card.algorithm.to_owned(), scenario: None }),
+        None => on_click_send(dispatch, Input::Play(PlayMessage::Open(Some(card.algorithm.to_owned())))),
     };
     let key = format!("{}/{}", card.algorithm, card.scenario.unwrap_or_default());
     html! {

@@ -22,9 +22,9 @@ pub fn of_article(library: &Library, assets: &Assets, page: &Page, article: &Art
     let frame = Frame { assets, root, title: &page.summary.title, description: &page.summary.sentence };
     let (trail, card) = match (&page.algorithm, &article.card) {
         (None, _) => (String::new(), chapter_card(library, page)),
-        (Some(_), card) => (
+        (Some(algorithm), card) => (
             format!(" / <a href=\"{root}guides/chapters/{}/\">{}</a>", chapter.slug, escape(&chapter.title)),
-            card.as_ref().map_or(String::new(), |card| summary_card(card, root)),
+            card.as_ref().map_or(String::new(), |card| summary_card(card, algorithm, root)),
         ),
     };
     let content = format!(
@@ -64,11 +64,12 @@ fn about_the_model(page: &Page) -> String {
         + &format!("<section class=\"simplifications\"><h2>What this model simplifies</h2><ul>{items}</ul></section>\n")
 }
 
-fn summary_card(card: &Card, root: &str) -> String {
+fn summary_card(card: &Card, algorithm: &str, root: &str) -> String {
     let facts: String = card.facts.iter().map(|(name, value)| format!("<dt>{name}</dt><dd>{value}</dd>")).collect();
     format!(
         "<div class=\"card\"><figure>{}<figcaption>{}</figcaption></figure><dl>{facts}</dl>\
-         <a class=\"button\" href=\"{root}{}\">{}Run it yourself</a></div>",
+         <a class=\"button\" href=\"{root}{}\">{}Run this example</a>\
+         <a class=\"button dark\" href=\"{root}?algorithm={algorithm}&amp;page=playground\">Open the playground</a></div>",
         card.picture,
         card.caption,
         card.run,
