@@ -13,11 +13,13 @@ async function countFrames(seconds) {
 }
 
 /** The main thread's processor time for a frame, including layout and painting, after this many events. */
-async function frameTimes(site, runs, algorithm, events) {
+async function frameTimes(site, runs, algorithm, processes, events) {
   const { page, context } = await open(site, { width: 1366, height: 657, reducedMotion: false, path: `${playgroundPath(algorithm)}&view=watch` });
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const busy = async () => (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value * 1000;
+  const run = await orrery(page, "document");
+  await orrery(page, "load", { ...run, plan: { ...run.plan, processes }, view: { event: 0 } });
   await orrery(page, "step", events);
   await painted(page);
   await press(page, " ");
@@ -33,13 +35,13 @@ async function frameTimes(site, runs, algorithm, events) {
 
 export async function playgroundFrames(site, runs) {
   const cases = [
-    ["Raft with 5 processes after 1,000 events", "raft", 1_000, "≤ 8"],
-    ["Raft with 5 processes after 99,000 events", "raft", 99_000, "≤ twice that"],
-    ["gossip among 100 processes", "rumor-mongering", 30, "≤ 16"],
+    ["Raft with 5 processes after 1,000 events", "raft", 5, 1_000, "≤ 8"],
+    ["Raft with 5 processes after 99,000 events", "raft", 5, 99_000, "≤ twice that"],
+    ["gossip among 100 processes", "rumor-mongering", 100, 30, "≤ 16"],
   ];
   const rows = [];
-  for (const [name, algorithm, events, target] of cases) {
-    rows.push({ what: `a frame of the playground, ${name}`, unit: "ms", target, values: await frameTimes(site, runs, algorithm, events) });
+  for (const [name, algorithm, processes, events, target] of cases) {
+    rows.push({ what: `a frame of the playground, ${name}`, unit: "ms", target, values: await frameTimes(site, runs, algorithm, processes, events) });
   }
   return rows;
 }

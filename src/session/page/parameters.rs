@@ -47,9 +47,12 @@ fn stepper(shown: &Shown, name: &str, symbol: &str) -> Option<Stepper> {
             let value = plan.parameters.get(name).copied().unwrap_or(parameter.default);
             (value, parameter.min, parameter.max, step_size(parameter.default))
         }
-        None if name == PROCESS_COUNT => {
-            (plan.processes.into(), card.processes.min.into(), card.processes.max.into(), 1)
-        }
+        None if name == PROCESS_COUNT => (
+            plan.processes.into(),
+            card.processes.min.into(),
+            card.processes.max.into(),
+            step_size(plan.processes.into()),
+        ),
         None => return None,
     };
     let change_by = |change: i64| {

@@ -245,7 +245,10 @@ fn a_change_of_settings_keeps_the_playground_running_with_its_faults() {
     choose(&mut session, Selection::Process(ProcessId(2)), "Crash C");
     run_for(&mut session, 1);
     let before = now(&session);
+    run_for(&mut session, 1);
+    let time = now(&session);
     session.update(RunMessage::Configure(SetupMessage::Processes(6)));
+    assert!(now(&session) == time && !headline(&session).is_empty());
     assert_eq!(now(&session), before);
     assert_eq!((session.world().plan().processes, chip_labels(&session)), (6, vec!["C crashed".to_owned()]));
     assert!(session.is_live() && session.playback.playing);

@@ -80,15 +80,17 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMess
 pub(in crate::session) fn follow(stage: &mut Stage<'_>, tells_step: bool) {
     let (is_live, position) = (stage.is_live(), (stage.run.branch, stage.playback.event));
     let Some(live) = &mut stage.live else { return };
-    let has_moved = live.position != Some(position);
+    let (has_moved, has_text) = (live.position != Some(position), !live.text.0.is_empty());
     // A run that has just been restarted with other settings keeps its time.
     let waited = if live.position.is_none() { live.waited } else { 0 };
     if std::mem::replace(&mut live.ends_at_edge, is_live) != is_live && is_live {
         discard_lookahead(stage);
     }
+    let event = position.1;
     if is_live && has_moved {
-        let event = position.1;
         move_to(stage, event);
+    }
+    if is_live && (has_moved || !has_text) {
         set_waited(stage, waited);
         stage.playback.playing &= !is_violated_at(stage, event);
         tell(stage, if tells_step { event } else { latest_news(stage, event).unwrap_or(event) });

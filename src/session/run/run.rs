@@ -111,7 +111,8 @@ impl Stage<'_> {
         next.pins = self.pins.for_processes(next.recording().plan().processes);
         let waited = now.since(next.world().now());
         self.replace_run_with_undo(next);
-        self.live.iter_mut().for_each(|live| live.waited = waited);
+        let position = Some((self.run.branch, self.playback.event));
+        self.live.iter_mut().for_each(|live| (live.position, live.waited) = (position, waited));
         if let Some(notice) = notice {
             self.notify(notice);
         }

@@ -12,8 +12,8 @@ use crate::model::{MILLISECOND, ProcessId, Synchrony, Time};
 
 /// By default, automatic requests are this many message delays apart, so that one usually ends before the next begins.
 const DELAYS_BETWEEN_REQUESTS: u32 = 8;
-/// Delays that vary around the textbook's 10 ms, so that messages don't all arrive at once.
-const VARYING_DELAY: DelayDistribution = DelayDistribution::Uniform { min: 5 * MILLISECOND, max: 15 * MILLISECOND };
+/// Delays vary by this many milliseconds in both directions, so that messages don't all arrive at once.
+const DELAY_SPREAD_MS: u64 = 5;
 
 /// How an algorithm runs in its playground. By default, it gets its first kind of request at regular intervals.
 ///
@@ -39,6 +39,8 @@ pub struct PlaygroundSpec {
     pub delays_between_requests: u32,
     /// Whether every message takes equally long. Otherwise, delays vary unless the algorithm is synchronous.
     pub has_constant_delay: bool,
+    /// The delay around which they vary, in milliseconds. It takes a second on screen, so it sets the pace of the timers.
+    pub delay_ms: u64,
 }
 
 /// How the argument of a request changes from one request to the next.
@@ -66,6 +68,7 @@ impl PlaygroundSpec {
             is_automatic: true,
             delays_between_requests: DELAYS_BETWEEN_REQUESTS,
             has_constant_delay: false,
+            delay_ms: 10,
         }
     }
 
@@ -106,6 +109,10 @@ impl PlaygroundSpec {
         PlaygroundSpec { delays_between_requests, ..self }
     }
 
+    pub const fn delay_ms(self, delay_ms: u64) -> PlaygroundSpec {
+        PlaygroundSpec { delay_ms, ..self }
+    }
+
     pub const fn constant_delay(self) -> PlaygroundSpec {
         PlaygroundSpec { has_constant_delay: true, ..self }
     }
@@ -127,7 +134,8 @@ pub fn playground_plan(algorithm: &dyn DynAlgorithm, mut plan: Plan) -> Plan {
     }
     let is_steady = spec.has_constant_delay || algorithm.card().timing == Synchrony::Synchronous;
     if !is_steady && plan.network == PRESETS[0].network {
-        plan.network.delay = VARYING_DELAY;
+        let (min, max) = (spec.delay_ms.saturating_sub(DELAY_SPREAD_MS), spec.delay_ms + DELAY_SPREAD_MS);
+        plan.network.delay = DelayDistribution::Uniform { min: min * MILLISECOND, max: max * MILLISECOND };
     }
     for (name, value) in spec.parameters {
         plan = plan.set(name, *value);

@@ -11,7 +11,7 @@ pub(super) const MEMBERSHIP: &str = "Membership change";
 pub(super) const READ: &str = "Read";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
-    .playground(PlaygroundSpec::new().manual().every(30))
+    .playground(PlaygroundSpec::new().manual().delay_ms(20).every(20))
     .columns(&[
         StateColumn::new("currentTerm").short("term"),
         StateColumn::new("votedFor").optional(),
