@@ -18,7 +18,7 @@ async function frameTimes(site, runs, algorithm, processes, events) {
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const busy = async () => (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value * 1000;
-  const run = await orrery(page, "document");
+  const run = await orrery(page, "scenario");
   await orrery(page, "load", { ...run, plan: { ...run.plan, processes }, view: { event: 0 } });
   await orrery(page, "step", events);
   await painted(page);
