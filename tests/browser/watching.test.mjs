@@ -39,8 +39,8 @@ test("play stops at what matters, and a crash shows what comes of it", async () 
   assert.match(await choices.textContent(), /would lose 2 messages that are in flight to B/);
   assert.deepEqual(await axe(page), []);
   await choices.getByRole("button", { name: /^Crash B/ }).click();
-  await says(page, "In the end, E is the leader instead. There was no leader for 228 ms.");
-  await page.getByRole("button", { name: "Show the original run (B is the leader)" }).waitFor();
+  await says(page, "E has taken over from B as the leader.");
+  await page.getByRole("button", { name: "Show the original run" }).waitFor();
   await page.getByRole("button", { name: "Undo" }).click();
   await says(page, ELECTED);
   assert.deepEqual(await faults(), []);

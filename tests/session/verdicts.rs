@@ -1,133 +1,91 @@
-//! Every verdict that the page states after a change agrees with the run played to its end.
+//! After a move, the headline says what that move did, and every claim in it is true of the run on screen.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use orrery::document::Density;
 use orrery::explore::story;
 use orrery::faults::Fault;
 use orrery::model::{ProcessId, RoleStyle};
 use orrery::scene::input::scene_input::Selection;
-use orrery::scene::words::sentence::{capital, names};
+use orrery::scene::words::sentence::capital;
 use orrery::scene::words::telling::narrate;
 use orrery::session::{
-    ActMessage, BranchMessage, MenuChoice, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session,
-    SessionMessage, SetupMessage,
+    ActMessage, MenuChoice, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session, SessionMessage,
+    SetupMessage,
 };
-use orrery::sim::{Action, LivenessProgress, Step, World};
-use orrery::trace::Recording;
+use orrery::sim::{Action, DeliveryStatus, LivenessProgress, ProcessStatus, World};
+use orrery_core::internal::with_process_names;
+use orrery_scene::internal::{ColumnChoice, Outline, outcome_of_move};
 
 use crate::support::sessions::open;
 use crate::support::{Dice, plays_all, sample};
 
-/// Number of events for which a run that never ends is played beyond what the page has recorded.
-const EVENTS_TO_THE_END: u32 = 12_000;
-/// Number of messages that may pile up behind an obstacle before playing stops, because each makes it slower.
-const MAX_BACKLOG: usize = 250;
-
-/// A run that was played much further than the page plays it.
-struct PlayedOut {
-    world: World,
-    has_stopped: bool,
-    /// Names of the liveness properties that were true at the end, or shortly before it if the run goes on.
-    reached: Vec<String>,
-}
-
-impl PlayedOut {
-    fn of(recording: &Recording) -> PlayedOut {
-        let (mut world, mut step) = (World::clone(recording.head()), Step::default());
-        let (max_pending, mut has_stopped) = (world.pending().len() + MAX_BACKLOG, false);
-        for _ in 0..EVENTS_TO_THE_END {
-            has_stopped = !world.advance(&mut step);
-            if has_stopped || world.has_obstacles() && world.pending().len() > max_pending {
-                break;
-            }
-        }
-        let mut reached = Vec::<String>::new();
-        for _ in 0..if has_stopped { 1 } else { 200 } {
-            reached.extend(property_names(&world, |index| world.progress(index) == Some(LivenessProgress::Reached)));
-            world.advance(&mut step);
-        }
-        reached.sort();
-        reached.dedup();
-        PlayedOut { world, has_stopped, reached }
-    }
-
-    fn processes(&self) -> impl Iterator<Item = ProcessId> {
-        ProcessId::all(self.world.plan().processes)
-    }
-
-    fn violated(&self) -> Vec<String> {
-        property_names(&self.world, |index| self.world.has_violated(index))
-    }
-
-    fn leaders(&self) -> Vec<ProcessId> {
-        self.processes().filter(|process| self.world.style(*process) == RoleStyle::Leader).collect()
-    }
-
-    /// The role and the values of a process that is up.
-    fn state(&self, process: ProcessId) -> Option<(String, Option<String>)> {
-        let values = self.world.holdings(process).map(|holdings| holdings.state_or_cells_text());
-        let values = values.map(|values| if values.is_empty() { "empty".to_owned() } else { values });
-        Some((self.world.role(process)?.name.to_owned(), values))
-    }
-}
+/// Phrases that say nothing, or that speak of a time beyond the run on screen.
+const EMPTY_PHRASES: [&str; 6] = ["In the end", "different state", "nothing changed", "true after", "  ", ".."];
 
 fn property_names(world: &World, is_wanted: impl Fn(u8) -> bool) -> Vec<String> {
     let properties = (0..).zip(world.algorithm().properties());
     properties.filter(|(index, _)| is_wanted(*index)).map(|(_, info)| capital(info.name)).collect()
 }
 
-/// The kind of a verdict, and whether it is true. A sentence of an unknown kind counts as false.
-fn judge(verdict: &str, original: &PlayedOut, changed: &PlayedOut) -> (&'static str, bool) {
-    let quoted: Vec<String> = verdict.split(['“', '”']).skip(1).step_by(2).map(str::to_owned).collect();
-    let name = quoted.first().cloned().unwrap_or_default();
-    let says = |words: &str| verdict.contains(words);
-    let (is_reached, was_reached) = (changed.reached.contains(&name), original.reached.contains(&name));
-    let unquoted = verdict.split('“').next().unwrap_or_default();
-    // A name can have several words, as “Node 1” does.
-    let padded = format!(" {} ", unquoted.replace(',', " "));
-    let is_named = |process: &ProcessId| padded.contains(&format!(" {process} "));
-    let states = || changed.processes().filter(is_named).map(|it| (changed.state(it), original.state(it)));
-    if says("” never comes true") {
-        ("never", changed.has_stopped && changed.world.is_over() && !is_reached && was_reached)
-    } else if says("” isn't true yet") {
-        ("waiting for the user", changed.has_stopped && !changed.world.is_over() && !is_reached)
-    } else if says("” comes true now") || says("” now comes true") {
-        ("comes true", is_reached && !(says("unlike in the original run") && was_reached))
-    } else if says("” is now violated") {
-        ("violated", changed.violated().contains(&name))
-    } else if says("” is no longer violated") {
-        ("not violated", !changed.violated().contains(&name) && original.violated().contains(&name))
-    } else if says("” still isn't true after") || says("” hasn't been violated after") || verdict.starts_with("After ")
-    {
-        // This claims nothing about the end, so it is only right where one of the runs has none.
-        let is_not_over = !changed.world.is_over() || says("the same properties") && !original.world.is_over();
-        ("for now", is_not_over)
-    } else if says("nothing changed") || says("nothing else changed") {
-        let is_same = |process| match (changed.state(process), original.state(process)) {
-            (Some(_), None) | (None, Some(_)) => is_named(&process),
-            (new, old) => new == old,
-        };
-        let has_same_properties = changed.reached == original.reached && changed.violated() == original.violated();
-        ("no difference", has_same_properties && changed.processes().all(is_same))
-    } else if says(" the role “") {
-        let role = |state: Option<(String, _)>| state.map(|(role, _)| role);
-        ("role", states().all(|(new, old)| [role(new), role(old)] == [0, 1].map(|at: usize| quoted.get(at).cloned())))
-    } else if says(" has the state “") || says(" has a different state") {
-        let values = |state: Option<(_, Option<String>)>| state.and_then(|(_, values)| values);
-        let is_right = |(new, old)| {
-            let (new, old) = (values(new), values(old));
-            new != old && (quoted.is_empty() || new.is_some_and(|new| says(&format!("state “{new}” instead"))))
-        };
-        ("state", states().count() == 1 && states().all(is_right))
-    } else if says("In the end, there is no leader") {
-        ("no leader", changed.world.is_over() && changed.leaders().is_empty())
-    } else if says(" is also a leader") {
-        ("leader", changed.leaders() == changed.processes().filter(is_named).collect::<Vec<_>>())
+/// The kind of a headline at the current step, and whether it is true. A sentence of an unknown kind counts as false.
+fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) {
+    let (recording, event, world) = (session.recording(), session.playback.event, session.world());
+    let all = || ProcessId::all(world.plan().processes);
+    let says = |words: &str| headline.contains(words);
+    let subject = all().find(|it| [" ", "’s "].iter().any(|end| headline.starts_with(&format!("{it}{end}"))));
+    let leaders: Vec<ProcessId> = all().filter(|process| world.style(*process) == RoleStyle::Leader).collect();
+    let is_up = |process: ProcessId| world.host(process).is_some_and(|host| host.status() == ProcessStatus::Up);
+    let reaches = |from, to| from == to || is_up(to) && !world.is_cut(from, to) && !world.is_cut(to, from);
+    let reached = subject.map(|from| all().filter(|to| reaches(from, *to)).count());
+    let sent = || recording.sent_between(moved, event).filter_map(|serial| recording.message(serial));
+    let is_reason = |index| {
+        matches!(world.progress(index), Some(LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why))
+            if headline.starts_with(&capital(&why)))
+    };
+    if (0..=event).rev().any(|step| headline.ends_with(&narrate(recording, step))) {
+        ("step", true)
+    } else if !property_names(&world, is_reason).is_empty() {
+        ("stuck", world.pending().is_empty())
+    } else if let Some((_, counts)) = headline.split_once("because it reaches only ") {
+        let numbers: Vec<usize> = counts.split(' ').filter_map(|word| word.parse().ok()).collect();
+        let others = all().count() - numbers[1];
+        ("quorum", reached.is_some_and(|reached| (numbers[0]..=numbers[0] + others).contains(&reached)))
+    } else if says(" can’t ") && says(", because ") {
+        ("everyone", reached.is_some_and(|reached| reached < all().count()))
+    } else if says(" restarts with an empty disk") {
+        ("disk", matches!(recording.act(moved), Some(Action::Fault(Fault::NewDisk { .. }))))
+    } else if says(" overwritten.") {
+        ("overwritten", (moved..=event).any(|step| recording.row(step).is_some_and(|row| row.badge > 0)))
+    } else if says(" lost because the link") || says(" lost on the way") || says(" never sent") {
+        let is_cut = says("link");
+        let is_lost = |fate| fate != DeliveryStatus::Delivered && (fate == DeliveryStatus::Cut) == is_cut;
+        ("lost", sent().any(|it| Some(it.id.from) == subject && it.ended == it.sent && is_lost(it.fate)))
+    } else if says(" lies to ") {
+        ("lie", sent().any(|message| Some(message.id.from) == subject && message.forged))
+    } else if says(" hasn’t stepped down") {
+        ("leader", leaders.len() == 2 && subject.is_some_and(|subject| leaders.contains(&subject)))
+    } else if says(" is now the ") || says(" is still the ") || says(" has taken over from ") {
+        ("leader", subject.is_some_and(|subject| leaders == [subject]))
+    } else if headline.starts_with("There is no ") {
+        ("leader", leaders.is_empty())
+    } else if says("The client at ") {
+        ("client", (moved..=event).any(|step| recording.row(step).is_some_and(|row| row.mark.is_some())))
     } else {
-        let verb = if changed.leaders().len() == 1 { "is the leader" } else { "are the leaders" };
-        ("leader", verdict.starts_with(&format!("In the end, {} {verb}", names(&changed.leaders()))))
+        let indicated = |step| orrery::scene::words::consequence::consequence(&recording.replayed(step));
+        ("indication", (moved..=event).any(|step| indicated(step).as_deref() == Some(headline)))
     }
+}
+
+/// Whether the second line at the end of a changed run tells the truth about the properties.
+fn is_true_of_properties(line: &str, world: &World) -> bool {
+    let violated = property_names(world, |index| world.has_violated(index));
+    let reached = property_names(world, |index| world.progress(index) == Some(LivenessProgress::Reached));
+    let denies = |name: &String| ["never", "isn’t"].iter().any(|not| line.contains(&format!("“{name}” {not}")));
+    violated.iter().any(|name| line.contains(&format!("“{name}” was violated"))) != violated.is_empty()
+        && (violated.is_empty() || !line.contains("been violated"))
+        && (world.is_over() || !line.contains("never comes true"))
+        && !reached.iter().any(denies)
 }
 
 fn watch(algorithm: &str, scenario: &str) -> Session {
@@ -146,18 +104,27 @@ fn choices_for(session: &mut Session, selection: Selection) -> Vec<MenuChoice> {
     session.selection_menu().into_iter().flat_map(|menu| menu.groups).flatten().collect()
 }
 
-/// One of the changes that the page offers at this step: for a process, a message, or a link, or under *What if…?*.
-fn pick_change(session: &mut Session, dice: &mut Dice) -> Option<MenuChoice> {
+/// One of the moves that are possible at this step. Each `sort` picks from other ones.
+fn pick_move(session: &mut Session, sort: usize, dice: &mut Dice) -> Option<SessionMessage> {
     let process = ProcessId(dice.below(usize::from(session.recording().plan().processes)) as u16);
     let newest_message = session.world().serials().saturating_sub(1 + dice.below(2) as u32);
-    let mut choices = match dice.below(6) {
-        0 | 1 => choices_for(session, Selection::Process(process)),
-        2 => choices_for(session, Selection::Message(newest_message)),
-        3 => choices_for(session, Selection::Link(ProcessId(0), ProcessId(1))),
-        _ => session.what_if_choices().into_iter().flat_map(|(_, choices)| choices).collect(),
+    let act = |action: Action| SessionMessage::from(ActMessage::Action(action));
+    let mut choices = match sort {
+        0 => choices_for(session, Selection::Process(process)),
+        1 => choices_for(session, Selection::Message(newest_message)),
+        2 => return Some(act(Action::Fault(Fault::Isolate { group: vec![process] }))),
+        3 => return Some(act(Action::Fault(Fault::Crash { process }))),
+        4 => {
+            session.update(act(Action::Fault(Fault::Crash { process })));
+            return Some(act(Action::Fault(Fault::NewDisk { process })));
+        }
+        _ => {
+            let requests: Vec<_> = session.world().requests().into_iter().filter(|it| it.refused.is_none()).collect();
+            return dice.pick(&requests).map(|request| act(request.action.clone()));
+        }
     };
-    choices.retain(|choice| choice.refusal.is_none() && choice.plays_on);
-    dice.pick(&choices).cloned()
+    choices.retain(|choice| choice.refusal.is_none() && matches!(choice.message, SessionMessage::Act(_)));
+    dice.pick(&choices).map(|choice| choice.message.clone())
 }
 
 fn change_and_play(session: &mut Session, change: impl Into<SessionMessage>) {
@@ -168,66 +135,115 @@ fn change_and_play(session: &mut Session, change: impl Into<SessionMessage>) {
     }
 }
 
-/// The notice that *All tools* shows for the same change, without its explanation of the keys.
-fn notice_in_all_tools(session: &mut Session, change: &SessionMessage) -> Option<String> {
-    let (branch, event) = (session.run.branch, session.playback.event);
-    session.update(QuestionMessage::SetDensity(Density::Tools));
-    session.update(change.clone());
-    let notice = session.feedback.notice.clone().filter(|_| session.run.branch != branch);
-    if (session.run.branch, session.playback.event) != (branch, event) {
-        session.update(BranchMessage::Undo);
-    }
-    session.update(QuestionMessage::SetDensity(Density::Simple));
-    notice?.text.split_once(" The original future").map(|(verdict, _)| verdict.to_owned())
+fn fault(session: &mut Session, fault: Fault) {
+    session.update(ActMessage::Action(Action::Fault(fault)));
 }
 
-/// Makes a few changes to a scenario, one after the other. Returns each verdict with its kind and whether it is true.
-fn verdicts_of_changes(algorithm: &str, scenario: &str, dice: &mut Dice) -> Vec<(String, &'static str, bool)> {
-    let mut session = watch(algorithm, scenario);
-    let (story, unchanged) = (story(algorithm, scenario).expect("it has a story"), session.recording().clone());
-    let (mut verdicts, mut history) = (Vec::new(), format!("{algorithm} {scenario}"));
-    for _ in 0..=dice.below(2) {
-        let end = *session.story_milestones().last().expect("every run has key events");
-        session.update(PlaybackMessage::Seek(dice.below(end as usize + 1) as u32));
-        let Some(change) = pick_change(&mut session, dice) else { continue };
-        history += &format!(", “{}” at step {}", change.name, session.playback.event);
-        let is_action = matches!(change.message, SessionMessage::Act(_));
-        let notice = is_action.then(|| notice_in_all_tools(&mut session, &change.message)).flatten();
-        change_and_play(&mut session, change.message);
-        let Some((parent, _)) = session.run.branches.get(session.run.branch).parent else {
-            session.update(PlaybackMessage::Seek(story.ends_at));
-            let is_same_run = session.world().digest() == unchanged.world_at(story.ends_at).digest();
-            let is_true = is_same_run || headline(&session) != story.ending;
-            verdicts.push((format!("{history}: {}", story.ending), "story", is_true));
-            continue;
-        };
-        let is_narration = |text: &String| *text == narrate(session.recording(), session.playback.event);
-        let original = PlayedOut::of(&session.run.branches.get(parent).recording);
-        let changed = PlayedOut::of(session.recording());
-        for verdict in Some(headline(&session)).filter(|text| !is_narration(text)).into_iter().chain(notice) {
-            let (kind, is_true) = judge(&verdict, &original, &changed);
-            verdicts.push((format!("{history}: {verdict}"), kind, is_true));
-        }
+/// The headline and the second line at the end of a changed run.
+fn outcome(session: &Session) -> (String, String) {
+    let moved = session.recording().decisions().last().expect("there was a move").after + 1;
+    let outcome = outcome_of_move(session.recording(), moved, session.playback.event);
+    assert_eq!(outcome.0, headline(session));
+    outcome
+}
+
+/// Makes a move and plays to its outcome. Returns the kinds of the headlines on the way, and what is wrong with them.
+fn check_move(session: &mut Session, change: SessionMessage) -> (Vec<&'static str>, Vec<String>) {
+    let (mut kinds, mut mistakes, before) = (Vec::new(), Vec::new(), session.recording().decisions().to_vec());
+    session.update(change);
+    let (moved, recording) = (session.playback.event, session.recording());
+    if recording.decisions() == before || recording.decisions().last().is_none_or(|last| last.after + 1 != moved) {
+        return (kinds, mistakes);
     }
-    verdicts
+    let end = *session.story_milestones().last().expect("every run has key events");
+    let mut outline = Outline::of(session.recording(), &ColumnChoice::default(), moved);
+    outline.cover(session.recording(), end.min(moved + 100), 0);
+    for event in (moved..end).filter(|event| outline.news(*event).is_some()).take(4).chain([end]) {
+        session.update(PlaybackMessage::Seek(event));
+        let (view, recording) = (session.watch_view().expect("the run is watched"), session.recording());
+        if view.context_line.starts_with("Counterexample") || session.run.branch == 0 && moved == 1 {
+            continue;
+        }
+        let (kind, is_true) = with_process_names(recording.process_names(), || judge(&view.sentence, session, moved));
+        let second_line = match event == end {
+            true => outcome_of_move(recording, moved, end).1,
+            false => outline.news(event).map(|news| news.reason.clone()).unwrap_or_default(),
+        };
+        let text = format!("{} | {} | {second_line}", view.context_line, view.sentence);
+        println!("{} {}{kind}: {text}", session.card().id, if event == end { "END " } else { "" });
+        let is_right = is_true
+            && view.sentence.ends_with(['.', '”'])
+            && view.context_line == narrate(recording, moved)
+            && !EMPTY_PHRASES.iter().any(|phrase| view.sentence.contains(phrase))
+            && (event < end || is_true_of_properties(&second_line, &session.world()));
+        kinds.push(kind);
+        mistakes.extend((!is_right).then(|| format!("{} at step {event}, {kind}: {text}", session.card().id)));
+    }
+    (kinds, mistakes)
 }
 
 #[test]
-fn every_verdict_after_a_change_agrees_with_the_run_played_to_its_end() {
-    let (mut counts, mut false_verdicts) = (BTreeMap::new(), Vec::<String>::new());
+fn every_headline_after_a_move_is_true_and_about_that_move() {
+    let (mut kinds, mut mistakes) = (BTreeSet::new(), Vec::new());
     for (index, (entry, scenario)) in (0..).zip(sample("verdicts", |scenario| scenario.plan.processes <= 12)) {
         let mut dice = Dice::new(index);
-        for _ in 0..if plays_all() { 8 } else { 4 } {
-            for (verdict, kind, is_true) in verdicts_of_changes(entry.card.id, scenario.id, &mut dice) {
-                *counts.entry(kind).or_insert(0) += 1;
-                false_verdicts.extend((!is_true).then_some(verdict));
+        for sort in 0..if plays_all() { 12 } else { 6 } {
+            let mut session = watch(entry.card.id, scenario.id);
+            let end = *session.story_milestones().last().expect("every run has key events");
+            session.update(PlaybackMessage::Seek(1 + dice.below(end as usize) as u32));
+            // Half of the moves are followed by a request, which may run into the fault.
+            for sort in [sort % 6, 5].into_iter().take(1 + dice.below(2)) {
+                let Some(change) = pick_move(&mut session, sort, &mut dice) else { continue };
+                let (found, wrong) = check_move(&mut session, change);
+                kinds.extend(found);
+                mistakes.extend(wrong);
             }
         }
     }
-    assert!(false_verdicts.is_empty(), "{counts:?}\n{}", false_verdicts.join("\n"));
-    for kind in ["never", "for now", "no difference", "leader", "state", "story"] {
-        assert!(counts.contains_key(kind), "no verdict of the kind “{kind}” was tested: {counts:?}");
+    assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
+    for kind in ["step", "stuck", "quorum", "everyone", "disk", "lost", "leader"] {
+        assert!(kinds.contains(kind), "no headline of the kind “{kind}” was tested: {kinds:?}");
     }
+}
+
+#[test]
+fn a_write_to_a_stale_leader_is_followed_until_it_is_overwritten() {
+    let [a, b, e] = [0, 1, 4].map(ProcessId);
+    let write = |process, argument| ActMessage::Action(Action::Request { process, offer: 0, argument });
+    let mut session = watch("raft", "cold-start");
+    session.update(PlaybackMessage::Seek(story("raft", "cold-start").expect("it has a story").ends_at));
+    change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Isolate { group: vec![a, b] })));
+    assert_eq!(headline(&session), "E is now a leader too, and B hasn’t stepped down.");
+    change_and_play(&mut session, write(b, 3));
+    assert_eq!(headline(&session), "B can’t commit x=3, because it reaches only 2 of 5 servers.");
+    let context = session.watch_view().expect("the run is watched").context_line;
+    assert_eq!(context, "B appends x=3 to its log as entry 1 and sends AppendEntries.");
+    change_and_play(&mut session, write(e, 4));
+    assert!(headline(&session).ends_with("commits x=4."), "{}", headline(&session));
+    change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::HealAll)));
+    assert_eq!(headline(&session), "B steps down, and x=3 is overwritten.");
+}
+
+#[test]
+fn a_lost_disk_is_told_with_what_was_on_it() {
+    let (mut session, process) = (watch("raft", "cold-start"), ProcessId(3));
+    session.update(PlaybackMessage::Seek(story("raft", "cold-start").expect("it has a story").ends_at));
+    fault(&mut session, Fault::Crash { process });
+    change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::NewDisk { process })));
+    let (headline, second_line) = outcome(&session);
+    assert_eq!(headline, "D restarts with an empty disk and has forgotten its vote for B.");
+    assert!(second_line.contains("No safety property has been violated"), "{second_line}");
+}
+
+#[test]
+fn a_client_that_reads_something_else_is_named() {
+    let scenario = (orrery::catalog::find("sequential-consistency").expect("it ships").scenarios)()[0].id;
+    let mut session = watch("sequential-consistency", scenario);
+    session.update(PlaybackMessage::Step(2));
+    let sent = session.recording().sent_between(2, 2).filter_map(|serial| session.recording().message(serial));
+    let message = sent.last().expect("the sequencer broadcasts the write").id;
+    change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Drop { message })));
+    assert_eq!(headline(&session), "The client at Replica 3 gets 0 and 2 instead of 1 and 2.");
 }
 
 #[test]
@@ -242,7 +258,7 @@ fn a_second_proposer_is_played_until_it_has_decided() {
     let world = session.world();
     let reached = property_names(&world, |index| world.progress(index) == Some(LivenessProgress::Reached));
     assert!(reached.contains(&"Every proposer decides".to_owned()), "{reached:?}");
-    assert!(!headline(&session).contains("true"), "{}", headline(&session));
+    assert!(headline(&session).contains(" is chosen"), "{}", headline(&session));
 }
 
 #[test]
@@ -250,11 +266,12 @@ fn a_run_that_keeps_trying_is_not_said_to_fail_forever() {
     let mut session = watch("raft", "cold-start");
     session.update(PlaybackMessage::Seek(1));
     for process in [0, 2].map(ProcessId) {
-        session.update(ActMessage::Action(Action::Fault(Fault::Crash { process })));
+        fault(&mut session, Fault::Crash { process });
     }
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
-    let verdict = headline(&session);
-    assert!(verdict.starts_with("After ") && verdict.ends_with(" s, there is still no leader."), "{verdict}");
+    let (headline, second_line) = outcome(&session);
+    assert!(headline.ends_with(" can’t win the election, because it reaches only 2 of 5 servers."), "{headline}");
+    assert!(second_line.ends_with("” isn’t true yet."), "{second_line}");
 }
 
 #[test]

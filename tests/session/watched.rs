@@ -162,19 +162,18 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     play(&mut session);
     assert!(session.playback.event > 8 && session.watch_view().expect("it is watched").can_undo);
     let view = session.watch_view().expect("it is watched");
-    let ending = story("raft", "cold-start").expect("it has a story").ending;
-    assert_eq!(view.context_line, format!("You crash B. Without your change: {ending}"));
-    assert_eq!(view.sentence, "In the end, E is the leader instead. There was no leader for 228 ms.");
+    assert_eq!(view.context_line, "You crash B.");
+    assert_eq!(view.sentence, "E has taken over from B as the leader.");
     assert_eq!(
         view.original.map(|original| (original.branch, original.label)),
-        Some((0, "Show the original run (B is the leader)".to_owned()))
+        Some((0, "Show the original run".to_owned()))
     );
     session.update(BranchMessage::Undo);
     assert_eq!((session.run.branch, session.playback.event), (0, 7));
 }
 
 #[test]
-fn a_change_that_changes_nothing_is_said_to() {
+fn a_duplicate_heartbeat_leaves_the_leader_in_place() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(7));
     let heartbeat = session.recording().row(7).expect("it is recorded").first_sent;
@@ -184,7 +183,7 @@ fn a_change_that_changes_nothing_is_said_to() {
     let twice = choices().find(|choice| choice.name == "Duplicate").expect("it can be duplicated");
     session.update(twice.message.clone());
     play(&mut session);
-    assert_eq!(session.watch_view().expect("it is watched").sentence, "In the end, nothing changed.");
+    assert_eq!(session.watch_view().expect("it is watched").sentence, "B is still the leader.");
 }
 
 #[test]
@@ -306,7 +305,7 @@ fn a_leader_that_the_others_have_yet_to_hear_of_is_no_failed_election() {
     let message = session.recording().message(2).expect("B asks D").id;
     session.update(ActMessage::Action(Action::Fault(Fault::Drop { message })));
     play(&mut session);
-    assert_eq!(session.watch_view().expect("it is watched").sentence, "In the end, nothing changed.");
+    assert_eq!(session.watch_view().expect("it is watched").sentence, "B is now the leader.");
 }
 
 /// No algorithm expects it, so each process of each loses its disk in the middle of a run.
