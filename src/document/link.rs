@@ -21,7 +21,7 @@ use super::document::{
 use super::error::{DocumentError, Warning, excerpt, json_error};
 use super::exercise::Exercise;
 use super::former;
-use super::limits::VERSION;
+use super::limits::{MAX_NAME, VERSION};
 use super::sections::Sections;
 use crate::clocks::ClockSetting;
 use crate::links::{LinkOverride, LinkStack, Network, TimingModel};
@@ -117,6 +117,9 @@ struct LinkBody {
     layout: Option<String>,
     #[serde(rename = "vm", default, skip_serializing_if = "Vec::is_empty")]
     moved: Vec<MovedProcess>,
+    /// The variables that are pinned as columns of the state table. [`DocumentView`] can't grow to hold them.
+    #[serde(rename = "vp", default, skip_serializing_if = "Vec::is_empty")]
+    pinned_columns: Vec<String>,
     #[serde(rename = "q", default, skip_serializing_if = "Exercise::is_empty")]
     exercise: Exercise,
     #[serde(rename = "z", default, skip_serializing_if = "Sections::is_empty")]
@@ -142,7 +145,7 @@ struct LinkBranch {
     script: Option<Vec<ScriptEntry>>,
 }
 
-type Writer = fn(&Document, &Exercise) -> Result<String, DocumentError>;
+type Writer = fn(&Document, &Exercise, &[String]) -> Result<String, DocumentError>;
 
 thread_local! {
     /// A first visit writes no links, so the page's first download leaves out the code for that.
@@ -162,10 +165,15 @@ impl Document {
 
     /// Fragment of the share link, with an exercise.
     pub fn to_link_with(&self, exercise: &Exercise) -> Result<String, DocumentError> {
-        WRITER.get().ok_or_else(not_loaded)?(self, exercise)
+        self.to_link_pinning(exercise, &[])
     }
 
-    fn write_link(&self, exercise: &Exercise) -> Result<String, DocumentError> {
+    /// Like [`Document::to_link_with`], and with these variables pinned as columns.
+    pub(crate) fn to_link_pinning(&self, exercise: &Exercise, columns: &[String]) -> Result<String, DocumentError> {
+        WRITER.get().ok_or_else(not_loaded)?(self, exercise, columns)
+    }
+
+    fn write_link(&self, exercise: &Exercise, columns: &[String]) -> Result<String, DocumentError> {
         let entry = self.validate()?;
         exercise.validate()?;
         let shipped = self.origin.as_deref().and_then(|id| entry.scenario(id));
@@ -175,6 +183,7 @@ impl Document {
         let record = self.plan.recorded.as_ref().map(to_short_text).transpose()?;
         let body = LinkBody {
             exercise: exercise.clone(),
+            pinned_columns: columns.to_vec(),
             recorded_text: record,
             ..self.link_body(entry.card, shipped.as_ref())
         };
@@ -242,6 +251,7 @@ impl Document {
             folds_idle: view.quiet,
             layout: view.layout.clone(),
             moved: view.moved.clone(),
+            pinned_columns: Vec::new(),
             exercise: Exercise::default(),
             sections: Sections::of(plan, branches),
         }
@@ -273,7 +283,21 @@ fn not_loaded() -> DocumentError {
     DocumentError::Json { what: "link", problem: "the page is still loading".to_owned() }
 }
 
+/// The variables that a link pins as columns. Any other text pins none.
+pub(crate) fn pinned_columns(text: &str) -> Vec<String> {
+    let body = text.trim().rsplit_once("#s=").and_then(|(_, encoded)| read_body(encoded).ok());
+    let mut columns = body.map(|(body, _)| body.pinned_columns).unwrap_or_default();
+    columns.retain(|name| name.len() <= MAX_NAME);
+    columns
+}
+
 fn read_with(encoded: &str, readers: &RareReaders) -> Result<(OpenedDocument, Exercise), DocumentError> {
+    let (body, version) = read_body(encoded)?;
+    document_from_body(body, version, readers)
+}
+
+/// The body of a link and its version.
+fn read_body(encoded: &str) -> Result<(LinkBody, u64), DocumentError> {
     if encoded.len() > MAX_LINK {
         return Err(too_long_error(encoded.len()));
     }
@@ -304,8 +328,7 @@ fn read_with(encoded: &str, readers: &RareReaders) -> Result<(OpenedDocument, Ex
     };
     // Parsed as `&str`, like files: parsing bytes would instantiate the deserialiser twice and enlarge the download.
     let text = std::str::from_utf8(text).map_err(|_| damaged("its content isn't text"))?;
-    let body: LinkBody = serde_json::from_str(text).map_err(|error| json_error("link", &error))?;
-    document_from_body(body, version, readers)
+    Ok((serde_json::from_str(text).map_err(|error| json_error("link", &error))?, version))
 }
 
 /// Makes the whole document from the body of a link.

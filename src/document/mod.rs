@@ -36,7 +36,7 @@ pub use limits::{
     MAX_TITLE, VERSION,
 };
 pub use link::{MAX_INFLATED, MAX_LINK, fingerprint, refers_to};
-pub(crate) use link::{enable_links, read_plain_link};
+pub(crate) use link::{enable_links, pinned_columns, read_plain_link};
 pub use replay::{DocumentReplay, ReplayedDocument};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use scenarios::checked_scenarios;

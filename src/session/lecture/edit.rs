@@ -157,7 +157,7 @@ fn current_lecture_item(shown: &Shown, sources: &StepSources<'_>) -> Result<Lect
     }
     let (title, link) = match (shown.question_view(), &shown.run.shipped) {
         (Some(question), _) => (question.ask, question_fragment(shown).unwrap_or_default()),
-        (None, Some(shipped)) if shown.is_as_shipped() => {
+        (None, Some(shipped)) if shown.is_as_shipped() && shown.pins.columns.is_empty() => {
             let of = format!("{}/{}", shown.run.entry.card.id, shipped.id);
             // With the playhead at the end, the whole run is added.
             let from = Some(shown.playback.event).filter(|event| *event < shown.story_end()).unwrap_or(0);

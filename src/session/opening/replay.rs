@@ -25,12 +25,18 @@ pub(in crate::session) fn stop_opening(stage: &mut Stage<'_>) -> bool {
     stopped
 }
 
-/// Begins to open a document that was read.
-pub(in crate::session) fn begin_document(stage: &mut Stage<'_>, opened: OpenedDocument, exercise: Exercise) {
+/// Begins to open a document that was read. If it came from a link, `source` is that link.
+pub(in crate::session) fn begin_document(
+    stage: &mut Stage<'_>,
+    opened: OpenedDocument,
+    exercise: Exercise,
+    source: &str,
+) {
     let OpenedDocument { document, warnings } = opened;
     match DocumentReplay::new(document) {
         Ok(replay) => {
-            stage.run.opening = Some(Opening { replay, warnings, exercise });
+            stage.run.opening =
+                Some(Opening { replay, warnings, exercise, pinned_columns: document::pinned_columns(source) });
             replay_slice(stage, 0);
         }
         Err(error) => refuse_document(stage, &error),
@@ -52,7 +58,7 @@ fn refuse_document(stage: &mut Stage<'_>, error: &DocumentError) {
     stage.refuse(format!("Couldn't open it: {error}."));
 }
 
-fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise }: Opening) {
+fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise, pinned_columns }: Opening) {
     let document = replay.document().clone();
     let entry = match document.entry() {
         Ok(entry) => entry,
@@ -70,6 +76,7 @@ fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise }:
     next.run.title = document.title.clone();
     next.run.shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
     next.live = document.is_playground().then(Live::default);
+    pinned_columns.iter().for_each(|variable| next.pins.toggle_column(variable));
     next.record_futures();
     *next.comparison.abandoned_branch_mut() = next.parent_or_newest_child();
     let is_first_program = stage.recording().plan().program.is_none() && next.recording().plan().program.is_some();
@@ -99,7 +106,7 @@ pub(in crate::session) fn open_document_text(stage: &mut Stage<'_>, text: &str) 
 /// Reads such a text, and replays the first slice of its run.
 pub(in crate::session) fn begin_reading_document(stage: &mut Stage<'_>, text: &str) {
     match document::open_exercise(text) {
-        Ok((opened, exercise)) => begin_document(stage, opened, exercise),
+        Ok((opened, exercise)) => begin_document(stage, opened, exercise, text),
         Err(error) => refuse_document(stage, &error),
     }
 }
@@ -107,7 +114,7 @@ pub(in crate::session) fn begin_reading_document(stage: &mut Stage<'_>, text: &s
 /// Like [`begin_reading_document`] for the fragment of an ordinary share link. It needs none of the readers of files and logs.
 pub(in crate::session) fn begin_reading_link(stage: &mut Stage<'_>, fragment: &str) {
     match document::read_plain_link(fragment) {
-        Ok((opened, exercise)) => begin_document(stage, opened, exercise),
+        Ok((opened, exercise)) => begin_document(stage, opened, exercise, fragment),
         Err(error) => refuse_document(stage, &error),
     }
 }

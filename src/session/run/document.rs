@@ -39,7 +39,7 @@ impl Shown {
 
     /// The fragment that reopens exactly this run at exactly this event; empty when the run is too large for a link.
     pub fn fragment(&self) -> String {
-        self.document().to_link_with(&self.exercise()).unwrap_or_default()
+        self.document().to_link_pinning(&self.exercise(), &self.pins.columns).unwrap_or_default()
     }
 
     /// Digest of what was done in this run. It leaves out the view, and the events of a recorded run.

@@ -82,7 +82,7 @@ fn apply_change(stage: &mut Stage<'_>, change: SessionChange) {
             }
         }
         SessionChange::SetPanel(panel) => stage.view.panel = panel,
-        SessionChange::BeginDocument(parsed) => begin_document(stage, parsed.0, parsed.1),
+        SessionChange::BeginDocument(parsed) => begin_document(stage, parsed.0, parsed.1, ""),
         SessionChange::Restart(plan) => stage.restart_with_plan(*plan),
         SessionChange::LeaveQuestion => stage.questions.active = None,
         SessionChange::SetGlossary(glossary) => stage.view.glossary = glossary,
