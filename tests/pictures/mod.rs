@@ -23,5 +23,6 @@ mod simple;
 mod watched;
 mod watched_beyond;
 mod watched_held;
+mod moves;
 mod hidden_lanes;
 mod fault_sentences;

@@ -142,7 +142,7 @@ fn a_vote_that_was_never_stored_is_not_shown_as_on_disk() {
         table.rows.into_iter().filter(|row| row.is_down).map(move |row| row.cells[index].content.to_string())
     });
     let votes: Vec<String> = crashed_rows.collect();
-    assert!(!votes.is_empty() && votes.iter().all(|vote| vote == "none"), "{votes:?}");
+    assert!(!votes.is_empty() && votes.iter().all(|vote| vote == "lost"), "{votes:?}");
 }
 
 #[test]

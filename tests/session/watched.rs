@@ -173,7 +173,7 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
 }
 
 #[test]
-fn a_duplicate_heartbeat_leaves_the_leader_in_place() {
+fn a_duplicate_is_followed_to_its_arrival() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(7));
     let heartbeat = session.recording().row(7).expect("it is recorded").first_sent;
@@ -183,7 +183,10 @@ fn a_duplicate_heartbeat_leaves_the_leader_in_place() {
     let twice = choices().find(|choice| choice.name == "Duplicate").expect("it can be duplicated");
     session.update(twice.message.clone());
     play(&mut session);
-    assert_eq!(session.watch_view().expect("it is watched").sentence, "B is still the leader.");
+    assert_eq!(
+        session.watch_view().expect("it is watched").sentence,
+        "A receives B’s AppendEntries, finds no new entries, and resets its timer."
+    );
 }
 
 #[test]

@@ -65,8 +65,8 @@ pub(crate) fn popover(session: &Session) -> Option<Popover> {
     let shown = session.visible();
     let contents = match shown.selection.selection {
         Selection::Process(process) => process_contents(session, process),
-        Selection::Message(serial) => message_contents(shown, serial, session.is_watched())?,
-        Selection::Link(..) if session.is_watched() => {
+        Selection::Message(serial) => message_contents(shown, serial, session.offers_moves())?,
+        Selection::Link(..) if session.offers_moves() => {
             Popover { title: selection_menu(shown)?.name, ..Popover::default() }
         }
         _ => return None,
@@ -90,7 +90,7 @@ fn links(session: &Session) -> Vec<(ProcessId, ProcessId)> {
 }
 
 fn actions(session: &Session) -> Vec<Vec<MenuChoice>> {
-    if !session.is_watched() {
+    if !session.offers_moves() {
         return Some(lesson_moves(session)).filter(|moves| !moves.is_empty()).into_iter().collect();
     }
     let mut menu = if session.is_in_challenge() { session.challenge_selection_menu() } else { selection_menu(session) };
@@ -189,7 +189,10 @@ fn process_contents(session: &Session, process: ProcessId) -> Popover {
             is_pinned: (is_pinned || column.is_none() && variable.layer == 0).then_some(is_pinned),
         }
     };
-    let variables = inspector(shown).variables;
+    let mut variables = inspector(shown).variables;
+    for variable in &mut variables {
+        variable.durable &= !spec.is_unsaved(shown.recording().plan(), variable.name);
+    }
     let has_disk = variables.iter().any(|variable| variable.durable);
     let section = |heading: &'static str, is_durable: bool| {
         let entries: Vec<Entry> =

@@ -3,6 +3,8 @@
 
 use std::rc::Rc;
 
+use orrery_scene::internal::is_move;
+
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{Density, Exercise};
 use crate::question::{GivenAnswer, GradedAnswer, MAX_ANSWERS, Question, QuestionRef, notes_in};
@@ -311,6 +313,10 @@ pub(in crate::session) fn refresh_notes(stage: &mut Stage<'_>) {
 pub(in crate::session) fn refresh_question(stage: &mut Stage<'_>, message: &SessionMessage) {
     let is_act = matches!(message, SessionMessage::Act(_));
     let changes_run = message.handling().changes_run;
+    // The answer was about the run as it was, so the headline now follows the user's move instead.
+    if is_act && stage.offers_moves() && is_move(stage.recording(), stage.playback.event) {
+        stage.questions.active = None;
+    }
     let Some(mut active) = stage.questions.active.take() else {
         if changes_run && !stage.questions.exercise.notes.is_empty() {
             refresh_notes(stage);

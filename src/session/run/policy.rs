@@ -4,6 +4,7 @@ use crate::document::Density;
 use crate::model::Set;
 use crate::session::shown::Shown;
 use crate::session::state::live::Live;
+use crate::session::state::question::Phase;
 
 /// The feature that has opened the shown run and guides the user through it. Opening another run ends that.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -52,6 +53,12 @@ impl Shown {
     pub(in crate::session) fn waited(&self) -> u64 {
         let is_current = |live: &&Live| self.is_live() && live.position == Some((self.run.branch, self.playback.event));
         self.live.as_ref().filter(is_current).map_or(0, |live| live.waited)
+    }
+
+    /// Whether the Simple view lets the user change the run: it has no question, or the answer has been shown.
+    pub(crate) fn offers_moves(&self) -> bool {
+        let is_settled = self.questions.active.as_ref().is_none_or(|active| active.phase == Phase::Told);
+        self.view.density == Density::Simple && is_settled && !self.is_in_lesson()
     }
 
     /// The last event that the question allows to be shown.

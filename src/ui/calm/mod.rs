@@ -144,8 +144,8 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage
         HitTarget::Tray(_) => return Some(PanelMessage::Show(Panel::Legend).into()),
         _ if moves_cut => return None,
         HitTarget::Message(serial) => Selection::Message(serial),
-        HitTarget::Link(from, to) if session.is_watched() => Selection::Link(ProcessId(from), ProcessId(to)),
-        HitTarget::Seam(_) if session.is_watched() => {
+        HitTarget::Link(from, to) if session.offers_moves() => Selection::Link(ProcessId(from), ProcessId(to)),
+        HitTarget::Seam(_) if session.offers_moves() => {
             session.world().cuts().next().map_or(Selection::Nothing, |(from, to, _)| Selection::Link(from, to))
         }
         HitTarget::Event(event) if session.is_watched() => return Some(PlaybackMessage::Seek(event).into()),

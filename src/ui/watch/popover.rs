@@ -85,7 +85,7 @@ fn section(section: &Section, dispatch: &Callback<Input>) -> Html {
                 <th scope="row">{ entry.name }</th>
                 <td class="entry-value">
                     if let Some(was) = &entry.was {
-                        <mark>{ value(entry) }<small>{ format!(" was {was}") }</small></mark>
+                        <mark>{ value(entry) }<small>{ format!(" (was {was})") }</small></mark>
                     } else {
                         { value(entry) }
                     }

@@ -22,6 +22,8 @@ pub struct ViewSpec {
     pub scenarios: &'static [ScenarioView],
     /// The role of a process that has no special one. A crashed process's lane says what it was only for other roles.
     pub plain_role: &'static str,
+    /// The stored variables that a variant keeps only in memory, as in `("volatile-vote", "votedFor")`.
+    pub unsaved: &'static [(&'static str, &'static str)],
     pub playground: PlaygroundSpec,
 }
 
@@ -37,6 +39,7 @@ impl ViewSpec {
             tiers: &[],
             scenarios: &[],
             plain_role: "process",
+            unsaved: &[],
             playground: PlaygroundSpec::new(),
         }
     }
@@ -75,6 +78,15 @@ impl ViewSpec {
 
     pub const fn playground(self, playground: PlaygroundSpec) -> ViewSpec {
         ViewSpec { playground, ..self }
+    }
+
+    pub const fn unsaved(self, unsaved: &'static [(&'static str, &'static str)]) -> ViewSpec {
+        ViewSpec { unsaved, ..self }
+    }
+
+    /// Whether a variant of this plan keeps the variable with this name off the disk.
+    pub fn is_unsaved(&self, plan: &super::Plan, name: &str) -> bool {
+        self.unsaved.iter().any(|(variant, unsaved)| *unsaved == name && plan.variants.iter().any(|on| on == variant))
     }
 
     /// The label that was declared for the kind of message with this name.

@@ -214,6 +214,32 @@ fn a_run_opens_with_its_own_picture_until_the_user_chooses_one() {
 }
 
 #[test]
+fn a_link_keeps_its_pinned_columns() {
+    let mut session = watch("raft", "cold-start", 7);
+    session.handle(Input::Pin(PinMessage::Column("log")));
+    let mut opened = simple_view();
+    opened.update(crate::session::address::open_message(session.fragment_to_share()));
+    assert_eq!(opened.pins.columns, ["log"]);
+    assert_eq!(opened.fragment(), session.fragment());
+}
+
+#[test]
+fn once_a_question_is_answered_a_message_can_be_dropped() {
+    let mut session = open("paxos", "no-backoff", 0);
+    session.update(QuestionMessage::Arrive);
+    let stop = session.playback.event;
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(2)));
+    session.update(QuestionMessage::Arrive);
+    assert_eq!(session.playback.event, stop + 25, "the answer shows each proposer being preempted, and no more");
+    session.update(PlaybackMessage::Seek(stop));
+    let serial = session.world().serials() - 1;
+    let popover = inspect(&mut session, Selection::Message(serial));
+    let drop = popover.actions.iter().flatten().find(|choice| choice.name == "Drop").expect("it can be dropped");
+    session.update(drop.message.clone());
+    assert_eq!(heading(&session).headline, "A’s PREPARE message to C is lost.");
+}
+
+#[test]
 fn a_lane_can_be_pinned_only_where_lanes_are_scarce() {
     assert_eq!(inspect(&mut watch("raft", "cold-start", 7), Selection::Process(B)).lane, None);
     let (mut session, process) = (watch("rumor-mongering", "residue", 3), ProcessId(30));

@@ -56,7 +56,11 @@ impl Reading {
         {
             row = row.cell(SUMMARY_COLUMN, StateCell::value(holdings.state_or_cells_text()));
         }
-        Reading { row, variables: algorithm.variables(state) }
+        let mut variables = algorithm.variables(state);
+        for variable in &mut variables {
+            variable.durable &= !algorithm.view_spec().is_unsaved(world.plan(), variable.name);
+        }
+        Reading { row, variables }
     }
 
     pub fn variable(&self, name: &str) -> Option<&Variable> {

@@ -89,7 +89,7 @@ fn decision(step: &Step<'_>, after: &Coordinator) -> Narration {
     let narration = match step.cause {
         _ if step.ran_line(label::COMMIT) => {
             let narration = Narration::new(
-                format!("All the votes are yes, so {me} commits and sends its DECISION to {to}."),
+                format!("Every vote is a yes, so {me} commits and sends its DECISION to {to}."),
                 "The transaction commits at the moment the coordinator writes this decision to its log. From then on, \
                  the outcome can’t change, even if the coordinator crashes.",
             );

@@ -22,6 +22,7 @@ impl Appearance for RemoteCall {
             MessageLabel::new("RESULT", "#{number} · total {total}").phase(words::REPLY).reply(),
         ])
         .phases(&[&[words::CALL, words::EXECUTE, words::REPLY]])
+        .unsaved(&[("volatile-memory", "answered")])
         .meanings(&[
             ("number", "the client’s call number"),
             ("amount", "how much to charge"),

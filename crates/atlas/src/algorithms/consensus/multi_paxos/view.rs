@@ -77,6 +77,7 @@ pub(super) fn state_row(process: &MultiPaxos, env: &LocalEnv, _: &Options) -> St
         Leading::Yes { votes, .. } => votes.keys().next().map(|slot| format!("commit slot {slot}")),
     };
     StateRow::new(role)
+        .remembers((last > 0).then(|| "the commands that it accepted".to_owned()))
         .waits_to(goal, "Quorum", ("acceptors", ProcessId::all(env.process_count)))
         .cell("log", StateCell::log((1..=last).map(entry), process.committed))
         .cell("executed", StateCell::queue(executed))

@@ -39,6 +39,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("PROPOSAL", "value {v}").phase(FAST_ACCEPTING).like("ACCEPT"),
     ])
     .phases(&[&[PREPARING, ACCEPTING, LEARNING], &[OPENING, FAST_ACCEPTING, LEARNING]])
+    .unsaved(&[("volatile-acceptor", "promised"), ("volatile-acceptor", "accepted")])
     .meanings(&[
         ("b", "the ballot: round and proposer"),
         ("v", "the proposed value"),

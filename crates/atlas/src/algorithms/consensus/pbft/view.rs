@@ -97,7 +97,7 @@ fn replica_row(replica: &Replica, me: ProcessId, options: &Options) -> StateRow 
         changes.map(|(next, senders)| StateCell::quorum(senders.keys(), (needed, total), format!("view {next}")));
     let (goal, column) = match current.filter(|(_, slot)| !slot.is_committed) {
         _ if replica.is_changing_view => (Some("complete the view change".to_owned()), "View changes"),
-        waiting => (waiting.map(|(_, slot)| format!("commit {}", entry_text(slot.request))), "Commits"),
+        waiting => (waiting.map(|(number, _)| format!("commit sequence number {number}")), "Commits"),
     };
     row.waits_to(goal, column, ("replicas", ProcessId::all(total)))
         .cell("numbers", StateCell::log((1..=last).map(entry), executed))

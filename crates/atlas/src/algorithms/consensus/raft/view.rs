@@ -10,6 +10,9 @@ pub(super) const SNAPSHOT: &str = "Snapshot";
 pub(super) const MEMBERSHIP: &str = "Membership change";
 pub(super) const READ: &str = "Read";
 
+/// A row is rebuilt at every step, so it holds only the last one or two blocks of this many log entries.
+const LOG_BLOCK: u32 = 16;
+
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .playground(PlaygroundSpec::new().manual().delay_ms(20).every(20))
     .columns(&[
@@ -56,6 +59,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         &[SNAPSHOT],
         &[READ],
     ])
+    .unsaved(&[("volatile-vote", "votedFor")])
     .meanings(&[
         ("currentTerm", "latest term it has seen"),
         ("votedFor", "its vote in this term"),
@@ -133,7 +137,8 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     ]);
 
 pub(super) fn state_row(server: &Raft, env: &LocalEnv, options: &Options) -> StateRow {
-    let (last_index, first) = (server.log.last_index(), *server.snapshot_index + 1);
+    let (last_index, snapshot_index) = (server.log.last_index(), *server.snapshot_index);
+    let first = snapshot_index.max((last_index / LOG_BLOCK).saturating_sub(1) * LOG_BLOCK) + 1;
     let entry = |entry: LogEntry| {
         CellItem::new(Command::decode(entry).short_text()).note(format!("term {}", entry.term)).tint(entry.term)
     };
@@ -182,7 +187,7 @@ pub(super) fn state_row(server: &Raft, env: &LocalEnv, options: &Options) -> Sta
         .cell("votes", votes.map(|subject| quorum(&|member| server.votes.contains(&member), subject)))
         .cell("Acknowledged", acknowledged)
         .cell("x", StateCell::value(server.x_at(server.last_applied).unwrap_or(0)))
-        .cell("snapshot", (first > 1).then(|| StateCell::value(first - 1)))
+        .cell("snapshot", (snapshot_index > 0).then(|| StateCell::value(snapshot_index)))
         .cell("members", (!members.is_empty()).then(|| StateCell::value(members)))
         .cell("reads", is_leader.then(|| StateCell::value(server.reads.waiting().len())))
         .about("nextIndex", next_indices.map(|(to, index)| (to, StateCell::value(index))))

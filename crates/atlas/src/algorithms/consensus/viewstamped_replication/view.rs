@@ -86,7 +86,7 @@ pub(super) fn state_row(process: &ViewstampedReplication, _: &LocalEnv, _: &Opti
     };
     let entry = |command: &Command| CellItem::new(command.what.text()).note(format!("from {}", command.client));
     let goal = match replica.status {
-        Status::Normal => replica.log.0.last().map(|command| format!("commit {}", command.what.text())),
+        Status::Normal => Some(format!("commit operation {op}")),
         Status::ViewChange => Some("start the new view".to_owned()),
         Status::Recovering => Some("recover".to_owned()),
     };

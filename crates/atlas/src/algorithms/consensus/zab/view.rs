@@ -85,7 +85,7 @@ pub(super) fn state_row(process: &Zab, env: &LocalEnv, _: &Options) -> StateRow 
     let goal = match (&process.phase, process.stable.history.last()) {
         (Phase::Leading { established: true, .. }, last) => last
             .filter(|_| process.delivered < process.history_len())
-            .map(|last| format!("commit {}", last.command.what.text())),
+            .map(|last| format!("commit transaction {}", last.zxid())),
         _ => Some("establish a new epoch".to_owned()),
     };
     row.waits_to(goal, "Quorum", ("servers", ProcessId::all(env.process_count)))

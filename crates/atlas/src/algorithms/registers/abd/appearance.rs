@@ -21,6 +21,7 @@ impl Appearance for Abd {
             MessageLabel::new("ACK", "rid {rid}").phase(words::WRITING).reply(),
         ])
         .phases(&[&[words::QUERYING, words::WRITING]])
+        .unsaved(&[("volatile-replica", "val"), ("volatile-replica", "ts")])
         .meanings(&[
             ("val", "the register’s value"),
             ("ts", "the timestamp: a number and the writer"),

@@ -14,6 +14,7 @@ impl Appearance for LamportClock {
         .columns(&[StateColumn::new("L").shown_as("clock").note("last timestamp")])
         .messages(&[MessageLabel::new("MESSAGE", "ts {ts}").phase(SEND)])
         .phases(EVENT_PHASES)
+        .unsaved(&[("volatile-clock", "L")])
         .meanings(&[
             ("L", "the logical clock"),
             ("ts", "the timestamp of the send event"),

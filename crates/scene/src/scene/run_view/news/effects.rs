@@ -5,6 +5,7 @@ use super::{News, ReadStep, Weight, fits};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::generic::{listed, names, noun_of_kind};
+use crate::scene::words::short::short_duration;
 use crate::sim::{CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, World, flags};
 
 /// A sentence names at most this many variables or log entries.
@@ -85,6 +86,18 @@ pub(super) fn lost_on_sending(step: &ReadStep<'_>, needs_all: bool) -> Option<St
     })
 }
 
+/// Says how long the message that arrives in this step has taken.
+pub(super) fn flight(step: &ReadStep<'_>) -> Option<String> {
+    let (row, message) = (&step.replayed.step.row, step.recording.message(step.replayed.step.row.message)?);
+    let time = short_duration(row.at.since(step.recording.row(message.sent)?.at));
+    Some(format!(
+        "{}’s {} takes {time} to reach {}.",
+        row.peer,
+        noun_of_kind(step.recording, message.kind),
+        row.process
+    ))
+}
+
 pub(super) fn forgery(step: &ReadStep<'_>) -> Option<String> {
     let message = step.recording.message(step.replayed.step.row.message)?;
     let noun = noun_of_kind(step.recording, message.kind);
@@ -98,15 +111,18 @@ pub(super) fn forgotten(step: &ReadStep<'_>) -> Option<News> {
     let lost: Vec<_> = stored.filter(|old| after.variable(old.name).is_none_or(|new| new.value != old.value)).collect();
     let variables = lost.iter().take(MAX_NAMED);
     let own = Some(&before.row.remembered).filter(|own| !own.is_empty() && **own != after.row.remembered);
-    let named = format!("its {}", listed(&variables.clone().map(|lost| lost.name.to_owned()).collect::<Vec<_>>()));
+    let named = format!(
+        "what it had stored in {}",
+        listed(&variables.clone().map(|lost| lost.name.to_owned()).collect::<Vec<_>>())
+    );
     let what = own.or((!lost.is_empty()).then_some(&named))?;
     let values = variables.map(|lost| match lost.value.to_phrase() {
-        value if value.chars().count() <= MAX_VALUE_CHARS => format!("{} ({value})", lost.name),
+        value if value.chars().count() <= MAX_VALUE_CHARS => format!("{} = {value}", lost.name),
         _ => lost.name.to_owned(),
     });
     let reason = match lost.len() {
         0 => step.narration.reason.clone(),
-        _ => format!("It has lost everything that it had stored, including {}.", listed(&values.collect::<Vec<_>>())),
+        _ => format!("Everything on its old disk is lost, including {}.", listed(&values.collect::<Vec<_>>())),
     };
     let headline = format!("{process} restarts with an empty disk and has forgotten {what}.");
     let headline = if fits(&headline) { headline } else { step.narration.headline.clone() };
@@ -126,7 +142,10 @@ pub(super) fn overwritten(step: &ReadStep<'_>, is_deposed: bool) -> Option<News>
             return None;
         };
         let differs = |(old, new): (&CellItem, &CellItem)| old.tint > 0 && old.tint != new.tint;
-        let start = old.iter().zip(new).position(differs).filter(|_| first == new_first)?;
+        // Only the indexes that both cells show can be compared.
+        let old = old.get(new_first.saturating_sub(*first) as usize..)?;
+        let new = new.get(first.saturating_sub(*new_first) as usize..)?;
+        let start = old.iter().zip(new).position(differs)?;
         let is_gone = |old: &&CellItem| old.tint > 0 && !new[start..].iter().any(|new| new.value == old.value);
         let gone: Vec<String> = old[start..].iter().filter(is_gone).map(|old| old.value.clone()).collect();
         (!gone.is_empty()).then_some(gone)

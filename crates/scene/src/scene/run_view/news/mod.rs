@@ -8,10 +8,13 @@ pub mod outcome;
 use std::ops::Range;
 use std::rc::Rc;
 
+use orrery_core::internal::{Act, Directive};
+
 use super::rows::Reading;
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::scene::words::consequence::consequence;
-use crate::scene::words::moves::is_move;
+use crate::scene::words::moves::{is_move, is_wait};
+use crate::scene::words::sentence;
 use crate::scene::words::telling::{MAX_SENTENCE_CHARS, has_new_disk};
 use crate::sim::{EventKind, EventRow, Narration, PendingEvent, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
@@ -93,7 +96,9 @@ impl Reporter {
     pub fn read(&mut self, step: &ReadStep<'_>) -> Option<News> {
         let (row, before) = (&step.replayed.step.row, &step.replayed.before);
         let is_move = is_move(step.recording, step.event);
-        if is_move {
+        if is_wait(step.recording, step.event) && !row.has(flags::VIOLATION) {
+            return None;
+        } else if is_move {
             let about = row.message..row.message.saturating_add(1);
             let is_about_message = row.kind.is_injected_fault() && row.sent == 0;
             let messages = if is_about_message { about } else { step.recording.sent_between(step.event, step.event) };
@@ -157,17 +162,33 @@ impl Reporter {
 }
 
 impl PendingMove {
+    /// Whether this step is the arrival of a message that was sent over the link after the move changed it.
+    fn is_changed_link(&self, step: &ReadStep<'_>) -> bool {
+        let (row, message) = (&step.replayed.step.row, step.recording.message(step.replayed.step.row.message));
+        let act = step.recording.act(self.before.events()).and_then(|act| Act::of(act).directive());
+        let Some(Directive::Link { from, to, both, change }) = act else { return false };
+        // On a lossy link, the first loss is the news.
+        change.loss_percent == 0
+            && ((row.peer, row.process) == (from, to) || both && (row.peer, row.process) == (to, from))
+            && message.is_some_and(|message| message.sent >= self.before.events())
+    }
+
     /// The news of this step, if it is the first one that the move affects.
     fn effect(&self, step: &ReadStep<'_>) -> Option<News> {
         let (row, moved) = (&step.replayed.step.row, self.row.kind);
         let is_arrival = row.kind == EventKind::Deliver || row.kind.is_lost_arrival();
         let is_forged = || step.recording.message(row.message).is_some_and(|message| message.forged);
         let is_affected = match moved {
-            EventKind::Recover | EventKind::Resume => row.process == self.row.process && !step.narration.is_routine,
+            EventKind::Recover | EventKind::Resume => {
+                row.process == self.row.process && !step.narration.is_routine && !row.kind.is_fault()
+            }
             EventKind::Heal => is_arrival && !step.narration.is_routine && self.before.is_cut(row.peer, row.process),
             EventKind::Crash => row.kind == EventKind::LostAtCrashed && row.process == self.row.process,
             EventKind::Byzantine if is_arrival && is_forged() => {
                 return step.news(effects::forgery(step)?, Weight::Effect);
+            }
+            EventKind::Local if is_arrival && self.is_changed_link(step) => {
+                return step.news(effects::flight(step)?, Weight::Effect);
             }
             EventKind::Cut | EventKind::Byzantine | EventKind::Omission | EventKind::Local => {
                 let lost = effects::lost_on_sending(step, false).and_then(|lost| step.news(lost, Weight::Effect));
@@ -184,8 +205,8 @@ fn key_news(step: &ReadStep<'_>) -> News {
     let is_decision = step.replayed.step.row.mark >= Some(IndicationKind::Learn);
     let weight = if is_decision { Weight::Decision } else { Weight::KeyEvent };
     // A program that doesn't narrate the step has only its indications to say what it decided.
-    let indicated = step.narration.key.is_empty().then(|| consequence(step.replayed)).flatten();
-    let indicated = indicated.filter(|_| step.narration.reason.is_empty());
+    let is_generic = step.narration.headline == sentence::event(step.recording, step.event);
+    let indicated = is_generic.then(|| consequence(step.replayed)).flatten();
     indicated.and_then(|headline| step.news(headline, weight)).unwrap_or_else(|| step.own_news(weight))
 }
 

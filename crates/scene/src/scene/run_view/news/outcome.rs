@@ -4,69 +4,126 @@ use orrery_core::internal::with_process_names;
 
 use super::{News, Weight, first_obstacle, fits};
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
-use crate::scene::input::incident::{ClientCall, note_calls};
+use crate::scene::input::incident::note_calls;
 use crate::scene::run_view::outline::Outline;
+use crate::scene::words::consequence::consequence;
 use crate::scene::words::generic::{listed, names};
 use crate::scene::words::narration::narration;
 use crate::scene::words::sentence::{capital, with_full_stop};
-use crate::sim::{EventKind, LivenessProgress, PropertyKind, World};
+use crate::sim::{EventKind, LivenessProgress, PropertyKind, Step, World, flags};
 use crate::trace::Recording;
 
 /// Only this many events before and after a move are examined.
-const MAX_EXAMINED_EVENTS: u32 = 1_500;
+const MAX_EXAMINED_EVENTS: u32 = 600;
+/// A run with more news than this after a move is a busy one.
+const FEW_ITEMS: usize = 12;
 /// A sentence lists at most this many results of one client.
 const MAX_RESULTS: usize = 4;
 /// A second line of this length still fits on every screen.
 const MAX_REASON_CHARS: usize = 220;
 
+/// A piece of news after a move.
+struct Item {
+    news: News,
+    process: ProcessId,
+    /// What the step achieves, regardless of which message happened to trigger it.
+    gist: (String, Option<String>),
+    /// Whether the run without the move has it too.
+    is_in_both: bool,
+}
+
 /// The headline and the second line at the event `end`, about the move at the event `moved`.
 pub fn outcome_of_move(recording: &Recording, moved: u32, end: u32) -> (String, String) {
-    with_process_names(recording.process_names(), || {
-        let (world, last) = (recording.world_at(end), end.min(moved + MAX_EXAMINED_EVENTS));
+    with_process_names(recording.process_names(), || outcome(recording, moved, end))
+}
+
+fn outcome(recording: &Recording, moved: u32, end: u32) -> (String, String) {
+    let (world, last) = (recording.world_at(end), end.min(moved + MAX_EXAMINED_EVENTS));
+    let (mut original, time) = (recording.truncated_with(moved - 1, []), recording.row(last).map(|row| row.at));
+    while original.last() < moved + MAX_EXAMINED_EVENTS && Some(original.head().now()) <= time && original.record() {}
+    let (items, missing) = compared_news(recording, &original, moved, last);
+    let first = |weight: Weight, is_in_both: bool| {
+        items.iter().find(|item| (item.news.weight, item.is_in_both) == (weight, is_in_both))
+    };
+    let told = |weight: Weight, is_in_both: bool| first(weight, is_in_both).map(|item| item.news.headline.clone());
+    let is_request = recording.row(moved).is_some_and(|row| row.kind == EventKind::Request);
+    // An obstacle or a wait that the run would have had anyway isn't a consequence of this move.
+    let obstacle_in = |world: &World| first_obstacle(world, None).map(|(_, news)| news.headline);
+    let obstacle = obstacle_in(&world).filter(|obstacle| obstacle_in(original.head()).as_ref() != Some(obstacle));
+    let (unreached, wait) = unreached_property(&world).unzip();
+    let wait_anyway = unreached_property(original.head()).and_then(|(_, wait)| wait);
+    let mut wait = wait.flatten().filter(|wait| wait_anyway.as_ref() != Some(wait));
+    let is_stuck = !World::clone(&world).advance(&mut Step::default());
+    let (mut new_leader, same_leader) = leader_sentences(recording, moved, &world);
+    let has_leader = ProcessId::all(world.plan().processes).any(|it| world.style(it) == RoleStyle::Leader);
+    // Under load, a fault shifts every later request, so most differences are a matter of chance.
+    let has_load = !world.algorithm().declared_measures().is_empty() && items.len() > FEW_ITEMS && !is_request;
+    let effect = || told(Weight::Effect, false);
+    let sentences = [
+        told(Weight::Violation, false).or(told(Weight::Violation, true)),
+        told(Weight::Loss, false),
+        new_leader.take_if(|_| has_leader && !is_request),
+        obstacle,
+        new_leader,
+        effect().filter(|_| has_load),
+        told(Weight::Decision, false),
+        wait.take_if(|_| is_stuck),
+        told(Weight::KeyEvent, false),
+        effect().filter(|_| !has_load),
+        told(Weight::Decision, true).filter(|_| !is_request),
+        wait,
+    ];
+    // Every sentence is true, so the first one is the headline, and the next ones follow as far as there is room.
+    let mut sentences: Vec<String> = sentences.into_iter().flatten().collect();
+    let headline = match sentences.iter().position(|sentence| fits(sentence)) {
+        Some(index) => sentences.remove(index),
+        None => same_leader.filter(|_| !is_request).unwrap_or_else(|| {
+            let own = narration(recording, moved);
+            sentences.push(own.reason);
+            own.headline
+        }),
+    };
+    let changed = items.iter().find(|item| item.news.headline == headline && !item.is_in_both && !is_request);
+    let replaced = changed.and_then(|changed| {
+        missing.iter().find(|item| (item.process, item.news.weight) == (changed.process, changed.news.weight))
+    });
+    let replaced = replaced.filter(|item| item.news.weight > Weight::Effect && !has_load);
+    let clients = client_sentence(recording, moved, last).filter(|_| last == end);
+    let decided = told(Weight::Decision, false).or(told(Weight::Decision, true).filter(|_| !is_request));
+    let decided = decided
+        .or_else(|| earlier_decision(recording, moved).filter(|_| world.is_over() && clients.is_none() && !is_request));
+    let verdict = verdict(&world, unreached);
+    let others = [replaced.map(|item| format!("Without your move: {}", item.news.headline)), decided, clients];
+    let mut reason = String::new();
+    for sentence in others.into_iter().flatten().chain(sentences.into_iter().take(1)) {
+        let length = reason.chars().count() + sentence.chars().count() + verdict.chars().count();
+        if length < MAX_REASON_CHARS && sentence != headline && !reason.contains(&sentence) {
+            reason = format!("{reason}{sentence} ");
+        }
+    }
+    (headline, (reason + &verdict).trim_end().to_owned())
+}
+
+/// The news from the move up to `last`, and the news that only the run without the move has in the same time.
+fn compared_news(recording: &Recording, original: &Recording, moved: u32, last: u32) -> (Vec<Item>, Vec<Item>) {
+    let items_of = |recording: &Recording, last: u32| -> Vec<Item> {
         let outline = Outline::between(recording, moved, last);
-        let mut main: Option<&News> = None;
-        for (event, row) in recording.rows(moved, last) {
+        let items = recording.rows(moved, last).filter_map(|(event, row)| {
             // A process that was elected may not be the leader any more.
-            let is_lasting = |news: &&News| news.weight > Weight::Obstacle && row.mark != Some(IndicationKind::Elected);
-            let news = outline.news(event).filter(is_lasting);
-            main = news.filter(|news| main.is_none_or(|main| news.weight > main.weight)).or(main);
-        }
-        let main_from = |least: Weight| main.filter(|news| news.weight >= least).map(|news| news.headline.clone());
-        let (changed_results, results) = client_sentences(recording, moved, last);
-        let (unreached, has_stopped) = (unreached_property(&world), world.pending().is_empty());
-        let stuck = unreached.as_ref().filter(|_| has_stopped && !world.algorithm().lists_values_at_violations());
-        let (new_leader, same_leader) = leader_sentences(recording, moved, &world);
-        // Every sentence is true, so the first one is the headline, and the next ones follow as far as there is room.
-        let mut sentences = [
-            main_from(Weight::Loss),
-            first_obstacle(&world, None).map(|(_, news)| news.headline),
-            new_leader,
-            changed_results,
-            main_from(Weight::Decision),
-            stuck.map(|(_, why)| with_full_stop(capital(why))),
-            main_from(Weight::Effect),
-            same_leader,
-            last_decision(recording, end).filter(|_| main_from(Weight::Decision).is_none()),
-        ]
-        .into_iter()
-        .flatten()
-        .collect::<Vec<String>>();
-        sentences.dedup();
-        let headline = match sentences.iter().position(|sentence| fits(sentence)) {
-            Some(index) => sentences.remove(index),
-            None => {
-                narration(recording, (moved..=last).rfind(|event| !outline.is_routine(*event)).unwrap_or(moved))
-                    .headline
-            }
+            let news = outline.news(event).filter(|_| row.mark != Some(IndicationKind::Elected))?.clone();
+            let gist = (outline.step(event)?.key.clone(), consequence(&recording.replayed(event)));
+            Some(Item { news, process: row.process, gist, is_in_both: false })
+        });
+        items.collect()
+    };
+    let (mut items, mut missing) = (items_of(recording, last), items_of(original, original.last()));
+    for item in items.iter_mut().filter(|item| item.news.weight > Weight::Effect) {
+        let is_same = |other: &Item| {
+            (other.process, other.news.weight, &other.gist) == (item.process, item.news.weight, &item.gist)
         };
-        let mut reason = verdict(&world, unreached.map(|(name, _)| name));
-        for sentence in results.into_iter().chain(sentences).filter(|sentence| *sentence != headline).take(2) {
-            if reason.chars().count() + sentence.chars().count() < MAX_REASON_CHARS && !reason.contains(&sentence) {
-                reason = format!("{sentence} {reason}");
-            }
-        }
-        (headline, reason.trim_end().to_owned())
-    })
+        item.is_in_both = missing.iter().position(is_same).map(|index| missing.remove(index)).is_some();
+    }
+    (items, missing)
 }
 
 /// Whether the properties have held so far.
@@ -87,12 +144,15 @@ fn verdict(world: &World, unreached: Option<&str>) -> String {
     format!("{held}{}“{name}” {open}.", if held.is_empty() { "" } else { ", but " })
 }
 
-/// The first liveness property that isn't true, with the algorithm's reason.
-fn unreached_property(world: &World) -> Option<(&str, String)> {
-    (0..=u8::MAX).zip(world.algorithm().properties()).find_map(|(index, info)| match world.progress(index)? {
-        LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why) => Some((info.name, why)),
-        LivenessProgress::Reached => None,
-    })
+/// The first liveness property that isn't true, with the algorithm's sentence about what is missing.
+fn unreached_property(world: &World) -> Option<(&str, Option<String>)> {
+    let (name, why) =
+        (0..=u8::MAX).zip(world.algorithm().properties()).find_map(|(index, info)| match world.progress(index)? {
+            LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why) => Some((info.name, why)),
+            LivenessProgress::Reached => None,
+        })?;
+    let is_sentence = !why.is_empty() && !world.algorithm().lists_values_at_violations();
+    Some((name, is_sentence.then(|| with_full_stop(capital(&why)))))
 }
 
 /// A sentence if the leaders have changed since the move, or another one if there is a single leader that hasn't.
@@ -105,7 +165,8 @@ fn leader_sentences(recording: &Recording, moved: u32, world: &World) -> (Option
     let Some(role) = new.first().and_then(|one| world.role(*one)).or_else(|| before.role(*old.first()?)) else {
         return (None, None);
     };
-    let role = role.name;
+    // A program may name the role after what the process does.
+    let role = if role.name.ends_with("ing") || role.name.is_empty() { "leader" } else { role.name };
     let changed = match (old.as_slice(), new.as_slice()) {
         (_, [one]) if old == new => return (None, Some(format!("{one} is still the {role}."))),
         _ if old == new => return (None, None),
@@ -121,53 +182,34 @@ fn leader_sentences(recording: &Recording, moved: u32, world: &World) -> (Option
     (Some(changed), None)
 }
 
-/// The headline of the latest decision, which names the value that was chosen.
-fn last_decision(recording: &Recording, end: u32) -> Option<String> {
+/// The latest decision before the move, which names the value that was chosen.
+fn earlier_decision(recording: &Recording, moved: u32) -> Option<String> {
     let is_decision = |event: &&u32| {
-        let mark = recording.row(**event).and_then(|row| row.mark);
-        **event <= end && matches!(mark, Some(IndicationKind::Decide | IndicationKind::Abort))
+        let row = recording.row(**event).filter(|row| **event < moved && !row.has(flags::CRASHED | flags::VIOLATION));
+        row.is_some_and(|row| matches!(row.mark, Some(IndicationKind::Decide | IndicationKind::Abort)))
     };
     let event = *recording.interesting().iter().rfind(is_decision)?;
-    Some(format!("At step {event}, {}", narration(recording, event).headline))
+    Some(format!("Step {event}: {}", narration(recording, event).headline))
 }
 
-/// The client operations that were under way or began at the event `moved` or later, up to `end`.
-fn calls_since(recording: &Recording, moved: u32, end: u32) -> Vec<ClientCall> {
+/// What has come of the user's request, or else of the client operations since the move.
+fn client_sentence(recording: &Recording, moved: u32, end: u32) -> Option<String> {
     let mut calls = Vec::new();
     for (event, row) in recording.rows(moved.saturating_sub(MAX_EXAMINED_EVENTS), end) {
         if row.mark.is_some() || row.kind == EventKind::Request || !calls.is_empty() && row.is_interesting() {
             note_calls(&mut calls, recording, event, &recording.replayed(event));
         }
     }
-    calls.retain(|call| call.end.is_none_or(|end| end >= moved));
-    calls
-}
-
-/// A sentence if a client got other results than it would have without the move, and otherwise one on what it got.
-fn client_sentences(recording: &Recording, moved: u32, end: u32) -> (Option<String>, Option<String>) {
-    let calls = calls_since(recording, moved, end);
-    let Some(latest) = calls.iter().find(|call| call.start == moved).or(calls.last()) else { return (None, None) };
-    let mut original = recording.truncated_with(moved - 1, []);
-    let time = recording.row(end).map(|row| row.at);
-    while original.last() < moved + MAX_EXAMINED_EVENTS && Some(original.head().now()) <= time && original.record() {}
-    let original = calls_since(&original, moved, original.last());
-    let results = |calls: &[ClientCall], process: ProcessId| -> Vec<String> {
-        let own = calls.iter().filter(|call| call.process == process);
-        own.filter_map(|call| Some(call.result?.to_string())).take(MAX_RESULTS).collect()
-    };
-    for process in calls.iter().map(|call| call.process).filter(|_| latest.start != moved) {
-        let (new, old) = (results(&calls, process), results(&original, process));
-        if new.iter().zip(&old).any(|(new, old)| new != old) {
-            return (Some(format!("The client at {process} gets {} instead of {}.", listed(&new), listed(&old))), None);
-        }
+    let is_by_user = calls.iter().any(|call| call.start == moved);
+    calls.retain(|call| if is_by_user { call.start == moved } else { call.end.is_none_or(|end| end >= moved) });
+    if let Some(call) = calls.iter().find(|call| call.outcome.is_empty()) {
+        return Some(format!("The request at {} hasn’t been answered.", call.process));
     }
-    let unanswered = calls.iter().find(|call| call.outcome.is_empty());
-    let sentence = match unanswered.filter(|_| latest.start != moved || latest.outcome.is_empty()) {
-        Some(call) => format!("The client at {} has no reply.", call.process),
-        None => match results(&calls, latest.process) {
-            results if results.is_empty() => format!("The client at {} gets its reply.", latest.process),
-            results => format!("The client at {} gets {}.", latest.process, listed(&results)),
-        },
-    };
-    (None, Some(sentence))
+    let process = calls.iter().rfind(|call| call.result.is_some()).or(calls.last())?.process;
+    let own = calls.iter().filter(|call| call.process == process);
+    let results: Vec<String> = own.filter_map(|call| Some(call.result?.to_string())).collect();
+    Some(match results.len() {
+        0 => format!("The request at {process} has been answered."),
+        count => format!("The client at {process} got {}.", listed(&results[count.saturating_sub(MAX_RESULTS)..])),
+    })
 }

@@ -121,11 +121,18 @@ fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor)
         name.into_iter().chain(content_spans(&cell.content, font.weight(weight), sizes)).collect::<Vec<Span>>()
     };
     let was: Vec<Span> = was_text(cell).map(|was| Span::new(was, sizes.small(), Tone::Ink0)).into_iter().collect();
+    let content = |font: Font| {
+        let (spans, wrapped) = (spans(font), |spans: &[Span]| TextBlock::wrapped(spans, inner.0));
+        let (block, (count, subject)) = (wrapped(&spans), spans.split_at(spans.len().saturating_sub(1)));
+        // A tally breaks before its subject, so that “term 2” stays in one piece.
+        let is_broken_tally = matches!(cell.content, StateCell::Quorum { .. }) && block.line_count() > 1;
+        if is_broken_tally { wrapped(count).above(wrapped(subject)) } else { block }
+    };
     let with_was = fonts.into_iter().flatten().flat_map(|font| {
-        let under = TextBlock::wrapped(&spans(font), inner.0).above(TextBlock::wrapped(&was, inner.0));
+        let under = content(font).above(TextBlock::wrapped(&was, inner.0));
         [under, TextBlock::wrapped(&[spans(font), was.clone()].concat(), inner.0)]
     });
-    let without_was = fonts.into_iter().flatten().map(|font| TextBlock::wrapped(&spans(font), inner.0));
+    let without_was = fonts.into_iter().flatten().map(content);
     let fits = |block: &TextBlock| !block.is_cut && (block.height() <= inner.1 || block.line_count() == 1);
     let block = with_was.chain(without_was).find(fits).unwrap_or_else(|| abridged(cell, name, inner, sizes));
     CellPicture::of_text(&block, anchor)

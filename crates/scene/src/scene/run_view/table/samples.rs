@@ -127,14 +127,16 @@ impl Samples {
     pub fn add_changed(&mut self, declared: &[StateColumn], [before, after]: [&Reading; 2], is_move: bool) {
         let is_timer = |column: &StateColumn| matches!(column.style, ColumnStyle::Timer(_));
         let differs = |column: &StateColumn| !is_timer(column) && before.cell(column) != after.cell(column);
-        for column in declared.iter().filter(|column| is_move || !column.is_optional) {
+        for (index, column) in declared.iter().enumerate().filter(|(_, column)| is_move || !column.is_optional) {
             if !self.columns.iter().any(|known| known.column.name == column.name) && differs(column) {
                 let is_stored = after.variable(column.name).is_some_and(|variable| variable.durable);
                 let mut samples = ColumnSamples::new(if is_stored { column.on_disk() } else { *column }, false);
                 samples.is_added = true;
                 samples.add(before.cell(column), None);
                 samples.add(after.cell(column), Some(before.cell(column)));
-                let position = self.columns.iter().position(|known| is_timer(&known.column));
+                let comes_later =
+                    |known: &ColumnSamples| declared[index..].iter().any(|it| it.name == known.column.name);
+                let position = self.columns.iter().position(comes_later);
                 self.columns.insert(position.unwrap_or(self.columns.len()), samples);
             }
         }
