@@ -210,6 +210,15 @@ fn a_server_keeps_its_caption_among_many_clients() {
 }
 
 #[test]
+fn each_virtual_node_is_named_on_a_small_ring() {
+    let run = Watched::new("consistent-hashing", "virtual-nodes");
+    let picture = network(&run, run.recording.last(), PHONE);
+    let (discs, words) = (discs(&picture.list), words(&picture.list));
+    assert!(discs.len() > 12);
+    assert!(discs.iter().all(|(at, ..)| words.iter().any(|word| word.area.distance(*at) == 0.0)));
+}
+
+#[test]
 fn every_declared_column_has_a_process() {
     for entry in entries() {
         let recording = Watched::new(entry.card.id, (entry.scenarios)()[0].id).recording;

@@ -98,7 +98,7 @@ impl Layout {
         }
         layout.radius = match layout.ring.is_none() && layout.is_crowd {
             true => (0.19 * (area.w * area.h / f32::from(count)).sqrt()).min(10.0 * sizes.scale),
-            false => radius.min(if count > MAX_CAPTIONED { 0.42 } else { 0.28 } * layout.least_distance()),
+            false => radius.min(if layout.is_dense() { 0.42 } else { 0.28 } * layout.least_distance()),
         };
         layout.seam = Seam::between(&layout.sides, &layout.places, layout.radius);
         layout
@@ -137,6 +137,11 @@ impl Layout {
         discs
     }
 
+    /// Whether there are more than nine discs, which have to sit close together.
+    fn is_dense(&self) -> bool {
+        self.places.len().max(self.ring.as_ref().map_or(0, Ring::node_count)) > usize::from(MAX_CAPTIONED)
+    }
+
     fn least_distance(&self) -> f32 {
         let (discs, mut least) = (self.discs(), f32::MAX);
         for (index, (_, at)) in discs.iter().enumerate() {
@@ -156,7 +161,7 @@ impl Layout {
 
     /// The radius of a disc with its timer.
     pub fn outer_radius(&self) -> f32 {
-        self.radius * if self.places.len() > usize::from(MAX_CAPTIONED) { 1.17 } else { 1.3 }
+        self.radius * if self.is_dense() { 1.17 } else { 1.3 }
     }
 
     /// The link between the centers of two processes. It bends around the others, and it's the same in both directions.

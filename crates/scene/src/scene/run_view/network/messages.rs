@@ -132,7 +132,8 @@ impl Network<'_> {
             let dot = pt(10.0, 10.0) * scale;
             let size = text.as_ref().map_or(dot, |text| pt(text_width(text, font) + 1.1 * font.size, 1.7 * font.size));
             let way = self.way(&flight.row, size);
-            let area = Rect::centred(way.at(flight.progress), size.x, size.y);
+            let mut area = Rect::centred(way.at(flight.progress), size.x, size.y);
+            area.x = area.x.min(self.layout.area.right() - area.w).max(self.layout.area.x);
             // If two capsules would overlap, the newer one becomes a dot.
             let text = text.filter(|_| self.labels.is_free(&area.inflate(-2.0), 0.3 * self.layout.radius));
             if text.is_some() {

@@ -149,7 +149,12 @@ impl Network<'_> {
     fn caption(&self, (process, at): (ProcessId, Point), row: Option<&TableRow>, table: &StateTable) -> Vec<TextBlock> {
         let (input, sizes) = (self.input, self.sizes);
         let of_shape = match &self.shape {
-            Some(Shape::Tree(tree)) => tree.labels.iter().find(|(other, _)| *other == process).map(|it| it.1.as_str()),
+            Some(Shape::Tree(tree)) => {
+                let is_linked = tree.roots.contains(&process)
+                    || tree.links.iter().any(|link| [link.ends.0, link.ends.1].contains(&process));
+                let own = tree.labels.iter().find(|(other, _)| *other == process).map(|(_, label)| label.as_str());
+                own.or((!is_linked).then_some(tree.unlinked_label))
+            }
             _ => self.layout.ring.as_ref().and_then(|ring| ring.label_at(at)),
         };
         let mut lines = Vec::new();

@@ -29,14 +29,18 @@ pub struct Ring {
     nodes: Vec<(RingNode, f32)>,
     position_count: f32,
     is_one_way: bool,
+    has_labels: bool,
 }
 
 impl Ring {
     /// The largest ring that fits with discs of this radius and their labels.
     pub fn new(shape: &RingShape, area: Rect, (radius, sizes): (f32, &Sizes)) -> Ring {
         let rim = 1.4 * radius + 6.0;
+        // On a small ring with many nodes, the names need the room that the labels would take.
+        let is_crowded = 2.0 * radius * shape.nodes.len() as f32 > 2.2 * area.w.min(area.h);
         let half_height = (0.5 * area.h - rim - 0.9 * sizes.label().size).max(1.0);
-        let half_width = (0.5 * area.w - rim - 1.6 * sizes.label().size).clamp(1.0, 1.45 * half_height);
+        let half_width = (0.5 * area.w - if is_crowded { radius } else { rim + 1.6 * sizes.label().size })
+            .clamp(1.0, 1.45 * half_height);
         let radii = pt(half_width, half_height.min(1.2 * half_width));
         let position_count = shape.position_count.max(1) as f32;
         let mut nodes: Vec<(RingNode, f32)> = Vec::new();
@@ -51,7 +55,7 @@ impl Ring {
             nodes[index].1 -= 0.5 * missing;
             nodes[next].1 += 0.5 * missing;
         }
-        Ring { center: area.centre(), radii, nodes, position_count, is_one_way: shape.one_way }
+        Ring { center: area.centre(), radii, nodes, position_count, is_one_way: shape.one_way, has_labels: !is_crowded }
     }
 
     fn at(&self, turn: f32) -> Point {
@@ -63,9 +67,13 @@ impl Ring {
         self.nodes.iter().map(|(node, turn)| (node.process, self.at(*turn)))
     }
 
+    pub fn node_count(&self) -> usize {
+        self.nodes.len()
+    }
+
     /// The label of the node at this point.
     pub fn label_at(&self, at: Point) -> Option<&str> {
-        self.nodes.iter().find(|(_, turn)| self.at(*turn) == at).map(|(node, _)| node.label.as_str())
+        self.nodes.iter().find(|(_, turn)| self.has_labels && self.at(*turn) == at).map(|(node, _)| node.label.as_str())
     }
 
     /// The place of each process's first node. The processes that have none are inside the ring.
