@@ -120,9 +120,9 @@ test("the class sends a message with a vector clock, and nothing else happens", 
 test("the class makes PBFT's primary lie", () =>
   present("pbft", async (page) => {
     await chooseAt(page, "A", /^Make it lie/);
-    assert.match(await headline(page), /^A .*Byzantine/);
+    assert.match(await headline(page), /A may lie to B and D/);
     assert.ok((await chips(page)).includes("A Byzantine"));
-    await untilHeadline(page, /view|forg|lie/i);
+    await untilHeadline(page, /view|forge/i);
   }));
 
 test("a guide, search, and Explore lead to a playground, and so does your own program", async () => {
@@ -133,7 +133,7 @@ test("a guide, search, and Explore lead to a playground, and so does your own pr
   await ready(page);
   await press(page, "/");
   await page.keyboard.type("swim sandbox");
-  await page.getByText("SWIM playground").click();
+  await page.getByText("SWIM membership playground").click();
   await opens("SWIM");
   await ready(page);
   await orrery(page, "show", "scenarios");
@@ -179,13 +179,19 @@ test("a presented scenario has a chip that heals it, and Undo", async () => {
   await context.close();
 });
 
-test("a scenario continues in the playground, where a violation pauses the run and is explained", async () => {
-  const path = "/?algorithm=raft&scenario=short-log";
-  const { page, context, faults } = await openPlayground(site, "raft", { path });
-  await press(page, "End", "ArrowLeft");
-  await page.locator(".what-if summary").click();
-  await clickButton(page, "Continue in the playground");
-  await runUntil(page, async () => !(await isRunning(page)));
+test("without a rule, a stale read pauses the run and is explained", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft");
+  await page.getByText("Rules", { exact: true }).click();
+  await page.getByRole("checkbox", { name: /serv\w* a read|read only/ }).first().uncheck();
+  await press(page, "Escape", "+", "+");
+  const old = await runUntil(page, () => leaderOf(page));
+  await elapse(page, 1);
+  await clickButton(page, "Partition");
+  await runUntil(page, async () => (await withRole(page, /^leader/)).some((leader) => leader !== old));
+  await clickButton(page, "Write x=1");
+  await elapse(page, 2);
+  await chooseAt(page, old, /^Read/);
+  assert.equal(await isRunning(page), false);
   assert.match(await page.locator(".play-status").textContent(), /^Violated: /);
   await clickButton(page, /^Show why$/);
   const why = page.getByRole("region", { name: "Why the property is violated" });

@@ -109,6 +109,11 @@ fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused
         stage.refuse(format!("You can't do that now: {refusal}."));
         Refused
     })?;
+    if fork.decisions().last().is_some_and(|made| made.after >= fork.last()) {
+        // The recording has reached one of its limits.
+        stage.notify_end();
+        return Err(Refused);
+    }
     stage.playback.event = fork.last();
     if in_the_past {
         let name = format!("{} at {event}", sentence::action_in_plan(fork.algorithm().as_ref(), fork.plan(), last));

@@ -97,11 +97,16 @@ impl Shown {
         let Some(last) = arguments.iter().rfind(|argument| argument.first_process.is_none()) else {
             return Action::Request { process, offer, argument };
         };
-        let used_arguments = self.recording().acts(0, self.playback.event).iter().filter_map(|(_, act)| match act {
-            Action::Request { offer: other, argument, .. } if *other == offer => Some(last.value_in(*argument)),
-            _ => None,
-        });
-        let value = used_arguments.max().map_or(last.value_in(argument), |highest| highest.saturating_add(1));
+        let mut used_arguments =
+            self.recording().acts(0, self.playback.event).iter().filter_map(|(_, act)| match act {
+                Action::Request { offer: other, argument, .. } if *other == offer => Some(last.value_in(*argument)),
+                _ => None,
+            });
+        // A playground goes on for long enough to use up a range, so there the values start over.
+        let previous = if self.is_live() { used_arguments.next_back() } else { used_arguments.max() };
+        let next =
+            |previous: u32| if self.is_live() && previous >= last.max { last.min } else { previous.saturating_add(1) };
+        let value = previous.map_or(last.value_in(argument), next);
         Action::Request { process, offer, argument: last.set_in(argument, value) }
     }
 

@@ -89,8 +89,10 @@ pub(crate) fn is_quiet(shown: &Shown) -> bool {
     gap(shown).is_none()
 }
 
+/// Whether the run has reached a limit, so that it can't go on from here.
 pub(crate) fn is_full(shown: &Shown) -> bool {
-    shown.playback.event >= LAST_LIVE_EVENT
+    let (recording, event) = (shown.recording(), shown.playback.event);
+    event >= LAST_LIVE_EVENT || event == recording.last() && recording.is_out_of_fuel()
 }
 
 /// Whether the clock needs another frame.
@@ -140,7 +142,7 @@ pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> 
 
 fn play_next_event(stage: &mut Stage<'_>) {
     let event = stage.playback.event + 1;
-    if is_full(stage) {
+    if event > LAST_LIVE_EVENT {
         stage.playback.playing = false;
         let limit = with_commas(u64::from(LAST_LIVE_EVENT));
         return stage.notify(format!("A playground stops after {limit} events. Click “Start again” for a new run."));

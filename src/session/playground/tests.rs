@@ -10,8 +10,8 @@ use crate::session::watch::chips::{chips, setting_chips};
 use crate::session::watch::menus::selection_menu;
 use crate::session::watch::view::is_violated_at;
 use crate::session::{
-    ActMessage, BranchMessage, Density, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage,
-    Session, SetupMessage,
+    ActMessage, BranchMessage, Density, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction, RunMessage,
+    SelectionMessage, Session, SetupMessage,
 };
 use crate::sim::Action;
 
@@ -244,12 +244,9 @@ fn a_change_of_settings_keeps_the_playground_running_with_its_faults() {
     let mut session = raft();
     choose(&mut session, Selection::Process(ProcessId(2)), "Crash C");
     run_for(&mut session, 1);
-    let before = now(&session);
-    run_for(&mut session, 1);
     let time = now(&session);
     session.update(RunMessage::Configure(SetupMessage::Processes(6)));
     assert!(now(&session) == time && !headline(&session).is_empty());
-    assert_eq!(now(&session), before);
     assert_eq!((session.world().plan().processes, chip_labels(&session)), (6, vec!["C crashed".to_owned()]));
     assert!(session.is_live() && session.playback.playing);
     play(&mut session, PlayMessage::StartAgain);
@@ -352,4 +349,15 @@ fn search_finds_the_playground_of_an_algorithm() {
         let results = session.workspace.explore.results(query, &session);
         assert_eq!(results.rows().next().map(|row| row.title.as_str()), Some("Raft playground"), "{query}");
     }
+}
+
+#[test]
+fn the_key_for_restarting_never_crashes_a_process() {
+    let mut session = raft();
+    let press = |session: &mut Session, quick| {
+        session.update(ActMessage::Quick(quick));
+        chip_labels(session).len()
+    };
+    let keys = [QuickAction::Revive, QuickAction::Kill, QuickAction::Revive];
+    assert_eq!(keys.map(|quick| press(&mut session, quick)), [0, 1, 0]);
 }

@@ -17,18 +17,20 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
     match message {
         PlayMessage::Open(id) => open(stage, id.as_deref()),
         PlayMessage::Continue => continue_run(stage),
-        _ if !stage.is_live() => stage.refuse("That only works in a playground.".to_owned()),
+        _ if stage.live.is_none() => stage.refuse("That only works in a playground.".to_owned()),
+        _ if !stage.is_live() => stage.refuse("That only works while the Simple view shows the whole run.".to_owned()),
         PlayMessage::StartAgain => start_again(stage),
         PlayMessage::SeekTime(micros) => seek_time(stage, Time(micros)),
         PlayMessage::GoLive => (stage.playback.event, stage.playback.playing) = (stage.recording().last(), true),
         PlayMessage::NextNews => {
             stage.playback.playing = true;
-            stage.live.iter_mut().for_each(|live| live.stops_at_news = true);
+            stage.live.iter_mut().for_each(|live| (live.stops_at_news, live.next_news) = (true, None));
         }
         PlayMessage::PreviousNews => {
             let before = stage.playback.event.saturating_sub(1);
             let key_event = stage.recording().interesting().iter().copied().rfind(|event| *event <= before);
             stage.seek(latest_news(stage, before).or(key_event).unwrap_or(0));
+            set_waited(stage, 0);
         }
         PlayMessage::SetSpeed(speed) => set_speed(stage, speed),
         PlayMessage::HoldTarget(holds) => {
@@ -43,6 +45,14 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
 /// Handles a released message if it means something else in a playground, and returns whether it does.
 pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMessage) -> bool {
     let is_unaimed = stage.selection.selection == Selection::Nothing;
+    let is_any_down = stage.world().hosts().iter().any(|host| host.state.is_none());
+    if matches!(
+        message,
+        SessionMessage::Playback(PlaybackMessage::Start | PlaybackMessage::Seek(_) | PlaybackMessage::Step(..0))
+    ) {
+        // Going back must have an effect even if it ends at the current event.
+        set_waited(stage, 0);
+    }
     match message {
         SessionMessage::Playback(PlaybackMessage::TogglePlay) => {
             stage.playback.playing = !stage.playback.playing;
@@ -61,7 +71,10 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMess
                 stage.step(steps.signum());
             }
         }
-        SessionMessage::Act(ActMessage::Quick(QuickAction::Kill | QuickAction::Revive)) if is_unaimed => {
+        SessionMessage::Act(ActMessage::Quick(QuickAction::Revive)) if is_unaimed && is_any_down => {
+            press(stage, PlayButton::CrashOrRestart);
+        }
+        SessionMessage::Act(ActMessage::Quick(QuickAction::Kill)) if is_unaimed => {
             press(stage, PlayButton::CrashOrRestart);
         }
         SessionMessage::Act(ActMessage::Quick(QuickAction::Isolate)) if is_unaimed => {
@@ -81,8 +94,6 @@ pub(in crate::session) fn follow(stage: &mut Stage<'_>, tells_step: bool) {
     let (is_live, position) = (stage.is_live(), (stage.run.branch, stage.playback.event));
     let Some(live) = &mut stage.live else { return };
     let (has_moved, has_text) = (live.position != Some(position), !live.text.0.is_empty());
-    // A run that has just been restarted with other settings keeps its time.
-    let waited = if live.position.is_none() { live.waited } else { 0 };
     if std::mem::replace(&mut live.ends_at_edge, is_live) != is_live && is_live {
         discard_lookahead(stage);
     }
@@ -91,7 +102,6 @@ pub(in crate::session) fn follow(stage: &mut Stage<'_>, tells_step: bool) {
         move_to(stage, event);
     }
     if is_live && (has_moved || !has_text) {
-        set_waited(stage, waited);
         stage.playback.playing &= !is_violated_at(stage, event);
         tell(stage, if tells_step { event } else { latest_news(stage, event).unwrap_or(event) });
     }
@@ -103,9 +113,15 @@ fn discard_lookahead(stage: &mut Stage<'_>) {
     let forks = stage.run.branches.list().iter().filter_map(|other| other.parent);
     let last_fork = forks.filter(|(parent, _)| *parent == branch).map(|(_, event)| event).max();
     let last_move = recording.decisions().last().map(|decision| decision.after + 1);
-    let edge = stage.playback.event.max(last_fork.max(last_move).unwrap_or(0));
+    let own_start = stage.run.branches.get(branch).parent.map(|(_, event)| event);
+    let edge = stage.playback.event.max(last_fork.max(last_move).max(own_start).unwrap_or(0));
     if edge < recording.last() {
         *stage.recording_mut() = recording.truncated_with(edge, []);
+        stage.clear_caches();
+        (stage.causality.pinned, stage.causality.cut) = (None, None);
+        if matches!(stage.selection.selection, Selection::Event(_) | Selection::Message(_)) {
+            stage.selection.selection = Selection::Nothing;
+        }
     }
 }
 

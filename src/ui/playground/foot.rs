@@ -10,9 +10,11 @@ use crate::session::watch::touch::request_choices;
 use crate::session::{
     ActMessage, BranchMessage, Input, MenuChoice, PlayButton, PlayMessage, PlaybackMessage, Session, Shown,
 };
+use crate::sim::Action;
 use crate::ui::browser::browser;
 use crate::ui::calm::{playback_button, with_names};
 use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
@@ -140,7 +142,16 @@ fn request_menu(shown: &Shown, start_again: Callback<MouseEvent>, dispatch: &Cal
 
 fn interval_slider(shown: &Shown, interval_ms: u32, dispatch: &Callback<Input>) -> Html {
     let actions = INTERVALS_MS.map(|interval_ms| request_every(shown, interval_ms));
-    let oninput = dispatch.filter_reform(move |event: InputEvent| {
+    // The page is rendered several times a second, which would put the thumb back while it is being dragged.
+    cached((interval_ms, actions), dispatch, draw_interval_slider)
+}
+
+fn draw_interval_slider(
+    (interval_ms, actions): &(u32, [Option<Action>; INTERVALS_MS.len()]),
+    dispatch: &Callback<Input>,
+) -> Html {
+    let (interval_ms, actions) = (*interval_ms, actions.clone());
+    let onchange = dispatch.filter_reform(move |event: Event| {
         let action = actions.get(browser::field_number::<usize>(&event)?)?.clone()?;
         Some(ActMessage::Action(action).into())
     });
@@ -149,7 +160,7 @@ fn interval_slider(shown: &Shown, interval_ms: u32, dispatch: &Callback<Input>) 
         <label class="play-interval">
             <span aria-hidden="true">{ text.clone() }</span>
             <input type="range" aria-label="Interval" aria-valuetext={text} max={(INTERVALS_MS.len() - 1).to_string()}
-                value={index.to_string()} oninput={move |event| _ = oninput.emit(event)} />
+                value={index.to_string()} onchange={move |event| _ = onchange.emit(event)} />
         </label>
     }
 }

@@ -22,7 +22,7 @@ pub struct LiveFrames {
 pub fn advance(frames: &mut LiveFrames, session: &mut Session, pointed_at: Option<HitTarget>, elapsed_ms: f64) {
     let is_in_flight = |mark: HitTarget| {
         let HitTarget::Message(serial) = mark else { return false };
-        session.recording().message(serial).is_some_and(|row| row.ended > session.playback.event)
+        session.recording().message(serial).is_some_and(|row| (row.sent..row.ended).contains(&session.playback.event))
     };
     let is_held = pointed_at.into_iter().chain(session.selection.selection.hit()).any(is_in_flight);
     let is_blank = session.view.presenting.is_some_and(|presenting| presenting.curtain);
