@@ -182,7 +182,7 @@ test("a presented scenario has a chip that heals it, and Undo", async () => {
 test("without a rule, a stale read pauses the run and is explained", async () => {
   const { page, context, faults } = await openPlayground(site, "raft");
   await page.getByText("Rules", { exact: true }).click();
-  await page.getByRole("checkbox", { name: /serv\w* a read|read only/ }).first().uncheck();
+  await page.getByRole("checkbox", { name: /serves a read only/ }).uncheck();
   await press(page, "Escape", "+", "+");
   const old = await runUntil(page, () => leaderOf(page));
   await elapse(page, 1);
