@@ -23,9 +23,6 @@ mod lookup;
 mod message;
 mod opening;
 pub(crate) mod page;
-// Only the page uses all of it.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-pub(crate) mod playground;
 pub(crate) mod questions;
 mod response;
 mod run;

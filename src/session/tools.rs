@@ -15,7 +15,6 @@ use crate::session::message::{
     RunMessage, SessionMessage,
 };
 use crate::session::opening::replay::{begin_reading_link, replay_slice, stop_opening};
-use crate::session::playground::{self, update::update_playground};
 use crate::session::questions::draft::set_draft_ending;
 use crate::session::questions::exercise::update_exercise;
 use crate::session::response::Response;
@@ -30,6 +29,7 @@ use crate::session::view::lens::update_lens;
 use crate::session::view::options::update_view;
 use crate::session::view::pins::update_pins;
 use crate::session::watch::changed::notify_change_outcome;
+use crate::session::watch::playground::{self, update::update_playground};
 use crate::{catalog, document, explore};
 
 const ALL_TOOLS: Tools = Tools { handle: dispatch_input, after_message: refresh_tools };

@@ -259,20 +259,7 @@ impl Component for App {
             self.text_version = self.text_version.wrapping_add(1);
         }
         match message {
-            AppMessage::Session(message) => {
-                let is_tick = matches!(message.released(), Some(SessionMessage::Playback(PlaybackMessage::Tick(_))));
-                if is_tick && !self.session.borrow().playback.playing {
-                    // The frame asked for this before the click that paused the run or opened another one was handled.
-                    return false;
-                }
-                self.perform(ctx, message);
-                if is_tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
-                    // Repaint only the canvases: the text changes too fast to be read.
-                    self.refresh_canvases();
-                    return false;
-                }
-                true
-            }
+            AppMessage::Session(message) => self.receive(ctx, message),
             AppMessage::ChangedByScript => {
                 self.set_hover(None, None);
                 self.follow_session(ctx, true);
@@ -441,6 +428,22 @@ impl App {
     /// Whether the view with all tools is wanted before it has arrived. A link can ask for that view from the inside.
     fn lacks_workbench(&self) -> bool {
         !self.is_calm() && tools::loaded().is_none()
+    }
+
+    /// Performs a message for the session. Returns whether the page has to be rendered again.
+    fn receive(&mut self, ctx: &Context<Self>, message: Input) -> bool {
+        let is_tick = matches!(message.released(), Some(SessionMessage::Playback(PlaybackMessage::Tick(_))));
+        if is_tick && !self.session.borrow().playback.playing {
+            // The frame asked for this before the click that paused the run or opened another one was handled.
+            return false;
+        }
+        self.perform(ctx, message);
+        if is_tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
+            // Repaint only the canvases: the text changes too fast to be read.
+            self.refresh_canvases();
+            return false;
+        }
+        true
     }
 
     /// Applies a message to the session, then updates the stored preferences, the address and the background jobs.

@@ -37,7 +37,7 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
-use crate::session::playground::clock::live_clock;
+use crate::session::watch::playground::clock::live_clock;
 use crate::session::{ExportOptions, Input, LoadingView, Session, Shown};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.

@@ -12,10 +12,12 @@ pub(crate) struct Live {
     pub chosen_speed: Option<u64>,
     /// The headline and the second line.
     pub text: (String, String),
+    /// Whether that text is about a move of the user's.
+    pub tells_move: bool,
     /// How long that text has been on screen, in real microseconds.
     pub text_age: u64,
-    /// A key event that waits for its turn in the headline.
-    pub next_news: Option<u32>,
+    /// The key events that wait for their turn in the headline: the first one after a move, and the newest one.
+    pub waiting_news: Vec<u32>,
     /// Whether the run pauses at the next key event.
     pub stops_at_news: bool,
     /// The process that the buttons keep aiming at while the pointer is on them.

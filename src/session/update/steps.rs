@@ -2,7 +2,6 @@
 
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::message::{Handling, Input, PlaybackMessage, SessionMessage};
-use crate::session::playground::clock::run_clock;
 use crate::session::questions::asked::{interpret_as_answer, refresh_question};
 use crate::session::response::Notice;
 use crate::session::session::Session;
@@ -11,6 +10,7 @@ use crate::session::tools;
 use crate::session::view::inspector::selection_sentence;
 use crate::session::view::pins::update_pins;
 use crate::session::watch::marks::record_to_outcome;
+use crate::session::watch::playground::clock::run_clock;
 use crate::session::watch::summary::record_seen;
 
 impl Session {

@@ -9,6 +9,9 @@ pub(crate) mod live;
 pub(crate) mod marks;
 pub(crate) mod menus;
 pub(crate) mod outline;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod playground;
 pub(in crate::session) mod summary;
 pub(crate) mod touch;
 pub(crate) mod view;

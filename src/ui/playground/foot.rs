@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::scrubber::scrubber;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::playground::buttons::{INTERVALS_MS, button, request_every, target};
-use crate::session::playground::clock::{LIVE_SPEEDS, is_full, is_quiet, speed, speed_index, speed_text};
+use crate::session::watch::playground::buttons::{INTERVALS_MS, button, request_every, target};
+use crate::session::watch::playground::clock::{LIVE_SPEEDS, is_full, is_quiet, speed, speed_index, speed_text};
 use crate::session::watch::touch::request_choices;
 use crate::session::{
     ActMessage, BranchMessage, Input, MenuChoice, PlayButton, PlayMessage, PlaybackMessage, Session, Shown,

@@ -2,7 +2,7 @@
 
 use crate::scene::draw::display_list::HitTarget;
 use crate::session::Session;
-use crate::session::playground::clock::is_ticking;
+use crate::session::watch::playground::clock::is_ticking;
 use crate::ui::browser::browser;
 
 /// The longest time between two renders of the page while the clock runs, ms.

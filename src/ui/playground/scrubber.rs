@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::model::{MILLISECOND, SECOND, Time};
-use crate::session::playground::scrubber::{self, Dot, TRACK};
+use crate::session::watch::playground::scrubber::{self, Dot, TRACK};
 use crate::session::{Input, PlayMessage, Shown};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::on_click_send;

@@ -27,6 +27,8 @@ const MAX_EXAMINED_PROCESSES: u16 = 32;
 /// How much a piece of news says about what a move did, starting with the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Weight {
+    /// It only leads up to other news.
+    Passing,
     /// A quorum is out of reach, which may only be true for a while.
     Obstacle,
     Move,
@@ -126,7 +128,9 @@ impl Reporter {
         if effect.is_some() || news.as_ref().is_some_and(|news| news.weight == Weight::Obstacle) {
             self.pending = None;
         }
-        news.or(effect)
+        // The start of an election is worth watching, but it says little about how a move turns out.
+        let is_candidate = row.has(flags::ROLE) && row.role == RoleStyle::Candidate;
+        news.or(effect).or_else(|| is_candidate.then(|| step.own_news(Weight::Passing)))
     }
 
     fn obstacle_news(&mut self, step: &ReadStep<'_>) -> Option<News> {

@@ -9,6 +9,7 @@ use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::watch::live::{is_news, live_text};
 use crate::session::watch::view::is_violated_at;
+use crate::sim::flags;
 
 /// The speeds on offer, in simulated microseconds for each second: from 1,000× slower to 10× faster.
 pub(crate) const LIVE_SPEEDS: [u64; 13] = [
@@ -97,7 +98,7 @@ pub(crate) fn is_full(shown: &Shown) -> bool {
 
 /// Whether the clock needs another frame.
 pub(crate) fn is_ticking(shown: &Shown) -> bool {
-    let has_news = shown.live.as_ref().is_some_and(|live| live.next_news.is_some());
+    let has_news = shown.live.as_ref().is_some_and(|live| !live.waiting_news.is_empty());
     shown.playback.playing && (has_news || !is_quiet(shown) || shown.waited() < SETTLE_SECONDS * speed(shown))
 }
 
@@ -136,8 +137,13 @@ pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> 
     }
     let Some(live) = &mut stage.live else { return false };
     live.text_age += real_micros;
-    let is_due = live.text_age >= NEWS_MICROS;
-    live.next_news.take_if(|_| is_due).map(|event| tell(stage, event)).is_some()
+    let is_due = live.text_age >= NEWS_MICROS && !live.waiting_news.is_empty();
+    if is_due {
+        let (event, later) = (live.waiting_news.remove(0), std::mem::take(&mut live.waiting_news));
+        tell(stage, event);
+        stage.live.iter_mut().for_each(|live| live.waiting_news.clone_from(&later));
+    }
+    is_due
 }
 
 fn play_next_event(stage: &mut Stage<'_>) {
@@ -158,7 +164,9 @@ fn play_next_event(stage: &mut Stage<'_>) {
         stage.playback.playing = false;
         tell(stage, event);
     } else if is_news {
-        live.next_news = Some(event);
+        // The first news after a move is most likely its consequence, so later news doesn't replace it.
+        live.waiting_news.truncate(usize::from(live.tells_move));
+        live.waiting_news.push(event);
     }
 }
 
@@ -188,7 +196,9 @@ pub(super) fn tell(stage: &mut Stage<'_>, event: u32) {
         0 => ("Watch the system run, and break it whenever you like.".to_owned(), stage.card().purpose.to_owned()),
         _ => live_text(stage, event),
     };
+    let tells_move = stage.recording().row(event).is_some_and(|row| row.has(flags::USER));
     if let Some(live) = &mut stage.live {
-        (live.text, live.text_age, live.next_news, live.stops_at_news) = (text, 0, None, false);
+        live.tells_move = tells_move;
+        (live.text, live.text_age, live.waiting_news, live.stops_at_news) = (text, 0, Vec::new(), false);
     }
 }

@@ -1,3 +1,5 @@
+//! Tests of the playground, with a clock that they run by hand.
+
 use super::buttons::{button, target};
 use super::clock::{self, LAST_LIVE_EVENT, is_quiet, is_ticking, now};
 use super::scrubber::{TRACK, scrubber};
@@ -236,6 +238,8 @@ fn a_headline_stays_for_a_while_and_then_gives_way_to_the_next_key_event() {
     run_for(&mut session, 2);
     assert_eq!((headline(&session), leaders(&session).len()), (told.as_str(), 1));
     run_for(&mut session, 1);
+    assert_ne!(headline(&session), told);
+    run_for(&mut session, 3);
     assert!(headline(&session).contains(&leaders(&session)[0].to_string()), "{}", headline(&session));
 }
 

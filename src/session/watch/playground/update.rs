@@ -9,8 +9,8 @@ use crate::model::Time;
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::act::update_act;
 use crate::session::message::{ActMessage, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SessionMessage};
-use crate::session::playground::buttons::target;
 use crate::session::run::stage::Stage;
+use crate::session::watch::playground::buttons::target;
 use crate::session::watch::view::is_violated_at;
 
 pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: PlayMessage) {
@@ -24,7 +24,7 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
         PlayMessage::GoLive => (stage.playback.event, stage.playback.playing) = (stage.recording().last(), true),
         PlayMessage::NextNews => {
             stage.playback.playing = true;
-            stage.live.iter_mut().for_each(|live| (live.stops_at_news, live.next_news) = (true, None));
+            stage.live.iter_mut().for_each(|live| (live.stops_at_news, live.waiting_news) = (true, Vec::new()));
         }
         PlayMessage::PreviousNews => {
             let before = stage.playback.event.saturating_sub(1);
