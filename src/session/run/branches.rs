@@ -276,9 +276,14 @@ impl Stage<'_> {
                 let mut run = *run;
                 run.view.panel = self.view.panel;
                 let previous = self.replace_run(run);
-                let has_program_changed = previous.recording().plan().program != self.recording().plan().program;
-                let text =
-                    if has_program_changed { "The program was restored." } else { "The run's settings were restored." };
+                let (old_plan, plan) = (previous.recording().plan(), self.recording().plan());
+                let text = if old_plan.program != plan.program {
+                    "The program was restored."
+                } else if old_plan != plan {
+                    "The run's settings were restored."
+                } else {
+                    "The previous run was restored."
+                };
                 self.notify(text.to_owned());
                 Some(UndoEntry::RunReplaced(Box::new(previous)))
             }
@@ -300,6 +305,8 @@ impl Stage<'_> {
         self.run.branch = branch.min(self.run.branches.list().len() - 1);
         self.playback.event = event.min(self.recording().last());
         self.playback.jumps += 1;
+        // A playground may be at the same position already, but in a future that has just been replaced.
+        self.live.iter_mut().for_each(|live| (live.position, live.waited) = (None, 0));
     }
 
     /// Removes a fork from the tree. If it was shown, its parent is shown instead.

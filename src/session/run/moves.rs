@@ -1,4 +1,4 @@
-//! Replays the user's moves in a run with other settings, each at its simulated time.
+//! Replays the user's moves in a run with other settings or an edited program, each at its simulated time.
 //!
 //! The moves become decisions of the new run, so they are still the user's, and another change replays them again.
 
@@ -6,7 +6,7 @@ use orrery_core::internal::{Act, Directive};
 
 use crate::model::Time;
 use crate::scene::words::sentence;
-use crate::sim::flags;
+use crate::sim::{Action, flags};
 use crate::trace::{Decision, Recording};
 
 /// A replay may always record this many events, and at most the second number, unless the old run was longer.
@@ -32,12 +32,18 @@ impl Moment {
     }
 }
 
+/// Gives the counterpart of a move in the new run, if it has one.
+pub(in crate::session) type Translate<'a> = &'a dyn Fn(&Action) -> Option<Action>;
+
 /// A new run, with the moves of an old one.
-pub(super) struct Replay {
+pub(in crate::session) struct Replay {
     pub recording: Recording,
     /// The event that corresponds to the old playhead.
     pub playhead: u32,
+    /// The time from that event to the old run's present, µs. It's 0 if the replay didn't get that far.
+    pub waited: u64,
     max_events: u32,
+    is_cut_short: bool,
     replayed_count: usize,
     /// A description of each move that no longer applies.
     dropped: Vec<String>,
@@ -46,14 +52,24 @@ pub(super) struct Replay {
 impl Replay {
     /// Continues `start`, which has no events yet, up to the playhead and the last move of `old`. In a playground,
     /// the time `now` may lie after the playhead's event.
-    pub fn of(old: &Recording, playhead: u32, now: Time, start: Recording) -> Replay {
+    pub fn of(old: &Recording, playhead: u32, now: Time, start: Recording, translate: Translate<'_>) -> Replay {
         let max_events = old.len().saturating_mul(MAX_GROWTH).clamp(EVENT_LIMITS.0, EVENT_LIMITS.1).max(old.len());
-        let mut replay = Replay { recording: start, playhead: 0, max_events, replayed_count: 0, dropped: Vec::new() };
+        let mut replay = Replay {
+            recording: start,
+            playhead: 0,
+            waited: 0,
+            max_events,
+            is_cut_short: false,
+            replayed_count: 0,
+            dropped: Vec::new(),
+        };
         let (past, future) = old.decisions().split_at(old.decisions().partition_point(|made| made.after < playhead));
-        past.iter().for_each(|decision| replay.repeat(old, decision));
-        replay.run_to(Moment::after(old, playhead, now));
+        past.iter().for_each(|decision| replay.repeat(old, decision, translate));
+        if replay.run_to(Moment::after(old, playhead, now)) {
+            replay.waited = now.since(replay.recording.head().now());
+        }
         replay.playhead = replay.recording.last();
-        future.iter().for_each(|decision| replay.repeat(old, decision));
+        future.iter().for_each(|decision| replay.repeat(old, decision, translate));
         replay
     }
 
@@ -64,6 +80,7 @@ impl Replay {
             && (next < moment.at || next == moment.at && rank < moment.rank)
         {
             if self.recording.len() >= self.max_events || !self.recording.record() {
+                self.is_cut_short = true;
                 return false;
             }
             rank += usize::from(next == moment.at);
@@ -71,7 +88,7 @@ impl Replay {
         true
     }
 
-    fn repeat(&mut self, old: &Recording, Decision { after, action }: &Decision) {
+    fn repeat(&mut self, old: &Recording, Decision { after, action }: &Decision, translate: Translate<'_>) {
         let Some(row) = old.row(after + 1) else { return };
         let is_wait = matches!(Act::of(action), Act::Directive(Directive::Wait { .. }));
         // A wait that only leads up to the next move is made again for that move. One that makes an event late is
@@ -86,14 +103,15 @@ impl Replay {
         let is_same_message = old.message(row.message).is_none_or(|message| {
             world.message(message.id).is_some_and(|other| message.forged || other.kind == message.kind)
         });
-        if !is_reached || !is_same_message || world.refusal(action).is_some() {
+        let applies = |action: &Action| is_reached && is_same_message && world.refusal(action).is_none();
+        let Some(action) = translate(action).filter(applies) else {
             let what = sentence::action_in_plan(&**old.algorithm(), old.plan(), action);
             return self.dropped.push(format!("“{what}” at {at}"));
-        }
+        };
         let micros = u32::try_from(at.since(world.now())).unwrap_or(u32::MAX);
         let wait = (micros > 0).then(|| Directive::Wait { micros }.action());
         let last = self.recording.last();
-        let decisions = (last..).zip(wait.into_iter().chain([action.clone()]));
+        let decisions = (last..).zip(wait.into_iter().chain([action]));
         self.recording =
             self.recording.truncated_with(last, decisions.map(|(after, action)| Decision { after, action }));
         self.recording.record_to(last + 2 + u32::from(micros > 0));
@@ -108,6 +126,15 @@ impl Replay {
             (count, 0) => format!(" and replayed your {count} moves"),
             (count, _) => format!(" and replayed {count} of your moves"),
         };
+        format!("Orrery restarted the run with the new settings{replayed}.{}", self.losses())
+    }
+
+    /// Says what couldn't be carried over, with a space before each sentence. It's empty if everything could.
+    pub fn losses(&self) -> String {
+        let cut_short = match self.is_cut_short {
+            true => format!(" The replay stopped at {} because the run got too long.", self.recording.head().now()),
+            false => String::new(),
+        };
         let listed = self.dropped[..self.dropped.len().min(MAX_LISTED_MOVES)].join("; ");
         let dropped = match self.dropped.len() {
             0 => String::new(),
@@ -115,10 +142,90 @@ impl Replay {
             2..=MAX_LISTED_MOVES => format!(" These moves no longer apply: {listed}."),
             count => format!(" {count} moves no longer apply, starting with these: {listed}."),
         };
-        format!("Orrery restarted the run with the new settings{replayed}.{dropped}")
+        cut_short + &dropped
     }
 }
 
 fn time_of(recording: &Recording, event: u32) -> Time {
     recording.row(event).map_or(Time::ZERO, |row| row.at)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::faults::Fault;
+    use crate::model::{ProcessId, SECOND, Time};
+    use crate::session::message::{Input, PlayMessage, WriteMessage};
+    use crate::session::playground::clock::now;
+    use crate::session::{ActMessage, BranchMessage, PlaybackMessage, Session};
+    use crate::sim::Action;
+
+    const CRASH: Action = Action::Fault(Fault::Crash { process: ProcessId(1) });
+
+    fn set_period(session: &mut Session, period: &str) {
+        let text = format!("on start:\n    timer t in {period}\n\non timer t:\n    timer t in {period}\n");
+        session.update(WriteMessage::SetText(text));
+    }
+
+    /// The playground of a program that only has a periodic timer.
+    fn ticking(period: &str) -> Session {
+        let mut session = Session::landing();
+        session.update(WriteMessage::Show);
+        set_period(&mut session, period);
+        session.handle(Input::Play(PlayMessage::Open(None)));
+        session
+    }
+
+    fn notice(session: &Session) -> &str {
+        session.feedback.notice.as_ref().map_or("", |notice| &notice.text)
+    }
+
+    fn crash_time(session: &Session) -> Option<Time> {
+        let recording = session.recording();
+        let (event, _) = recording.acts(0, recording.last()).iter().find(|(_, action)| *action == CRASH)?;
+        Some(recording.row(*event)?.at)
+    }
+
+    #[test]
+    fn a_move_in_a_playground_keeps_its_time_when_the_program_is_edited() {
+        let mut session = ticking("30 ms");
+        session.run_clock(5 * SECOND);
+        session.update(ActMessage::Action(CRASH));
+        assert_eq!(crash_time(&session), Some(Time(50_000)));
+        set_period(&mut session, "7 ms");
+        assert_eq!((crash_time(&session), session.is_live(), notice(&session)), (Some(Time(50_000)), true, ""));
+    }
+
+    #[test]
+    fn a_replay_that_gets_too_long_says_so_and_makes_no_event_late() {
+        let mut session = ticking("100 s");
+        session.update(PlaybackMessage::Step(1));
+        set_period(&mut session, "1 ms");
+        assert_eq!(notice(&session), format!("The replay stopped at {} because the run got too long.", now(&session)));
+        assert!(Some(now(&session)) <= session.world().next_event_time());
+    }
+
+    #[test]
+    fn redo_returns_to_the_time_of_the_move_even_if_the_run_has_reached_the_same_step() {
+        let mut session = ticking("30 ms");
+        // With one process left, only one event happens at a time.
+        for process in (2..session.world().plan().processes).chain([0]).map(ProcessId) {
+            session.update(ActMessage::Action(Action::Fault(Fault::Crash { process })));
+        }
+        session.update(ActMessage::Action(CRASH));
+        let event = session.playback.event;
+        session.update(BranchMessage::Undo);
+        session.run_clock(4 * SECOND);
+        assert_eq!((session.playback.event, now(&session)), (event, Time(40_000)));
+        session.update(BranchMessage::Redo);
+        assert_eq!((session.playback.event, now(&session)), (event, Time::ZERO));
+    }
+
+    #[test]
+    fn undoing_a_new_start_does_not_claim_that_settings_changed() {
+        let mut session = ticking("30 ms");
+        session.update(ActMessage::Action(CRASH));
+        session.handle(Input::Play(PlayMessage::StartAgain));
+        session.update(BranchMessage::Undo);
+        assert_eq!((crash_time(&session), notice(&session)), (Some(Time::ZERO), "The previous run was restored."));
+    }
 }

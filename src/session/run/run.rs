@@ -7,7 +7,7 @@ use crate::document::{DocumentReplay, Exercise, Warning};
 use crate::links::Network;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
-use crate::session::run::moves::Replay;
+use crate::session::run::moves::{Replay, Translate};
 use crate::session::run::stage::Stage;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
 use crate::sim::{BuiltinScenario, CURRENT_RULES, Plan};
@@ -93,14 +93,9 @@ impl Stage<'_> {
         let lens = self.lens.process.filter(|process| process.0 < plan.processes);
         let (panel, title, shipped, zoom) =
             (self.view.panel, self.run.title.clone(), self.run.shipped.clone(), self.diagram.zoom);
-        let start = Recording::new(self.run.entry.algorithm(&plan), Rc::new(plan), Vec::new());
-        let now = self.world().now().after(self.waited());
-        let replay = Replay::of(self.recording(), self.playback.event, now, start);
+        let (mut next, replay) = self.replay_moves(plan, &|action| Some(action.clone()));
         let has_past = self.playback.event > 0 || !self.recording().decisions().is_empty();
         let notice = has_past.then(|| replay.notice());
-        let branches = self.branches_around(replay.recording);
-        let branch = branches.list().len() - 1;
-        let mut next = Shown::from_branches(self.run.entry, branches, branch, replay.playhead);
         next.view.looks =
             self.view.looks.for_changed_plan(self.recording().plan().processes, next.recording().plan().processes);
         (next.view.panel, next.diagram.zoom) = (panel, zoom);
@@ -109,13 +104,33 @@ impl Stage<'_> {
         (next.selection.selection, next.lens.process) = (selection, lens);
         next.causality.explained = self.causality.explained;
         next.pins = self.pins.for_processes(next.recording().plan().processes);
-        let waited = now.since(next.world().now());
         self.replace_run_with_undo(next);
         let position = Some((self.run.branch, self.playback.event));
-        self.live.iter_mut().for_each(|live| (live.position, live.waited) = (position, waited));
+        self.live.iter_mut().for_each(|live| (live.position, live.waited) = (position, replay.waited));
         if let Some(notice) = notice {
             self.notify(notice);
         }
+    }
+
+    pub(in crate::session) fn use_current_rules(&mut self) {
+        if self.missing_corrections().is_empty() {
+            return self.notify("This run already uses the algorithm's current rules.".to_owned());
+        }
+        let mut plan = (**self.recording().plan()).clone();
+        plan.set_rules_version(CURRENT_RULES);
+        self.restart_with_plan(plan);
+    }
+}
+
+impl Shown {
+    /// The shown fork under another valid plan, with each of the user's moves at its simulated time.
+    pub(in crate::session) fn replay_moves(&self, plan: Plan, translate: Translate<'_>) -> (Shown, Replay) {
+        let start = Recording::new(self.run.entry.algorithm(&plan), Rc::new(plan), Vec::new());
+        let now = self.world().now().after(self.waited());
+        let replay = Replay::of(self.recording(), self.playback.event, now, start, translate);
+        let branches = self.branches_around(replay.recording.clone());
+        let branch = branches.list().len() - 1;
+        (Shown::from_branches(self.run.entry, branches, branch, replay.playhead), replay)
     }
 
     /// Records the replayed run about as far as the shown one. If that is a fork, the new one is too, so that it can
@@ -135,17 +150,6 @@ impl Stage<'_> {
         branches
     }
 
-    pub(in crate::session) fn use_current_rules(&mut self) {
-        if self.missing_corrections().is_empty() {
-            return self.notify("This run already uses the algorithm's current rules.".to_owned());
-        }
-        let mut plan = (**self.recording().plan()).clone();
-        plan.set_rules_version(CURRENT_RULES);
-        self.restart_with_plan(plan);
-    }
-}
-
-impl Shown {
     /// Whether this variant is on, so that its rule is off.
     pub fn has_variant(&self, id: &str) -> bool {
         self.recording().plan().variants.contains(id)

@@ -243,7 +243,10 @@ impl WritingPanel {
         let (errors, response) = match parse_definition(&text).map(|program| with_other_program(shown, &program)) {
             // The view finds and shows these errors itself.
             Ok(_) if !scenario_errors(&text).is_empty() => (Vec::new(), Response::default()),
-            Ok(Ok(next)) => return self.adopt_edited_run(next, &LineMapping::between(&running_text, &text), shown),
+            Ok(Ok((next, notice))) => {
+                let response = self.adopt_edited_run(next, &LineMapping::between(&running_text, &text), shown);
+                return response.and(notice.map(Response::notify));
+            }
             Ok(Err(why)) => (Vec::new(), Response::refuse(why)),
             Err(errors) => (errors, Response::default()),
         };

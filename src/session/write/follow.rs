@@ -103,12 +103,26 @@ pub fn with_program(mut document: Document, old: &Definition, new: &Definition) 
     document
 }
 
-/// The same run with another program, at the same step if there is one. The error is a sentence for the person.
-pub(in crate::session) fn with_other_program(shown: &Shown, program: &Definition) -> Result<Shown, String> {
+/// The same run with another program, at the same step if there is one, and a notice if something got lost. The error is
+/// a sentence for the person.
+pub(in crate::session) fn with_other_program(
+    shown: &Shown,
+    program: &Definition,
+) -> Result<(Shown, Option<String>), String> {
     let old = lines::program(shown).unwrap_or_default();
+    if shown.live.is_some() {
+        // A playground's moves belong to times. At another step, the wait before a move would make events late.
+        let fork = Document::of_plan(shown.run.entry.card.id, &shown.run.title, (**shown.recording().plan()).clone());
+        let Document { plan, .. } = with_program(fork, &old, program);
+        shown.run.entry.validate(&plan).map_err(|error| format!("{error}."))?;
+        let (mut next, replay) =
+            shown.replay_moves(plan, &|action| IndexMapping { old: &old, new: program }.map_action(action));
+        next.run.title.clone_from(&shown.run.title);
+        return Ok((next, replay.losses().strip_prefix(' ').map(str::to_owned)));
+    }
     let mut edited = with_program(shown.document(), &old, program);
     follow_scenario(shown.run.branches.get(0).recording.plan(), &mut edited);
-    replay_document(shown, &edited)
+    Ok((replay_document(shown, &edited)?, None))
 }
 
 /// Replays a document that was derived from the shown run, and keeps the playhead if possible.
