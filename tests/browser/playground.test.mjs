@@ -39,7 +39,7 @@ test("the class kills Raft's leader, wipes a disk, forces a timeout, adds a serv
   present("raft", async (page) => {
     const leader = await runUntil(page, () => leaderOf(page));
     await clickButton(page, `Crash ${leader}`);
-    assert.match(await headline(page), new RegExp(`^${leader} crashes`));
+    assert.equal(await headline(page), `You crash ${leader}.`);
     assert.deepEqual([await chips(page), await isRunning(page)], [[`${leader} crashed`], true]);
     const successor = await runUntil(page, () => leaderOf(page));
     await untilHeadline(page, new RegExp(`^${successor} .*(leader|wins|elected)`));
@@ -69,7 +69,7 @@ test("the class partitions Raft, writes to the old leader, heals the network, an
     await runUntil(page, async () => (await withRole(page, /^leader/)).some((leader) => leader !== old));
 
     await chooseAt(page, old, /^Write x=1/);
-    await untilHeadline(page, new RegExp(`^${old} can't commit x=1, because it reaches only 2 of 5 servers`));
+    await untilHeadline(page, new RegExp(`^${old} can’t commit x=1, because it reaches only 2 of 5 servers`));
     assert.match((await stateTable(page))[old].log, /x=1/);
     await clickButton(page, "Write x=2");
     await untilHeadline(page, /commit.* x=2|x=2 .*commit/);
@@ -140,7 +140,7 @@ test("a guide, search, and Explore lead to a playground, and so does your own pr
   await page.locator(".shelves .is-free").click();
   await opens("SWIM");
   await page.locator(".top").getByRole("button", { name: "Write" }).click();
-  await page.getByRole("button", { name: /Greeting/i }).click();
+  await page.getByRole("button", { name: "Start with Greeting" }).click();
   await page.locator(".what-if summary").click();
   await clickButton(page, "Continue in the playground");
   await clickButton(page, /^Crash/);

@@ -97,6 +97,7 @@ test("a screen reader gets the state as a table and hears which cell changed, an
   assert.deepEqual(await table(page).getByRole("rowheader").allTextContents(), ["A", "B", "C", "D", "E"]);
   assert.match(await table(page).getByRole("row").nth(2).textContent(), /^Bcandidate1, was 0/);
   await press(page, "ArrowDown", "ArrowDown");
+  await page.getByText("All variables").click();
   const pin = page.getByRole("button", { name: /^Pin .* as a column$/ }).first();
   const [, variable] = (await pin.getAttribute("aria-label")).match(/^Pin (.*) as/);
   const column = table(page).getByRole("columnheader", { name: new RegExp(`^${variable}`) });

@@ -130,7 +130,8 @@ test("Explore opens scenarios of every chapter", async () => {
     // Two of each chapter, with ORRERY_ALL=1 of each algorithm: that every scenario runs is shown by the test of the digests.
     let first = 0;
     const places = shelves.flatMap((length) => {
-      const some = [first, first + length - 1];
+      // The scenario to start with, and the playground.
+      const some = [first, first + 1];
       first += length;
       return some;
     });
@@ -138,23 +139,27 @@ test("Explore opens scenarios of every chapter", async () => {
       await press(page, "g");
       await chapters.nth(chapter).press("Enter");
       const card = runs.nth(place);
+      const free = (await card.getAttribute("class")).includes("is-free");
       const title = await card.locator("> b").textContent();
       // By key: the list may still move under a pointer while fonts arrive.
       await card.press("Enter");
       await page.getByRole("dialog").waitFor({ state: "detached" });
+      if (free) await page.locator(".main:has(.play-foot) .top-end").getByRole("button", { name: "All tools" }).click();
       // A long run is opened in slices, and the page stays usable meanwhile.
       await page.locator(".heading-row").waitFor();
       await page.waitForFunction((title) => orrery.scenario().title === title, title);
-      assert.notEqual((await page.locator(".say h2").textContent()).trim(), "");
+      if (!free) assert.notEqual((await page.locator(".say h2").textContent()).trim(), "");
       await press(page, "End", "ArrowDown", "ArrowLeft", "Home");
       assert.equal(await orrery(page, "event"), 0, title);
       // The heavy look only at some.
       if (place === 0 && chapter % 2 === 1) assert.deepEqual(await axe(page), [], title);
       assert.deepEqual(await faults(), [], title);
-      // Explore is where it was left, and marks the run that is shown.
-      await press(page, "g");
-      assert.equal(await page.locator(".shelves .run[aria-current=true] > b").textContent(), title);
-      await press(page, "Escape", "Escape");
+      if (!free) {
+        // Explore is where it was left, and marks the run that is shown.
+        await press(page, "g");
+        assert.equal(await page.locator(".shelves .run[aria-current=true] > b").textContent(), title);
+        await press(page, "Escape", "Escape");
+      }
     }
   }
   await context.close();
