@@ -148,7 +148,7 @@ impl Component for App {
         } else if calm::is_calm(&session) {
             session.update(calm::first_question_message());
         }
-        if let Some(picture) = address::named_picture() {
+        if let Some(picture) = address::named_picture().filter(|_| calm::is_calm(&session)) {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
         }
         let address = Address::new(&session);

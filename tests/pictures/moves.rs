@@ -102,8 +102,6 @@ fn in_every_playground_each_move_is_news_and_news_depends_only_on_the_past() {
         for event in 1..=run.recording.last() {
             let (news, id) = (outline.news(event), entry.card.id);
             if let Some(news) = news {
-                let mark = if is_move(&run.recording, event) { "MOVE" } else { "    " };
-                println!("{id} {event} {mark} {} | {}", news.headline, news.reason);
                 assert!(news.headline.ends_with(['.', '”']), "{id}: {}", news.headline);
             }
             assert!(news.is_some() || !is_move(&run.recording, event), "{id}: the move at {event} isn't told");

@@ -36,7 +36,7 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
     let subject = all().find(|it| [" ", "’s "].iter().any(|end| headline.starts_with(&format!("{it}{end}"))));
     let leaders: Vec<ProcessId> = all().filter(|process| world.style(*process) == RoleStyle::Leader).collect();
     let is_up = |process: ProcessId| world.host(process).is_some_and(|host| host.status() == ProcessStatus::Up);
-    let reaches = |from, to| from == to || is_up(to) && !world.is_cut(from, to) && !world.is_cut(to, from);
+    let reaches = |from, to| from == to || is_up(to) && !world.is_cut(to, from);
     let reached = subject.map(|from| all().filter(|to| reaches(from, *to)).count());
     let sent = || recording.sent_between(moved, event).filter_map(|serial| recording.message(serial));
     let is_reason = |index| {

@@ -24,7 +24,9 @@ impl Shown {
     pub(crate) fn picture(&self) -> Picture {
         let recording = self.recording();
         let has_shape = || self.lens.viewpoint().is_none() && recording.world_at(0).shape(None).is_some();
-        let is_large = recording.plan().processes > MAX_LANES && recording.algorithm().recorded().is_none();
+        // The editor marks the events of a program's lines, so a program keeps its diagram.
+        let is_built_in = recording.algorithm().recorded().is_none() && recording.plan().program.is_none();
+        let is_large = recording.plan().processes > MAX_LANES && is_built_in;
         let (question, chosen) = (self.question_view(), self.pins.picture);
         // Only the diagram has events and cuts to choose from.
         let needs_diagram = question
@@ -34,7 +36,6 @@ impl Shown {
             None if needs_diagram => Picture::Timeline,
             None if self.live.is_some() => Picture::Network,
             Some(_) if needs_diagram && !self.has_picture_switch() => Picture::Timeline,
-            Some(Picture::Timeline) if !self.has_picture_switch() && has_shape() => Picture::Network,
             Some(picture) => picture,
             None if has_shape() || is_large && self.incident().is_none() => Picture::Network,
             None => Picture::Timeline,
@@ -68,8 +69,9 @@ impl Shown {
         size: (f32, f32),
     ) -> RunPicture {
         match self.picture() {
-            Picture::Timeline => run_view(input, outline, options, size),
-            Picture::Network => network_view(input, outline, options, size),
+            // Only the diagram can show a lesson's cut.
+            Picture::Network if options.cuts.is_empty() => network_view(input, outline, options, size),
+            Picture::Network | Picture::Timeline => run_view(input, outline, options, size),
         }
     }
 }

@@ -30,6 +30,8 @@ pub struct TimeDrag {
 impl App {
     pub(in crate::ui) fn start_time_drag(&mut self, event: &PointerEvent) {
         self.time_drag = None;
+        // A drag goes on when the pointer crosses the switch that lies over the picture.
+        browser::capture_pointer(&self.calm_canvas, event);
         if self.start_partition_drag(event) {
             return;
         }

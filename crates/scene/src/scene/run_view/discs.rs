@@ -16,7 +16,7 @@ use crate::scene::words::sentence;
 use crate::sim::ProcessStatus;
 
 /// The opacity of a process of which nothing is known.
-const UNKNOWN_OPACITY: f32 = 0.45;
+pub(super) const UNKNOWN_OPACITY: f32 = 0.45;
 /// The role shown for a crashed process, which has no state to take one from.
 pub const CRASHED: Role = Role { name: "crashed", style: RoleStyle::Retired };
 

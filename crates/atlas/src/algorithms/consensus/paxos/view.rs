@@ -88,9 +88,11 @@ pub(super) fn state_row(process: &Paxos, env: &LocalEnv, options: &Options) -> S
         .most_voted_fast_value()
         .zip(quorums.fast_votes)
         .map(|((value, voters), needed)| StateCell::quorum(voters.iter(), (needed, total), format!("value {value}")));
-    let goal = process.attempt.as_ref().filter(|_| process.chosen.is_none()).map(|_| "get a value chosen");
     let has_promises =
         process.attempt.as_ref().is_some_and(|attempt| attempt.promises.len() >= usize::from(quorums.promises));
+    // The value may be chosen without the proposer knowing it, so the goal only names the proposer's own progress.
+    let phase = if has_promises { "finish phase 2" } else { "finish phase 1" };
+    let goal = process.attempt.as_ref().filter(|_| process.chosen.is_none()).map(|_| phase);
     let remembered = match process.stable.accepted {
         Some(vote) => Some(format!("that it accepted {}", vote.value)),
         None => process.stable.promised.map(|ballot| format!("its promise for ballot {ballot}")),

@@ -10,7 +10,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, Selection};
-use crate::scene::run_view::discs::{CRASHED, draw_process, group_role};
+use crate::scene::run_view::discs::{CRASHED, UNKNOWN_OPACITY, draw_process, group_role};
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::words::sentence;
 use crate::sim::EventKind;
@@ -70,7 +70,14 @@ impl Network<'_> {
                 list.circle(at, radius + 4.0, None, Some(Stroke::new(Tone::Focus, 2.5)));
             }
             let will_crash = self.options.preview == Some(Fault::Crash { process });
-            draw_dot(list, (at, radius), if will_crash { CRASHED } else { group_role(input, process) });
+            if self.options.clock.is_none() && input.acting_process() == Some(process) {
+                list.circle(at, radius + 6.0, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.0)));
+            }
+            let role = if will_crash { CRASHED } else { group_role(input, process) };
+            match input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process) {
+                true => draw_dot(list, (at, radius), role),
+                false => list.faded(UNKNOWN_OPACITY, |list| draw_dot(list, (at, radius), role)),
+            }
             list.hit(HitShape::Circle(at, radius), target, sentence::hit(input, target));
         }
         let (stroke, large) = (Stroke::new(Tone::Hue(Hue::Amber), 2.5), 16.0 * self.sizes.scale);

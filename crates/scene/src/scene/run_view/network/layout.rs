@@ -56,10 +56,11 @@ impl Layout {
         let largest = if count > MAX_CAPTIONED || !has_captions { 0.75 } else { 1.2 } * FULL_RADIUS * sizes.scale;
         let radius = largest.min(room / if has_captions { 12.5 } else { 18.0 });
         let tiers = tiers(input);
-        let is_hub = |process: &ProcessId| {
-            let own = tiers.get(process.index()).filter(|_| count > MAX_CAPTIONED);
-            own.is_some_and(|own| tiers.iter().filter(|other| *other == own).nth(MAX_HUBS_IN_TIER).is_none())
-        };
+        let mut tier_sizes = [0_usize; 257];
+        let slot = |tier: &Option<u8>| tier.map_or(256, usize::from);
+        tiers.iter().for_each(|tier| tier_sizes[slot(tier)] += 1);
+        let is_small = |tier: &Option<u8>| tier_sizes[slot(tier)] <= MAX_HUBS_IN_TIER;
+        let is_hub = |process: &ProcessId| count > MAX_CAPTIONED && tiers.get(process.index()).is_some_and(is_small);
         let hubs: Vec<ProcessId> = ProcessId::all(count).filter(is_hub).collect();
         let mut layout =
             Layout { area, radius, hubs, sides: sides::of(input), is_crowd: count > MAX_DISCS, ..Layout::default() };

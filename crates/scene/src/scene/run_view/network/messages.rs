@@ -234,8 +234,8 @@ impl Network<'_> {
             list.glyph(Glyph::new(GlyphKind::Minus, corner, solid).size(16.0 * self.sizes.scale));
         }
         let sentence = match flight.stage {
-            // The usual sentence would say when the message will arrive.
-            Stage::Moving => {
+            // The usual sentence would reveal that the link is going to lose the message.
+            Stage::Moving if self.input.has_ended(row) => {
                 let title = sentence::message_title(self.input.recording, row);
                 format!("{title} from {} to {}, in flight.", row.id.from, row.id.to)
             }

@@ -33,7 +33,7 @@ pub fn of(input: &SceneInput<'_>) -> Vec<usize> {
         }
     }
     let cuts_between: usize = (0..firsts.len()).map(|side| size(&sides, side)).map(|n| n * (sides.len() - n)).sum();
-    if firsts.len() > 1 && world.cuts().count() >= cuts_between { sides } else { Vec::new() }
+    if firsts.len() > 1 && world.cuts().size_hint().0 >= cuts_between { sides } else { Vec::new() }
 }
 
 pub fn count(sides: &[usize]) -> usize {

@@ -20,9 +20,9 @@ pub(super) fn obstacle(world: &World, process: ProcessId, reading: &Reading) -> 
     let StateCell::Quorum { members, needed, .. } = cell else { return None };
     let status = |voter: ProcessId| world.host(voter).map(|host| host.status());
     let is_stopped = |voter: ProcessId| matches!(status(voter), Some(ProcessStatus::Crashed | ProcessStatus::Paused));
-    let is_out_of_reach = |voter: &ProcessId| {
-        *voter != process && (is_stopped(*voter) || world.is_cut(process, *voter) || world.is_cut(*voter, process))
-    };
+    // A cut away from the process proves nothing, because the voter may have the request already.
+    let is_out_of_reach =
+        |voter: &ProcessId| *voter != process && (is_stopped(*voter) || world.is_cut(*voter, process));
     let has_replied = |voter: &ProcessId| {
         members.contains(voter)
             || world.pending().iter().any(|pending| {
@@ -153,7 +153,8 @@ pub(super) fn overwritten(step: &ReadStep<'_>, is_deposed: bool) -> Option<News>
     let what = match gone.len() {
         1 => format!("{} is", gone[0]),
         2..=MAX_NAMED => format!("{} are", listed(&gone)),
-        count => format!("{count} entries are"),
+        // A cell may show only the end of a long log, so the exact number isn't known.
+        _ => "several entries are".to_owned(),
     };
     let process = row.process;
     let headline = match is_deposed && row.role != RoleStyle::Leader {

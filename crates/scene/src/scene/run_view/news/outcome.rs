@@ -110,7 +110,8 @@ fn compared_news(recording: &Recording, original: &Recording, moved: u32, last: 
         let outline = Outline::between(recording, moved, last);
         let items = recording.rows(moved, last).filter_map(|(event, row)| {
             // A process that was elected may not be the leader any more.
-            let news = outline.news(event).filter(|_| row.mark != Some(IndicationKind::Elected))?.clone();
+            let is_lasting = row.mark != Some(IndicationKind::Elected) || row.has(flags::VIOLATION);
+            let news = outline.news(event).filter(|_| is_lasting)?.clone();
             let gist = (outline.step(event)?.key.clone(), consequence(&recording.replayed(event)));
             Some(Item { news, process: row.process, gist, is_in_both: false })
         });
