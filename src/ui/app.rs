@@ -28,13 +28,12 @@ pub use super::message::AppMessage;
 use super::widgets::memo;
 use super::workers::jobs::BackgroundJobs;
 use super::{audience, learn, parts, tools};
-use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::view::panes::Panes;
 use crate::session::{
     Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PinMessage, PlayMessage, PlaybackMessage,
-    PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage, has_algorithm,
+    PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -97,21 +96,6 @@ pub struct App {
     pixel_ratio: f64,
     _pixel_ratio_listener: Option<Listener>,
     pub(super) size_observer: Option<listeners::SizeObserver>,
-}
-
-/// Whether the address asks for no more than the first question, for which the tools are not needed.
-pub fn is_first_visit() -> bool {
-    let run = browser::run_in_address();
-    let is_loaded = |question: QuestionRef| question.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
-    let opens_question =
-        run.is_empty() && address::named_algorithm().is_none() || address::parse_question(&run).is_some_and(is_loaded);
-    opens_question && browser::opens_in_calm_view(false) && !browser::is_embedded() && !browser::is_presenting()
-}
-
-/// Whether the run in the address opens with all tools rather than in the calm view.
-pub fn link_needs_workbench() -> bool {
-    let is_question = address::parse_question(&browser::run_in_address()).is_some();
-    !(browser::opens_in_calm_view(true) || address::names_playground() || is_question && !browser::is_embedded())
 }
 
 /// Puts the page into its element.

@@ -57,8 +57,10 @@ pub async fn open(algorithm: Option<String>, texts: Option<String>) -> Result<()
         browser::texts::fetch_embedded().await?;
     }
     let is_loaded = match algorithm.zip(texts).filter(|_| !browser::browser::is_presenting()) {
-        _ if app::is_first_visit() && !browser::browser::has_own_page() => true,
-        Some((algorithm, texts)) => parts::load_for_link(algorithm, texts, app::link_needs_workbench()).await.is_some(),
+        _ if parts::is_first_visit() && !browser::browser::has_own_page() => true,
+        Some((algorithm, texts)) => {
+            parts::load_for_link(algorithm, texts, parts::link_needs_workbench()).await.is_some()
+        }
         None => false,
     };
     if !is_loaded {

@@ -13,7 +13,8 @@ use wasm_bindgen::prelude::*;
 use super::browser::{address, browser};
 use super::tools;
 use crate::explore;
-use crate::session::{Input, OpenMessage, RunMessage, SessionMessage};
+use crate::question::QuestionRef;
+use crate::session::{Input, OpenMessage, RunMessage, SessionMessage, has_algorithm};
 
 const NOT_LOADED: &str = "Part of Orrery couldn't be loaded. Check your connection and try again, or reload the page.";
 
@@ -24,6 +25,21 @@ thread_local! {
 /// Whether all tools and all algorithms have arrived.
 pub fn is_complete() -> bool {
     IS_COMPLETE.get()
+}
+
+/// Whether the address asks for no more than the first question, for which the tools are not needed.
+pub fn is_first_visit() -> bool {
+    let run = browser::run_in_address();
+    let is_loaded = |question: QuestionRef| question.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
+    let opens_question =
+        run.is_empty() && address::named_algorithm().is_none() || address::parse_question(&run).is_some_and(is_loaded);
+    opens_question && browser::opens_in_calm_view(false) && !browser::is_embedded() && !browser::is_presenting()
+}
+
+/// Whether the run in the address opens with all tools rather than in the calm view.
+pub fn link_needs_workbench() -> bool {
+    let is_question = address::parse_question(&browser::run_in_address()).is_some();
+    !(browser::opens_in_calm_view(true) || address::names_playground() || is_question && !browser::is_embedded())
 }
 
 /// Whether this message has to wait for parts that haven't arrived.

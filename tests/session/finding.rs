@@ -253,5 +253,5 @@ fn among_all_tools_a_change_says_what_comes_of_it() {
     let crash = serde_json::from_str(r#"{"fault": {"crash": {"process": 1}}}"#).expect("an act");
     session.update(orrery::session::ActMessage::Action(crash));
     let said = &session.feedback.notice.as_ref().expect("a notice").text;
-    assert!(said.contains(" is the leader") && !said.contains("obody"), "{said}");
+    assert!(said.starts_with("E is now the leader.") && !said.contains("obody"), "{said}");
 }
