@@ -155,7 +155,7 @@ mod tests {
     use crate::faults::Fault;
     use crate::model::{ProcessId, SECOND, Time};
     use crate::session::message::{Input, PlayMessage, WriteMessage};
-    use crate::session::playground::clock::now;
+    use crate::session::watch::playground::clock::now;
     use crate::session::{ActMessage, BranchMessage, PlaybackMessage, Session};
     use crate::sim::Action;
 
