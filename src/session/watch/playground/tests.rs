@@ -7,7 +7,7 @@ use crate::catalog;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle, SECOND, Time};
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{Input, PlayButton, PlayMessage};
+use crate::session::message::{Input, PlayButton, PlayMessage, WriteMessage};
 use crate::session::watch::chips::{chips, setting_chips};
 use crate::session::watch::menus::selection_menu;
 use crate::session::watch::view::is_violated_at;
@@ -364,4 +364,74 @@ fn the_key_for_restarting_never_crashes_a_process() {
     };
     let keys = [QuickAction::Revive, QuickAction::Kill, QuickAction::Revive];
     assert_eq!(keys.map(|quick| press(&mut session, quick)), [0, 1, 0]);
+}
+
+const CRASH: Action = Action::Fault(Fault::Crash { process: ProcessId(1) });
+
+fn set_period(session: &mut Session, period: &str) {
+    let text = format!("on start:\n    timer t in {period}\n\non timer t:\n    timer t in {period}\n");
+    session.update(WriteMessage::SetText(text));
+}
+
+/// The playground of a program that only has a periodic timer.
+fn ticking(period: &str) -> Session {
+    let mut session = Session::landing();
+    session.update(WriteMessage::Show);
+    set_period(&mut session, period);
+    session.handle(Input::Play(PlayMessage::Open(None)));
+    session
+}
+
+fn notice(session: &Session) -> &str {
+    session.feedback.notice.as_ref().map_or("", |notice| &notice.text)
+}
+
+fn crash_time(session: &Session) -> Option<Time> {
+    let recording = session.recording();
+    let (event, _) = recording.acts(0, recording.last()).iter().find(|(_, action)| *action == CRASH)?;
+    Some(recording.row(*event)?.at)
+}
+
+#[test]
+fn a_move_in_a_playground_keeps_its_time_when_the_program_is_edited() {
+    let mut session = ticking("30 ms");
+    session.run_clock(5 * SECOND);
+    session.update(ActMessage::Action(CRASH));
+    assert_eq!(crash_time(&session), Some(Time(50_000)));
+    set_period(&mut session, "7 ms");
+    assert_eq!((crash_time(&session), session.is_live(), notice(&session)), (Some(Time(50_000)), true, ""));
+}
+
+#[test]
+fn a_replay_that_gets_too_long_says_so_and_makes_no_event_late() {
+    let mut session = ticking("100 s");
+    session.update(PlaybackMessage::Step(1));
+    set_period(&mut session, "1 ms");
+    assert_eq!(notice(&session), format!("The replay stopped at {} because the run got too long.", now(&session)));
+    assert!(Some(now(&session)) <= session.world().next_event_time());
+}
+
+#[test]
+fn redo_returns_to_the_time_of_the_move_even_if_the_run_has_reached_the_same_step() {
+    let mut session = ticking("30 ms");
+    // With one process left, only one event happens at a time.
+    for process in (2..session.world().plan().processes).chain([0]).map(ProcessId) {
+        session.update(ActMessage::Action(Action::Fault(Fault::Crash { process })));
+    }
+    session.update(ActMessage::Action(CRASH));
+    let event = session.playback.event;
+    session.update(BranchMessage::Undo);
+    session.run_clock(4 * SECOND);
+    assert_eq!((session.playback.event, now(&session)), (event, Time(40_000)));
+    session.update(BranchMessage::Redo);
+    assert_eq!((session.playback.event, now(&session)), (event, Time::ZERO));
+}
+
+#[test]
+fn undoing_a_new_start_does_not_claim_that_settings_changed() {
+    let mut session = ticking("30 ms");
+    session.update(ActMessage::Action(CRASH));
+    session.handle(Input::Play(PlayMessage::StartAgain));
+    session.update(BranchMessage::Undo);
+    assert_eq!((crash_time(&session), notice(&session)), (Some(Time::ZERO), "The previous run was restored."));
 }
