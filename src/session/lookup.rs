@@ -1,7 +1,7 @@
 //! Look-ups in a world or a recording that several parts of the session need.
 
 use crate::causality::{CausalOrder, Frontier};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, Time};
 use crate::sim::{InFlight, PendingEvent, World};
 use crate::trace::Recording;
 
@@ -11,6 +11,10 @@ pub(super) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item
         PendingEvent::Message(message) => Some(message),
         PendingEvent::Timer { .. } => None,
     })
+}
+
+pub(super) fn time_of(run: &Recording, event: u32) -> Time {
+    run.row(event).map_or(Time::ZERO, |row| row.at)
 }
 
 /// The first decision, change of role, fault or violation from this event on.

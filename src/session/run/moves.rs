@@ -6,6 +6,7 @@ use orrery_core::internal::{Act, Directive};
 
 use crate::model::Time;
 use crate::scene::words::sentence;
+use crate::session::lookup::time_of;
 use crate::sim::{Action, flags};
 use crate::trace::{Decision, Recording};
 
@@ -144,8 +145,4 @@ impl Replay {
         };
         cut_short + &dropped
     }
-}
-
-fn time_of(recording: &Recording, event: u32) -> Time {
-    recording.row(event).map_or(Time::ZERO, |row| row.at)
 }

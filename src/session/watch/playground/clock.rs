@@ -4,7 +4,7 @@ use orrery_core::internal::{typical_delay, with_commas};
 use orrery_scene::internal::LiveClock;
 
 use crate::model::{SECOND, Time};
-use crate::session::lookup::messages_in_flight;
+use crate::session::lookup::{messages_in_flight, time_of};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::watch::live::{is_news, live_text};
@@ -65,12 +65,8 @@ pub(crate) fn speed_text(speed: u64) -> String {
     }
 }
 
-pub(super) fn time_of(shown: &Shown, event: u32) -> Time {
-    shown.recording().row(event).map_or(Time::ZERO, |row| row.at)
-}
-
 pub(crate) fn now(shown: &Shown) -> Time {
-    time_of(shown, shown.playback.event).after(shown.waited())
+    time_of(shown.recording(), shown.playback.event).after(shown.waited())
 }
 
 /// The clock for the picture.
@@ -82,7 +78,7 @@ pub(crate) fn live_clock(shown: &Shown) -> LiveClock {
 fn gap(shown: &Shown) -> Option<u64> {
     let (recording, event) = (shown.recording(), shown.playback.event);
     let next = recording.row(event + 1).map(|row| row.at).or_else(|| recording.head().next_event_time())?;
-    Some(next.since(time_of(shown, event)))
+    Some(next.since(time_of(recording, event)))
 }
 
 /// Whether nothing more happens until the user acts.

@@ -3,9 +3,10 @@
 use orrery_core::internal::{Act, Directive, LinkChange};
 use orrery_scene::internal::key_steps;
 
-use super::clock::{now, time_of};
+use super::clock::now;
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{ProcessId, Time};
+use crate::session::lookup::time_of;
 use crate::session::shown::Shown;
 use crate::session::watch::outline::outline;
 use crate::sim::{Action, flags};
@@ -40,12 +41,12 @@ pub(crate) struct Dot {
 
 pub(crate) fn scrubber(shown: &Shown) -> Scrubber {
     let (recording, now) = (shown.recording(), now(shown));
-    let end = time_of(shown, recording.last()).max(now);
+    let end = time_of(recording, recording.last()).max(now);
     let position = |time: Time| (time.0 * TRACK).checked_div(end.0).unwrap_or(TRACK);
     let mut dots: Vec<Dot> = Vec::new();
     let mut last_label = TRACK;
     for event in (0..SLOTS).rev().filter_map(|slot| key_event_in(recording, slot, end)) {
-        let position = position(time_of(shown, event));
+        let position = position(time_of(recording, event));
         let has_room = position >= LABEL_GAP / 3 && position + LABEL_GAP <= last_label;
         let label = has_room.then(|| key_steps(recording, &outline(shown), (event - 1, event)).pop()).flatten();
         if label.is_some() {
@@ -55,7 +56,7 @@ pub(crate) fn scrubber(shown: &Shown) -> Scrubber {
         dots.push(Dot { position, is_violation, label: label.map(|step| step.label) });
     }
     let band = |(from, to): (u32, Option<u32>)| {
-        (position(time_of(shown, from)), to.map_or(TRACK, |to| position(time_of(shown, to))))
+        (position(time_of(recording, from)), to.map_or(TRACK, |to| position(time_of(recording, to))))
     };
     let bands = faulty_stretches(recording).into_iter().map(band).collect();
     let is_at_edge = shown.playback.event == recording.last();

@@ -3,15 +3,17 @@
 use orrery_scene::internal::is_wait;
 
 use super::buttons::button;
-use super::clock::{self, LIVE_SPEEDS, latest_news, move_to, set_waited, speed_index, tell, time_of};
+use super::clock::{LIVE_SPEEDS, latest_news, move_to, set_waited, speed_index, tell};
 use super::open::{continue_run, open, start_again};
 use crate::model::Time;
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::act::update_act;
+use crate::session::lookup::time_of;
 use crate::session::message::{ActMessage, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SessionMessage};
 use crate::session::run::stage::Stage;
 use crate::session::watch::playground::buttons::target;
 use crate::session::watch::view::is_violated_at;
+use crate::sim::World;
 
 pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: PlayMessage) {
     match message {
@@ -45,7 +47,6 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
 /// Handles a released message if it means something else in a playground, and returns whether it does.
 pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMessage) -> bool {
     let is_unaimed = stage.selection.selection == Selection::Nothing;
-    let is_any_down = stage.world().hosts().iter().any(|host| host.state.is_none());
     if matches!(
         message,
         SessionMessage::Playback(PlaybackMessage::Start | PlaybackMessage::Seek(_) | PlaybackMessage::Step(..0))
@@ -71,7 +72,7 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMess
                 stage.step(steps.signum());
             }
         }
-        SessionMessage::Act(ActMessage::Quick(QuickAction::Revive)) if is_unaimed && is_any_down => {
+        SessionMessage::Act(ActMessage::Quick(QuickAction::Revive)) if is_unaimed && is_any_down(&stage.world()) => {
             press(stage, PlayButton::CrashOrRestart);
         }
         SessionMessage::Act(ActMessage::Quick(QuickAction::Kill)) if is_unaimed => {
@@ -125,12 +126,16 @@ fn discard_lookahead(stage: &mut Stage<'_>) {
     }
 }
 
+fn is_any_down(world: &World) -> bool {
+    world.hosts().iter().any(|host| host.state.is_none())
+}
+
 fn seek_time(stage: &mut Stage<'_>, time: Time) {
-    let time = time.min(time_of(stage, stage.recording().last()));
+    let time = time.min(time_of(stage.recording(), stage.recording().last()));
     let event = if time == Time::ZERO { 0 } else { stage.recording().last_event_before(time.after(1)) };
     stage.seek(event);
     follow(stage, false);
-    set_waited(stage, time.since(clock::time_of(stage, event)));
+    set_waited(stage, time.since(time_of(stage.recording(), event)));
 }
 
 fn set_speed(stage: &mut Stage<'_>, speed: u64) {
