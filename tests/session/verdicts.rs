@@ -13,10 +13,11 @@ use orrery::session::{
     ActMessage, MenuChoice, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session, SessionMessage,
     SetupMessage,
 };
-use orrery::sim::{Action, DeliveryStatus, LivenessProgress, ProcessStatus, World};
+use orrery::sim::{Action, DeliveryStatus, LivenessProgress, ProcessStatus, Step, World};
 use orrery_core::internal::with_process_names;
 use orrery_scene::internal::{ColumnChoice, Outline, outcome_of_move};
 
+use super::predictions::{achieved_at, prediction};
 use crate::support::sessions::open;
 use crate::support::{Dice, plays_all, sample};
 
@@ -43,16 +44,26 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
         matches!(world.progress(index), Some(LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why))
             if headline.starts_with(&capital(&why)))
     };
+    let comes_true = || prediction(headline, &world).is_some_and(|claim| achieved_at(&world, claim).is_none());
+    let reached_names = property_names(&world, |index| world.progress(index) == Some(LivenessProgress::Reached));
+    let quoted = headline.split(['“', '”']).nth(1).map(capital).unwrap_or_default();
     if (moved..=event).any(|step| headline == narrate(recording, step)) {
         ("step", true)
     } else if !property_names(&world, is_reason).is_empty() {
         ("stuck", true)
+    } else if headline.starts_with("The property “") {
+        ("property", reached_names.contains(&quoted) == says("” is now true."))
+    } else if let Some((count, _)) = headline.split_once(" messages are waiting for ") {
+        let is_paused =
+            |to| says(&format!(" {to}, ")) && world.host(to).is_some_and(|it| it.status() == ProcessStatus::Paused);
+        let on_the_way = world.pending().iter().filter(|pending| is_paused(pending.process())).count();
+        ("backlog", count.parse().is_ok_and(|count: usize| count <= on_the_way))
     } else if let Some((_, counts)) = headline.split_once("because it reaches only ") {
         let numbers: Vec<usize> = counts.split(' ').filter_map(|word| word.parse().ok()).collect();
         let others = all().count() - numbers[1];
-        ("quorum", reached.is_some_and(|reached| (numbers[0]..=numbers[0] + others).contains(&reached)))
+        ("quorum", comes_true() && reached.is_some_and(|reached| (numbers[0]..=numbers[0] + others).contains(&reached)))
     } else if says(" can’t ") && says(", because ") {
-        ("everyone", reached.is_some_and(|reached| reached < all().count()))
+        ("everyone", comes_true() && reached.is_some_and(|reached| reached < all().count()))
     } else if says(" restarts with an empty disk") {
         ("disk", matches!(recording.act(moved), Some(Action::Fault(Fault::NewDisk { .. }))))
     } else if says(" overwritten.") {
@@ -82,7 +93,7 @@ fn is_true_of_properties(line: &str, world: &World) -> bool {
     let denies = |name: &String| ["never", "isn’t"].iter().any(|not| line.contains(&format!("“{name}” {not}")));
     violated.iter().any(|name| line.contains(&format!("“{name}” was violated"))) != violated.is_empty()
         && (violated.is_empty() || !line.contains("been violated"))
-        && (world.is_over() || !line.contains("never comes true"))
+        && (!line.contains("never comes true") || !world.clone().advance(&mut Step::default()))
         && !reached.iter().any(denies)
 }
 

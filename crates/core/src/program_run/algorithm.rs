@@ -348,6 +348,10 @@ impl DynAlgorithm for ProgramAlgorithm {
         said.or_else(|| self.names.narrate(self.program(), self.setup.role_of(step.process), step))
     }
 
+    fn uses_storage(&self, process: ProcessId) -> bool {
+        self.program().variables_of(self.setup.role_of(process)).any(|variable| variable.declaration.is_durable)
+    }
+
     fn lists_values_at_violations(&self) -> bool {
         self.program().is_language_2
     }

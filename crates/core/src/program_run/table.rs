@@ -17,7 +17,7 @@ impl ProgramAlgorithm {
         let description = program.role(role).map_or("", |role| &role.description);
         let row = match self.names.role_variable(role) {
             Some(_) => StateRow::new(self.names.role(role, state).name).note(description),
-            None => StateRow::new(description),
+            None => StateRow { is_role_described: true, ..StateRow::new(description) },
         };
         let is_durable = |slot: &u16| program.variable(role, *slot).is_some_and(|it| it.declaration.is_durable);
         let stored = program.columns.iter().filter(|column| {

@@ -252,7 +252,7 @@ impl InternedNames {
         // The values that a violated property has read say more than the line number does.
         let is_violation = program.is_language_2 && step.step.row.has(flags::VIOLATION);
         let reason = if is_violation { String::new() } else { changed + &first_line.unwrap_or_default() };
-        Some(Narration::new(cause, reason).scope(scope.unwrap_or_default()))
+        Some(Narration { is_generated: true, ..Narration::new(cause, reason).scope(scope.unwrap_or_default()) })
     }
 }
 

@@ -25,6 +25,9 @@ pub struct Narration {
     pub compared: Vec<(ProcessId, &'static str, Option<u32>)>,
     /// The cells that the process has counted and then forgotten in this step, by the name of their column.
     pub counted: Vec<(&'static str, StateCell)>,
+    /// Whether the headline was made from the event alone, because the algorithm has no words for this step.
+    #[doc(hidden)]
+    pub is_generated: bool,
 }
 
 impl Narration {

@@ -22,6 +22,9 @@ pub struct StateRow {
     pub cells_about: Vec<(&'static str, ProcessId, StateCell)>,
     /// The names of the cells and pairs that survive a crash, although they aren't named after a stored variable.
     pub on_disk: Vec<&'static str>,
+    /// Whether `role` only describes the process, as in "retries", and so isn't a name that follows "was".
+    #[doc(hidden)]
+    pub is_role_described: bool,
     #[doc(hidden)]
     pub goal: Option<QuorumGoal>,
     #[doc(hidden)]

@@ -89,6 +89,10 @@ fn agreement<A: Replica>(view: &GlobalState<'_, A>) -> LivenessProgress {
     };
     match live.find(|(_, other)| other.object() != replica.object()) {
         None => LivenessProgress::Reached,
+        Some((other, state)) if state.reads() == replica.reads() => LivenessProgress::NotYet(format!(
+            "{first} and {other} both have {}, but from different updates",
+            state.reads()
+        )),
         Some((other, state)) => {
             LivenessProgress::NotYet(format!("{first} has {} and {other} has {}", replica.reads(), state.reads()))
         }

@@ -38,7 +38,7 @@ pub struct ColumnChoice {
     pub only: Vec<String>,
     /// Variables that the user has added as columns.
     pub pinned: Vec<String>,
-    /// Whether a column is added when the user's move or its consequences change it.
+    /// Whether a column is added when the user's move or its consequences change it, and lulls in the news are filled.
     pub follows_moves: bool,
 }
 
@@ -231,7 +231,7 @@ impl Outline {
         let (before, after) = (before.as_ref(), after.as_ref());
         let key = news_of(recording, row, &step).map(|(_, label)| label);
         let read = ReadStep { recording, event, replayed: &replayed, narration: &narration, before, after, key };
-        step.news = self.reporter.read(&read).map(Rc::new);
+        step.news = self.reporter.read(&read, self.choice.follows_moves).map(Rc::new);
         if let (Some(moved), Some(before), Some(after)) = (self.reporter.latest_move, before, after)
             && self.choice.follows_moves
             && (event == moved || !is_routine && event <= moved + CONSEQUENCE_EVENTS)
@@ -259,7 +259,7 @@ impl Outline {
             self.samples.add(&replayed.after, process, None, &stored);
         }
         if let (Some(before), None) = (before, after) {
-            self.samples.add_role("crashed", former_role(recording, &before.row.role));
+            self.samples.add_role("crashed", former_role(recording, &before.row));
         }
         for index in 0..self.samples.columns.len() {
             let column = self.samples.columns[index].column;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::model::Value;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::{SceneInput, Selection};
-use crate::sim::{DynAlgorithm, DynValue, Effect};
+use crate::sim::{DynAlgorithm, DynValue, Effect, World};
 use crate::trace::{MessageRow, Recording};
 
 #[doc(hidden)]
@@ -37,9 +37,14 @@ pub fn lie(input: &SceneInput<'_>, serial: u32) -> Option<ForgedText> {
     let row = input.recording.message(serial).filter(|row| row.forged && input.viewpoint().is_none())?;
     let event = input.event.min(row.ended.saturating_sub(1)).max(row.sent);
     let world = if event == input.event { input.world.clone() } else { input.recording.world_at(event) };
+    lie_in(input.recording, &world, row)
+}
+
+/// Like [`lie`], for a message that is in flight in this world.
+pub(in crate::scene) fn lie_in(recording: &Recording, world: &World, row: &MessageRow) -> Option<ForgedText> {
     let message = world.message(row.id)?;
-    let (original, kind) = original_message(input.recording, row)?;
-    let algorithm = input.recording.algorithm();
+    let (original, kind) = original_message(recording, row)?;
+    let algorithm = recording.algorithm();
     let (mut original, mut forged) =
         differing_texts(&**algorithm, (&*original, kind), (&*message.payload, message.kind));
     if message.claims != row.id.from {

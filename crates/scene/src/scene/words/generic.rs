@@ -3,7 +3,7 @@
 use orrery_core::internal::{Act, Directive};
 
 use super::sentence;
-use super::telling::has_new_disk;
+use super::telling::{MAX_SENTENCE_CHARS, has_new_disk};
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::links::CutPolicy;
 use crate::model::{IndicationKind, ProcessId};
@@ -48,7 +48,11 @@ pub(super) fn narrate(recording: &Recording, event: u32, row: &EventRow, replaye
             .or_else(|| message_fault(recording, row))
             .or_else(|| ignored(recording, row, replayed)),
     };
-    specific.unwrap_or_else(|| Narration::new(sentence::event(recording, event), ""))
+    specific.unwrap_or_else(|| {
+        let mut narration = Narration::new(sentence::event(recording, event), "");
+        narration.is_generated = true;
+        narration
+    })
 }
 
 /// A word or two for an event that the algorithm has no caption for.
@@ -227,8 +231,15 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
         let all = ProcessId::all(recording.plan().processes);
         (names(group), names(&all.filter(|process| !group.contains(process)).collect::<Vec<_>>()))
     };
-    let partition =
-        |group: &[ProcessId]| format!("The network splits, separating {} from {}.", sides(group).0, sides(group).1);
+    let partition = |group: &[ProcessId]| {
+        let ((near, far), rest) = (sides(group), usize::from(recording.plan().processes).saturating_sub(group.len()));
+        let named = format!("The network splits, separating {near} from {far}.");
+        match (group.len(), named.chars().count() <= MAX_SENTENCE_CHARS) {
+            (size, true) if size.max(rest) <= MAX_NAMED => named,
+            (..=2, _) => format!("The network splits, separating {near} from the other {rest} processes."),
+            (size, _) => format!("The network splits into groups of {size} and {rest} processes."),
+        }
+    };
     let fate = |policy: &CutPolicy| match policy {
         CutPolicy::Lose => {
             "Messages sent across the partition are lost. Neither side can tell a partition from a crash."

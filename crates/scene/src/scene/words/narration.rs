@@ -8,7 +8,7 @@ use crate::sim::{Action, EventKind, EventRow, Narration, PropertyKind, PropertyS
 use crate::trace::{Recording, ReplayedEvent};
 
 /// A second line of this length still fits on every screen.
-const MAX_REASON_CHARS: usize = 220;
+pub(in crate::scene) const MAX_REASON_CHARS: usize = 220;
 
 /// What happened in this event, and why.
 pub fn narration(recording: &Recording, event: u32) -> Narration {
@@ -63,6 +63,7 @@ fn logged_event(recording: &Recording, event: u32, row: &EventRow) -> Narration 
 fn with_violation(mut narration: Narration, recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
     let safety = replayed.after.violations().iter().find(|violated| violated.event == event);
     let safety = safety.map(|first| (first.property, first.violation.sentence.clone()));
+    let is_stuck_after_move = safety.is_none() && replayed.step.row.has(flags::USER);
     let Some((index, what)) = safety.or_else(|| unreached_property(&replayed.after)) else { return narration };
     let properties = recording.algorithm().properties();
     let name = properties.get(usize::from(index)).map_or("", |property| property.name);
@@ -75,6 +76,12 @@ fn with_violation(mut narration: Narration, recording: &Recording, event: u32, r
     let with_reason = format!("{step} {} {verdict}", narration.reason);
     let keeps_reason = !narration.reason.is_empty() && with_reason.chars().count() <= MAX_REASON_CHARS;
     (narration.headline, narration.reason) = match fits(&what) {
+        // The move stays in the headline, and another one may still get the run going again.
+        _ if is_stuck_after_move => {
+            let is_sentence = fits(&what) && !recording.algorithm().lists_values_at_violations();
+            let what = if is_sentence { what + " " } else { String::new() };
+            (step, format!("{what}Nothing else will happen by itself, so the property “{property}” stays false."))
+        }
         _ if recording.algorithm().lists_values_at_violations() => {
             let candidates = [format!("{verdict} {}", narration.reason), format!("{verdict} {what}")];
             let has_room = |reason: &String| reason.chars().count() <= MAX_REASON_CHARS;

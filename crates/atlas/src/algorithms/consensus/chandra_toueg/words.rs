@@ -24,7 +24,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         .key(format!("Decision: {v}"))
         .caption(format!("decides {v}")),
         _ if after.decided.is_some() => decided(step),
-        StepCause::Start | StepCause::Recovery => Narration::new(
+        StepCause::Recovery => return None,
+        StepCause::Start => Narration::new(
             format!("Round 1 begins with each process sending its ESTIMATE to {coordinator}."),
             "The algorithm uses a rotating coordinator and an eventually strong failure detector. The detector may \
              wrongly suspect live processes, but eventually there is one live process that it never suspects.",

@@ -108,6 +108,7 @@ fn commits(step: &Step<'_>) -> Narration {
         _ => format!("every block up to {}", committed.name()),
     };
     let headline = match step.cause {
+        _ if step.ran_line(label::PROPOSE) => format!("{me} proposes {} and commits {what}.", voted.name()),
         StepCause::Message { from, message } => {
             format!("{me} receives {from}’s {} message and commits {what}.", message_name(message))
         }

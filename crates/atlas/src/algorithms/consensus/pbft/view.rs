@@ -96,7 +96,8 @@ fn replica_row(replica: &Replica, me: ProcessId, options: &Options) -> StateRow 
     let changes =
         changes.map(|(next, senders)| StateCell::quorum(senders.keys(), (needed, total), format!("view {next}")));
     let (goal, column) = match current.filter(|(_, slot)| !slot.is_committed) {
-        _ if replica.is_changing_view => (Some("complete the view change".to_owned()), "View changes"),
+        // A backup can still enter the view without them, if it gets the primary's NEW-VIEW.
+        _ if replica.is_changing_view => (Some("collect enough VIEW-CHANGE messages".to_owned()), "View changes"),
         waiting => (waiting.map(|(number, _)| format!("commit sequence number {number}")), "Commits"),
     };
     row.waits_to(goal, column, ("replicas", ProcessId::all(total)))

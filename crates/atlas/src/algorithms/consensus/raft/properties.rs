@@ -275,7 +275,7 @@ fn state_machine_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, min_index) = view.ghost().reads.stale?;
     let sentence =
-        format!("{id} answered a read as of entry {index}, although entry {min_index} had already been applied");
+        format!("{id} answered a read with stale data from entry {index}, but a server had applied entry {min_index}");
     Some(violation(id, "lastApplied", sentence))
 }
 

@@ -12,8 +12,9 @@ type Step<'a> = StepView<'a, Merkle>;
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
     let Some(before) = step.before else {
+        let verb = if matches!(step.cause, StepCause::Recovery) { "recovers and builds" } else { "builds" };
         return Some(Narration::new(
-            format!("{me} builds a Merkle tree from the keys on its disk."),
+            format!("{me} {verb} a Merkle tree from the keys on its disk."),
             "Each leaf is the hash of one key range, and each inner node is the hash of its two children. If two \
              replicas have the same root hash, they hold the same data.",
         ));

@@ -13,7 +13,8 @@ type Step<'a> = StepView<'a, Plumtree>;
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
     Some(match step.cause {
-        StepCause::Start | StepCause::Recovery => Narration::new(
+        StepCause::Recovery => return None,
+        StepCause::Start => Narration::new(
             format!("{me} starts by treating all of its neighbors as eager peers."),
             "The first broadcast floods the network. Links that carry duplicates are then pruned, which leaves a spanning tree.",
         ),

@@ -131,7 +131,7 @@ fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
             };
             let missing = names((0..placement.partition_count).filter(is_missing).map(source));
             Narration::new(
-                format!("{cause} but still needs the batch from {missing}."),
+                format!("{cause} but still needs epoch {}’s batch from {missing}.", after.scheduled_epoch + 1),
                 "The scheduler can’t order an epoch until it has a batch from every sequencer, even an empty one.",
             )
         }

@@ -138,7 +138,8 @@ fn storage(step: &Step<'_>, before: &Storage, after: &Storage) -> Option<Narrati
         } else {
             format!("{me} hasn’t recorded any token higher than {token}, so it accepts the write.")
         };
-        Narration::new(format!("{me} accepts {from}’s WRITE and stores the value {value} in the file."), reason)
+        let stale = if token < highest { format!(" despite its stale token, {token},") } else { String::new() };
+        Narration::new(format!("{me} accepts {from}’s WRITE{stale} and stores the value {value} in the file."), reason)
             .key(format!("{from} writes {value}"))
             .caption(format!("stores {value}"))
     } else {

@@ -2,6 +2,7 @@
 
 use super::{Maekawa, State};
 use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
+use crate::algorithms::words::names;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<Maekawa>] {
@@ -56,7 +57,7 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
         }
         (Some((id, process)), None) => {
             let missing = process.quorum.iter().filter(|member| !process.locked.contains(*member));
-            LivenessProgress::NotYet(format!("{id} is still waiting for {}", Value::processes(missing)))
+            LivenessProgress::NotYet(format!("{id} is still waiting for a vote from {}", names(missing)))
         }
     }
 }

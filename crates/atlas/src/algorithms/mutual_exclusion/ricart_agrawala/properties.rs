@@ -2,6 +2,7 @@
 
 use super::{RicartAgrawala, State};
 use crate::algorithms::mutual_exclusion::mutex_client::exclusion_violation;
+use crate::algorithms::words::names;
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<RicartAgrawala>] {
@@ -47,7 +48,7 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     match waiting().next() {
         None => LivenessProgress::Reached,
         Some((id, process)) => {
-            let awaited = process.awaiting.to_value();
+            let awaited = names(&process.awaiting);
             LivenessProgress::NotYet(format!("{id} is still waiting for a REPLY from {awaited}"))
         }
     }

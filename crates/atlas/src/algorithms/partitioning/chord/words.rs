@@ -58,12 +58,19 @@ fn look_up(step: &Step<'_>) -> Option<Narration> {
         return Some(narration.phase(ANSWERING).key(format!("Key {key} at {owner}")));
     }
     let (key, next) = (step.after.lookup_key?, with_id(step, step.sent().next()?.0));
-    let narration = match step.cause {
+    let narration = match &step.cause {
         StepCause::Timer { .. } => Narration::new(
             format!("{me}’s lookup of key {key} times out, so it sends FIND to {next}."),
             "Some node on the path may have crashed, so the retry starts with a different hop if there is one.",
         )
         .key("Lookup retried"),
+        StepCause::Request(Request::LookUp(asked)) if *asked != key => Narration::new(
+            format!(
+                "{} looks up key {asked}, which is ID {key} on the ring, and sends FIND to {next}.",
+                with_id(step, me)
+            ),
+            forwarding_rule(me, key),
+        ),
         _ => Narration::new(
             format!("{} looks up key {key} and sends FIND to {next}.", with_id(step, me)),
             forwarding_rule(me, key),
@@ -84,7 +91,7 @@ fn owner_rule(step: &Step<'_>, key: u32, owner: ProcessId) -> String {
     let (me, next) = (with_id(step, step.me), with_id(step, successor));
     match owner == successor {
         true => format!(
-            "ID {key} comes after {me} on the ring but not after {me}’s successor, {next}, so the successor is \
+            "ID {key} comes after {me} on the ring but not after its successor, {next}, so the successor is \
              responsible for it."
         ),
         false => format!(

@@ -67,7 +67,7 @@ fn true_ring(view: &Global<'_>) -> Ring {
 /// Blocked progress, if a node has crashed.
 fn blocked_by_crash(view: &Global<'_>) -> Option<LivenessProgress> {
     let down = ProcessId::all(view.count()).find(|&node| !view.is_up(node))?;
-    Some(LivenessProgress::Blocked(format!("{down} is down")))
+    Some(LivenessProgress::Blocked(format!("{down} is down, so it can’t receive any keys")))
 }
 
 fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {

@@ -41,6 +41,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let keys: Vec<u32> = keys.iter().copied().collect();
             receive(step, &format!("{from}’s TRANSFER"), &keys).phase(TRANSFERRING).key(format!("Keys reach {me}"))
         }
+        StepCause::Recovery => return None,
         _ => Narration::new(
             format!("{me} starts with no keys."),
             match step.after.options.modulo {

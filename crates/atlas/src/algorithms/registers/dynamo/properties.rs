@@ -196,7 +196,7 @@ fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
 fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, process)| process.pending_request.is_some()) {
         None => LivenessProgress::Reached,
-        Some((id, _)) => LivenessProgress::NotYet(format!("{id}’s client is still waiting")),
+        Some((id, _)) => LivenessProgress::NotYet(format!("{id}’s client is still waiting for a reply")),
     }
 }
 
@@ -213,7 +213,7 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
         return LivenessProgress::Reached;
     };
     if view.live().any(|(_, process)| !process.operations.is_empty()) {
-        return LivenessProgress::NotYet("an operation is in progress".to_owned());
+        return LivenessProgress::NotYet(format!("{replica} doesn’t have the latest versions yet"));
     }
     if !view.is_up(replica) {
         return LivenessProgress::Blocked(format!("{replica} is down and has missed a write"));

@@ -180,7 +180,7 @@ fn put(step: &Step<'_>) -> Option<Narration> {
     } else if !kept.is_empty() {
         let kept = values_text(kept);
         format!(
-            "{client} hadn’t read {kept}, so the write can’t replace it. {me} keeps the concurrent versions as siblings."
+            "The write can’t replace {kept}, which {client} hadn’t read. {me} keeps the concurrent versions as siblings."
         )
     } else if new.is_tombstone() {
         format!(

@@ -11,7 +11,7 @@ type Step<'a> = StepView<'a, CrdtRga>;
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
     let Some(before) = step.before else {
-        return Some(Narration::new(
+        return matches!(step.cause, StepCause::Start).then(|| Narration::new(
             format!("{me} starts with an empty document."),
             "In RGA, every character has a unique ID. Edits refer to IDs instead of positions because positions shift while other users type.",
         ));

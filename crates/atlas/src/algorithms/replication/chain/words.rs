@@ -26,6 +26,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             "Chain replication assumes fail-stop processes, so a process that has crashed never participates \
              again.",
         )),
+        _ if matches!(step.cause, StepCause::Recovery) => None,
         _ => Some(Narration::new(
             format!("{me} starts running."),
             "The servers form a chain. Writes enter at the head, and the tail answers all requests. The master monitors the servers and repairs the chain.",

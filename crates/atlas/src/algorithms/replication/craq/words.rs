@@ -17,6 +17,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     match (step.before, step.after) {
         (Some(Craq::Server(_)), Craq::Server(after)) => server(step, from, after),
         (Some(Craq::Client(before)), _) => client(step, from, before),
+        _ if matches!(step.cause, StepCause::Recovery) => None,
         _ => Some(Narration::new(
             format!("{me} starts running."),
             "CRAQ is chain replication with apportioned queries. Writes pass from the head to the tail, but every server can answer reads.",

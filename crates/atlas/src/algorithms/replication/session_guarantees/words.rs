@@ -15,6 +15,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         _ if step.ignore_reason().is_some() => None,
         (Some(SessionGuarantees::Server(before)), SessionGuarantees::Server(after)) => server(step, before, after),
         (Some(SessionGuarantees::Client(before)), SessionGuarantees::Client(after)) => client(step, before, after),
+        _ if matches!(step.cause, StepCause::Recovery) => None,
         _ => Some(Narration::new(
             format!("{} starts with empty version vectors.", step.me),
             "The servers provide only eventual consistency. Each client’s session tracks the writes that it has made and seen, so that it can switch servers safely.",

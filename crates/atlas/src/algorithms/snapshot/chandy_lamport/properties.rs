@@ -1,6 +1,7 @@
 //! What Chandy and Lamport's snapshot promises.
 
 use super::{ChandyLamport, Indication, Snapshot};
+use crate::algorithms::words::names;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of every snapshot.
@@ -136,7 +137,7 @@ fn every_snapshot_completes(view: &Global<'_>) -> LivenessProgress {
     let incomplete_reason = |process: &ChandyLamport| {
         (1..=latest).find_map(|number| match part(process, number) {
             Some(Snapshot { open, .. }) if open.is_empty() => None,
-            Some(Snapshot { open, .. }) => Some(format!("is waiting for markers from {}", Value::processes(&open))),
+            Some(Snapshot { open, .. }) => Some(format!("is waiting for a marker from {}", names(&open))),
             None => Some(format!("hasn’t received a marker for snapshot {number}")),
         })
     };

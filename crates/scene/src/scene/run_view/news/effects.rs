@@ -4,9 +4,11 @@
 use super::{News, ReadStep, Weight, fits};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::run_view::rows::Reading;
+use crate::scene::words::forged::{ForgedText, lie_in};
 use crate::scene::words::generic::{listed, names, noun_of_kind};
 use crate::scene::words::short::short_duration;
 use crate::sim::{CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, World, flags};
+use crate::trace::MessageRow;
 
 /// A sentence names at most this many variables or log entries.
 const MAX_NAMED: usize = 3;
@@ -69,13 +71,21 @@ pub(super) fn lost_on_sending(step: &ReadStep<'_>, needs_all: bool) -> Option<St
     let serials = step.recording.sent_between(step.event, step.event);
     let sent = serials.clone().filter_map(|serial| step.recording.message(serial));
     let lost: Vec<_> = sent.filter(|message| message.ended == step.event).collect();
-    let first = lost.first().filter(|_| !needs_all || lost.len() == serials.len())?;
-    let mut receivers: Vec<ProcessId> = Vec::new();
-    for message in lost.iter().filter(|message| (message.kind, message.fate) == (first.kind, first.fate)) {
-        if !receivers.contains(&message.id.to) {
-            receivers.push(message.id.to);
-        }
-    }
+    loss(step, &lost).filter(|_| !needs_all || lost.len() == serials.len())
+}
+
+/// Says that messages were on the links that this step cuts.
+pub(super) fn lost_in_flight(step: &ReadStep<'_>) -> Option<String> {
+    let cut = step.replayed.step.fates.iter().filter(|(_, fate)| *fate == DeliveryStatus::Cut);
+    loss(step, &cut.filter_map(|(serial, _)| step.recording.message(*serial)).collect::<Vec<_>>())
+}
+
+/// The sentence about the first of these messages and those like it.
+fn loss(step: &ReadStep<'_>, lost: &[&MessageRow]) -> Option<String> {
+    let first = lost.first()?;
+    let is_like_first = |it: &MessageRow| (it.id.from, it.kind, it.fate) == (first.id.from, first.kind, first.fate);
+    let has_lost_one = |to: &ProcessId| lost.iter().any(|message| message.id.to == *to && is_like_first(message));
+    let receivers: Vec<ProcessId> = ProcessId::all(step.recording.plan().processes).filter(has_lost_one).collect();
     let (from, noun, to) = (first.id.from, noun_of_kind(step.recording, first.kind), names(&receivers));
     let (message, links) = if receivers.len() == 1 { (" to", "link is") } else { ("s to", "links are") };
     let verb = if receivers.len() == 1 { "is" } else { "are" };
@@ -98,10 +108,31 @@ pub(super) fn flight(step: &ReadStep<'_>) -> Option<String> {
     ))
 }
 
-pub(super) fn forgery(step: &ReadStep<'_>) -> Option<String> {
-    let message = step.recording.message(step.replayed.step.row.message)?;
+/// Says that the message that arrives in this step is forged, and how.
+pub(super) fn forgery(step: &ReadStep<'_>) -> Option<News> {
+    let row = &step.replayed.step.row;
+    let message = step.recording.message(row.message).filter(|it| it.forged && row.kind == EventKind::Deliver)?;
     let noun = noun_of_kind(step.recording, message.kind);
-    Some(format!("{} lies to {} in its {noun}.", message.id.from, message.id.to))
+    let mut news =
+        step.news(format!("{} lies to {} in its {noun}.", message.id.from, message.id.to), Weight::Effect)?;
+    let is_short = |text: &String| (1..=MAX_VALUE_CHARS).contains(&text.chars().count());
+    let lie = lie_in(step.recording, &step.replayed.before, message);
+    if let Some(ForgedText { was, is }) = lie.filter(|lie| is_short(&lie.was) && is_short(&lie.is)) {
+        news.reason = format!("The message says “{is}” instead of “{was}”. {}", news.reason);
+    }
+    Some(news)
+}
+
+/// Says how many messages have piled up at a paused process.
+pub(super) fn backlog(world: &World) -> Option<News> {
+    let is_paused =
+        |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() == ProcessStatus::Paused);
+    let paused = ProcessId::all(world.plan().processes).find(is_paused)?;
+    let arrived = world.pending().iter().filter(|pending| pending.due <= world.now() && pending.process() == paused);
+    let count = arrived.filter(|it| matches!(&it.what, PendingEvent::Message(it) if !it.held && !it.waits)).count();
+    let headline = format!("{count} messages are waiting for {paused}, which is paused.");
+    let reason = "It will handle them when it resumes, even if they are out of date by then.".to_owned();
+    (count > 1).then_some(News { headline, reason, weight: Weight::Passing })
 }
 
 /// Says what a process that restarts with an empty disk had stored on the old one.

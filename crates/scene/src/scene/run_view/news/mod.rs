@@ -3,6 +3,7 @@
 //! A step's news depends only on that step and the ones before it.
 
 mod effects;
+mod lulls;
 pub mod outcome;
 
 use std::ops::Range;
@@ -10,11 +11,11 @@ use std::rc::Rc;
 
 use orrery_core::internal::{Act, Directive};
 
+use self::lulls::Lulls;
 use super::rows::Reading;
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::scene::words::consequence::consequence;
 use crate::scene::words::moves::{is_move, is_wait};
-use crate::scene::words::sentence;
 use crate::scene::words::telling::{MAX_SENTENCE_CHARS, has_new_disk};
 use crate::sim::{EventKind, EventRow, Narration, PendingEvent, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
@@ -81,6 +82,7 @@ pub(super) struct Reporter {
     /// The obstacles and the leaders that have stepped down since the latest move.
     told_obstacles: Vec<String>,
     deposed: Vec<ProcessId>,
+    lulls: Lulls,
 }
 
 impl ReadStep<'_> {
@@ -95,17 +97,25 @@ impl ReadStep<'_> {
 }
 
 impl Reporter {
-    pub fn read(&mut self, step: &ReadStep<'_>) -> Option<News> {
+    pub fn read(&mut self, step: &ReadStep<'_>, fills_lulls: bool) -> Option<News> {
+        if is_wait(step.recording, step.event) && !step.replayed.step.row.has(flags::VIOLATION) {
+            return None;
+        }
+        let news = self.step_news(step);
+        if fills_lulls { self.lulls.fill(step, news, self.latest_move) } else { news }
+    }
+
+    fn step_news(&mut self, step: &ReadStep<'_>) -> Option<News> {
         let (row, before) = (&step.replayed.step.row, &step.replayed.before);
         let is_move = is_move(step.recording, step.event);
-        if is_wait(step.recording, step.event) && !row.has(flags::VIOLATION) {
-            return None;
-        } else if is_move {
+        if is_move {
             let about = row.message..row.message.saturating_add(1);
             let is_about_message = row.kind.is_injected_fault() && row.sent == 0;
             let messages = if is_about_message { about } else { step.recording.sent_between(step.event, step.event) };
             let pending = Some(PendingMove { row: *row, before: before.clone(), messages });
-            *self = Reporter { latest_move: Some(step.event), pending, ..Reporter::default() };
+            // An obstacle that was there before the move has been told already.
+            let told_obstacles = obstacles(before).map(|(_, news)| news.headline).collect();
+            *self = Reporter { latest_move: Some(step.event), pending, told_obstacles, ..Reporter::default() };
         } else if row.kind == EventKind::Request || row.kind.is_injected_fault() {
             self.told_keys.clear();
         }
@@ -130,7 +140,13 @@ impl Reporter {
         }
         // The start of an election is worth watching, but it says little about how a move turns out.
         let is_candidate = row.has(flags::ROLE) && row.role == RoleStyle::Candidate;
-        news.or(effect).or_else(|| is_candidate.then(|| step.own_news(Weight::Passing)))
+        match (news, effect) {
+            // A key event mustn't hide that the move has cost it its messages.
+            (Some(key), Some(effect)) if key.weight == Weight::KeyEvent && !step.narration.is_generated => {
+                Some(News { weight: key.weight, ..effect })
+            }
+            (news, effect) => news.or(effect).or_else(|| is_candidate.then(|| step.own_news(Weight::Passing))),
+        }
     }
 
     fn obstacle_news(&mut self, step: &ReadStep<'_>) -> Option<News> {
@@ -146,9 +162,15 @@ impl Reporter {
             return effects::forgotten(step).unwrap_or(news);
         }
         let acting = row.at_process().filter(|_| !row.kind.is_fault() && row.kind != EventKind::Local);
-        let obstacle = first_obstacle(world, acting);
+        let obstacle = first_obstacle(world, &|process, news| match acting {
+            Some(acting) => process == acting,
+            None => !self.told_obstacles.contains(&news.headline),
+        });
         let lost = || Some((None, step.news(effects::lost_on_sending(step, true)?, Weight::Effect)?));
         let Some((process, consequence)) = obstacle.map(|(process, news)| (Some(process), news)).or_else(lost) else {
+            if let Some(lost) = effects::lost_in_flight(step) {
+                news.reason = format!("{lost} {}", news.reason);
+            }
             return news;
         };
         let takes_a_step = |process: ProcessId| {
@@ -181,16 +203,13 @@ impl PendingMove {
     fn effect(&self, step: &ReadStep<'_>) -> Option<News> {
         let (row, moved) = (&step.replayed.step.row, self.row.kind);
         let is_arrival = row.kind == EventKind::Deliver || row.kind.is_lost_arrival();
-        let is_forged = || step.recording.message(row.message).is_some_and(|message| message.forged);
         let is_affected = match moved {
             EventKind::Recover | EventKind::Resume => {
                 row.process == self.row.process && !step.narration.is_routine && !row.kind.is_fault()
             }
             EventKind::Heal => is_arrival && !step.narration.is_routine && self.before.is_cut(row.peer, row.process),
             EventKind::Crash => row.kind == EventKind::LostAtCrashed && row.process == self.row.process,
-            EventKind::Byzantine if is_arrival && is_forged() => {
-                return step.news(effects::forgery(step)?, Weight::Effect);
-            }
+            EventKind::Byzantine if let Some(lie) = effects::forgery(step) => return Some(lie),
             EventKind::Local if is_arrival && self.is_changed_link(step) => {
                 return step.news(effects::flight(step)?, Weight::Effect);
             }
@@ -209,18 +228,20 @@ fn key_news(step: &ReadStep<'_>) -> News {
     let is_decision = step.replayed.step.row.mark >= Some(IndicationKind::Learn);
     let weight = if is_decision { Weight::Decision } else { Weight::KeyEvent };
     // A program that doesn't narrate the step has only its indications to say what it decided.
-    let is_generic = step.narration.headline == sentence::event(step.recording, step.event);
-    let indicated = is_generic.then(|| consequence(step.replayed)).flatten();
+    let indicated = step.narration.is_generated.then(|| consequence(step.replayed)).flatten();
     indicated.and_then(|headline| step.news(headline, weight)).unwrap_or_else(|| step.own_news(weight))
 }
 
-/// The obstacle of this process, or else of any process, preferring a leader.
-fn first_obstacle(world: &World, only: Option<ProcessId>) -> Option<(ProcessId, News)> {
-    let processes = ProcessId::all(world.plan().processes.min(MAX_EXAMINED_PROCESSES));
-    let obstacles = processes.filter(|process| only.is_none_or(|only| only == *process)).filter_map(|process| {
+fn obstacles(world: &World) -> impl Iterator<Item = (ProcessId, News)> {
+    ProcessId::all(world.plan().processes.min(MAX_EXAMINED_PROCESSES)).filter_map(|process| {
         Some((process, effects::obstacle(world, process, &Reading::of(world, process, world.true_time())?)?))
-    });
-    obstacles.min_by_key(|(process, _)| world.style(*process) != RoleStyle::Leader)
+    })
+}
+
+/// One of the wanted obstacles, preferring that of a leader.
+fn first_obstacle(world: &World, is_wanted: &dyn Fn(ProcessId, &News) -> bool) -> Option<(ProcessId, News)> {
+    let wanted = obstacles(world).filter(|(process, news)| is_wanted(*process, news));
+    wanted.min_by_key(|(process, _)| world.style(*process) != RoleStyle::Leader)
 }
 
 /// Whether this hasn't been told lately. It then counts as told.

@@ -2,15 +2,16 @@
 
 use orrery_core::internal::with_process_names;
 
+use super::lulls::Unreached;
 use super::{News, Weight, first_obstacle, fits};
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::scene::input::incident::note_calls;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::words::consequence::consequence;
 use crate::scene::words::generic::{listed, names};
-use crate::scene::words::narration::narration;
-use crate::scene::words::sentence::{capital, with_full_stop};
-use crate::sim::{EventKind, LivenessProgress, PropertyKind, Step, World, flags};
+use crate::scene::words::narration::{MAX_REASON_CHARS, narration};
+use crate::scene::words::sentence::capital;
+use crate::sim::{EventKind, PropertyKind, Step, World, flags};
 use crate::trace::Recording;
 
 /// Only this many events before and after a move are examined.
@@ -19,8 +20,6 @@ const MAX_EXAMINED_EVENTS: u32 = 600;
 const FEW_ITEMS: usize = 12;
 /// A sentence lists at most this many results of one client.
 const MAX_RESULTS: usize = 4;
-/// A second line of this length still fits on every screen.
-const MAX_REASON_CHARS: usize = 220;
 
 /// A piece of news after a move.
 struct Item {
@@ -48,7 +47,7 @@ fn outcome(recording: &Recording, moved: u32, end: u32) -> (String, String) {
     let told = |weight: Weight, is_in_both: bool| first(weight, is_in_both).map(|item| item.news.headline.clone());
     let is_request = recording.row(moved).is_some_and(|row| row.kind == EventKind::Request);
     // An obstacle or a wait that the run would have had anyway isn't a consequence of this move.
-    let obstacle_in = |world: &World| first_obstacle(world, None).map(|(_, news)| news.headline);
+    let obstacle_in = |world: &World| first_obstacle(world, &|_, _| true).map(|(_, news)| news.headline);
     let obstacle = obstacle_in(&world).filter(|obstacle| obstacle_in(original.head()).as_ref() != Some(obstacle));
     let (unreached, wait) = unreached_property(&world).unzip();
     let wait_anyway = unreached_property(original.head()).and_then(|(_, wait)| wait);
@@ -147,13 +146,7 @@ fn verdict(world: &World, unreached: Option<&str>) -> String {
 
 /// The first liveness property that isn't true, with the algorithm's sentence about what is missing.
 fn unreached_property(world: &World) -> Option<(&str, Option<String>)> {
-    let (name, why) =
-        (0..=u8::MAX).zip(world.algorithm().properties()).find_map(|(index, info)| match world.progress(index)? {
-            LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why) => Some((info.name, why)),
-            LivenessProgress::Reached => None,
-        })?;
-    let is_sentence = !why.is_empty() && !world.algorithm().lists_values_at_violations();
-    Some((name, is_sentence.then(|| with_full_stop(capital(&why)))))
+    Unreached::all(world).into_iter().next().map(|property| (property.name(world), property.why))
 }
 
 /// A sentence if the leaders have changed since the move, or another one if there is a single leader that hasn't.
@@ -166,8 +159,9 @@ fn leader_sentences(recording: &Recording, moved: u32, world: &World) -> (Option
     let Some(role) = new.first().and_then(|one| world.role(*one)).or_else(|| before.role(*old.first()?)) else {
         return (None, None);
     };
-    // A program may name the role after what the process does.
-    let role = if role.name.ends_with("ing") || role.name.is_empty() { "leader" } else { role.name };
+    // A program declares which of its states to show as the leader, and the name of that state may not be a noun.
+    let is_program = world.plan().program.is_some() || world.algorithm().lists_values_at_violations();
+    let role = if is_program || role.name.is_empty() { "leader" } else { role.name };
     let changed = match (old.as_slice(), new.as_slice()) {
         (_, [one]) if old == new => return (None, Some(format!("{one} is still the {role}."))),
         _ if old == new => return (None, None),

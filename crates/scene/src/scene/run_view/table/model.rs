@@ -8,7 +8,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::recorded;
-use crate::sim::{ColumnStyle, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, World};
+use crate::sim::{ColumnStyle, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, StateRow, World};
 use crate::trace::Recording;
 
 /// The columns for a log that records no state.
@@ -151,8 +151,9 @@ pub fn table_of(
 }
 
 /// The note on a crashed process's lane. It is empty if the process had no special role.
-pub fn former_role(recording: &Recording, role: &str) -> String {
-    let is_plain = role.is_empty() || role == recording.algorithm().view_spec().plain_role;
+pub fn former_role(recording: &Recording, row: &StateRow) -> String {
+    let role = row.role.as_str();
+    let is_plain = role.is_empty() || row.is_role_described || role == recording.algorithm().view_spec().plain_role;
     if is_plain { String::new() } else { format!("was {role}") }
 }
 
@@ -328,7 +329,7 @@ impl TableReader<'_> {
         if pairs.is_empty() && !last.row.pairs.is_empty() {
             pairs.push(("", TableCell::new(StateCell::noted("", "down"), None)));
         }
-        let note = former_role(recording, &last.row.role);
+        let note = former_role(recording, &last.row);
         let cells = self.columns.iter().map(|column| TableCell::new(cell(column), None)).collect();
         TableRow { is_down: true, cells, pairs, ..self.empty_row(process, "crashed", note) }
     }

@@ -106,7 +106,12 @@ fn timeout(step: &Step<'_>) -> Option<Narration> {
         )
         .caption("timeout"),
         () if step.ran_line(label::CAMPAIGN) => Narration::new(
-            format!("{me} times out and sends RequestVote for term {term}."),
+            match before.role {
+                ServerRole::Candidate => {
+                    format!("{me} times out again without winning and sends RequestVote for term {term}.")
+                }
+                _ => format!("{me} times out and sends RequestVote for term {term}."),
+            },
             match before.role {
                 ServerRole::Candidate => format!(
                     "{me} didn’t win term {} and hasn’t heard from a winner, possibly because of a split vote. It \

@@ -1,0 +1,141 @@
+//! Finds something to say while no step is news: what the run is still waiting for, or else what it is doing.
+
+use orrery_core::internal::typical_delay;
+
+use super::{News, ReadStep, Weight, effects, fits, is_new};
+use crate::model::Time;
+use crate::scene::words::narration::MAX_REASON_CHARS;
+use crate::scene::words::sentence::{capital, with_full_stop};
+use crate::sim::{EventKind, LivenessProgress, ProcessStatus, PropertyStatus, World, flags};
+
+/// A lull lasts this many typical message delays. At the usual speed, each of them takes a second.
+const LULL_DELAYS: u64 = 6;
+/// An ordinary step becomes the headline once this many others have gone untold.
+const MAX_UNTOLD_STEPS: u32 = 3;
+
+/// A liveness property that isn't true.
+#[derive(Clone)]
+pub(super) struct Unreached {
+    index: u8,
+    /// The algorithm's sentence about what is missing. A program only lists values, so it has none.
+    pub why: Option<String>,
+}
+
+impl Unreached {
+    pub fn all(world: &World) -> Vec<Unreached> {
+        let has_sentences = !world.algorithm().lists_values_at_violations();
+        let unreached = |(index, _)| match world.progress(index)? {
+            LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why) => Some(Unreached {
+                index,
+                why: (has_sentences && !why.is_empty()).then(|| with_full_stop(capital(&why))),
+            }),
+            LivenessProgress::Reached => None,
+        };
+        (0..=u8::MAX).zip(world.algorithm().properties()).filter_map(unreached).collect()
+    }
+
+    pub fn name<'a>(&self, world: &'a World) -> &'a str {
+        world.algorithm().properties().get(usize::from(self.index)).map_or("", |property| property.name)
+    }
+
+    fn verdict(&self, world: &World) -> String {
+        format!("The property “{}” isn’t true yet.", self.name(world))
+    }
+}
+
+/// What has been told since the latest move.
+#[derive(Clone, Default)]
+pub(super) struct Lulls {
+    told_at: Time,
+    /// When there was last news that an ordinary step shouldn't push out of the headline.
+    major_at: Option<Time>,
+    untold_steps: u32,
+    told: Vec<String>,
+    checked_at: Time,
+    /// The properties that weren't true at that time.
+    unreached: Vec<Unreached>,
+    /// The properties whose coming true is news.
+    awaited: Vec<Unreached>,
+}
+
+impl Lulls {
+    /// Completes the news of this step, or finds some if it has none. `moved` is the latest move.
+    pub fn fill(&mut self, step: &ReadStep<'_>, mut news: Option<News>, moved: Option<u32>) -> Option<News> {
+        let (row, world) = (&step.replayed.step.row, &step.replayed.after);
+        let delays_since = |time: Time| row.at.since(time) / typical_delay(world.plan());
+        let is_long_ago = |time: Time| delays_since(time) >= LULL_DELAYS;
+        let has_fault =
+            world.cuts().next().is_some() || world.hosts().iter().any(|host| host.status() != ProcessStatus::Up);
+        if moved == Some(step.event) {
+            (self.checked_at, self.unreached) = (row.at, Unreached::all(world));
+            if row.kind == EventKind::Heal {
+                self.awaited.clone_from(&self.unreached);
+            }
+        }
+        let is_first_look = moved == Some(step.event) || moved.is_some() && self.awaited.is_empty();
+        let is_idle = is_first_look && world.pending().is_empty();
+        if let Some(news) = &mut news {
+            let is_reaction = row.has(flags::ROLE) || row.kind == EventKind::Fire && !step.narration.caption.is_empty();
+            if is_reaction || news.weight > Weight::KeyEvent || news.weight == Weight::Obstacle {
+                self.major_at = Some(row.at);
+            }
+            // There may be no later step to say why the run has stopped.
+            let needs_why = is_idle && !matches!(news.weight, Weight::Obstacle | Weight::Violation);
+            if let Some(stall) = needs_why.then(|| self.stall(world, has_fault)).flatten() {
+                let reason = format!("{} {}", news.reason, stall.headline).trim_start().to_owned();
+                news.reason = if reason.chars().count() <= MAX_REASON_CHARS { reason } else { stall.headline };
+            }
+        } else if !is_idle && self.major_at.is_some_and(|time| delays_since(time) < LULL_DELAYS / 2) {
+            return None;
+        } else if let Some(lie) =
+            effects::forgery(step).filter(|lie| moved.is_some() && is_new(&mut self.told, &lie.headline))
+        {
+            news = Some(News { weight: Weight::Passing, ..lie });
+        } else if is_idle || moved.is_some() && is_long_ago(self.checked_at) {
+            self.checked_at = row.at;
+            news = self.success(world).or_else(|| self.stall(world, has_fault));
+            news = news.or_else(|| effects::backlog(world).filter(|news| is_new(&mut self.told, &news.headline)));
+        }
+        if news.is_none() && !step.narration.is_routine {
+            self.untold_steps += 1;
+            // Timers are how a process notices a fault, so each of their effects is told once.
+            let timeout = || format!("{} {}", world.algorithm().timer_name(row.timer), step.narration.caption);
+            let is_reaction = has_fault && row.kind == EventKind::Fire && is_new(&mut self.told, &timeout());
+            let is_overdue = self.untold_steps > MAX_UNTOLD_STEPS && is_long_ago(self.told_at);
+            news = (is_reaction || is_overdue).then(|| step.own_news(Weight::Passing));
+        }
+        if news.is_some() {
+            (self.told_at, self.untold_steps) = (row.at, 0);
+        }
+        news
+    }
+
+    /// Says what a property is missing, if nothing is under way, or if the property wasn't true at the last check either.
+    fn stall(&mut self, world: &World, has_fault: bool) -> Option<News> {
+        let earlier = std::mem::replace(&mut self.unreached, Unreached::all(world));
+        for property in &self.unreached {
+            // Without a fault, a different sentence means that the run is making progress.
+            let is_same = |old: &Unreached| old.index == property.index && (has_fault || old.why == property.why);
+            let is_stalled = world.pending().is_empty() || property.why.is_some() && earlier.iter().any(is_same);
+            let is_violated = matches!(world.property_status(property.index), PropertyStatus::Broken { .. });
+            let (headline, reason) = match &property.why {
+                Some(why) => (why.clone(), property.verdict(world)),
+                None => (property.verdict(world), "No message is in flight, and no timer is running.".to_owned()),
+            };
+            if is_stalled && !is_violated && fits(&headline) && is_new(&mut self.told, &headline) {
+                self.awaited.retain(|other| other.index != property.index);
+                self.awaited.push(property.clone());
+                return Some(News { headline, reason, weight: Weight::Passing });
+            }
+        }
+        None
+    }
+
+    /// Says that an awaited property has come true.
+    fn success(&mut self, world: &World) -> Option<News> {
+        let is_reached = |property: &Unreached| world.progress(property.index) == Some(LivenessProgress::Reached);
+        let property = self.awaited.remove(self.awaited.iter().position(is_reached)?);
+        let headline = format!("The property “{}” is now true.", property.name(world));
+        fits(&headline).then_some(News { headline, reason: String::new(), weight: Weight::Passing })
+    }
+}
