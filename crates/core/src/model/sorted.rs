@@ -76,7 +76,9 @@ impl<T: Ord> Set<T> {
 
     /// Adds an element. Returns whether it was new.
     pub fn insert(&mut self, item: T) -> bool {
-        match self.items.binary_search(&item) {
+        // Elements usually arrive in ascending order, and then there is nothing to search for.
+        let is_greatest = self.items.last().is_none_or(|last| *last < item);
+        match if is_greatest { Err(self.items.len()) } else { self.items.binary_search(&item) } {
             Ok(_) => false,
             Err(index) => {
                 self.items.insert(index, item);
@@ -136,7 +138,8 @@ impl<T: Ord> Set<T> {
     }
 
     pub fn is_subset(&self, other: &Set<T>) -> bool {
-        self.iter().all(|item| other.contains(item))
+        let common_prefix = self.iter().zip(other).take_while(|(ours, theirs)| ours == theirs).count();
+        self.items[common_prefix..].iter().all(|item| other.contains(item))
     }
 
     fn search<Q: Ord + ?Sized>(&self, item: &Q) -> Result<usize, usize>

@@ -33,7 +33,7 @@ impl EPaxos {
     pub(super) fn dependency_closure(&self, start: Instance) -> Result<Set<Instance>, Instance> {
         let (mut reached, mut unvisited) = (Set::from([start]), vec![start]);
         while let Some(instance) = unvisited.pop() {
-            for &dependency in &self.committed_proposal(instance).ok_or(instance)?.deps {
+            for &dependency in self.committed_proposal(instance).ok_or(instance)?.deps.iter() {
                 if !self.has_executed(dependency) && reached.insert(dependency) {
                     unvisited.push(dependency);
                 }

@@ -26,6 +26,8 @@ pub use properties::Ghost;
 pub use scenarios::scenarios;
 pub use state::{Ballot, Command, Instance, Proposal, Stable, Vote};
 
+use std::rc::Rc;
+
 use crate::sim::prelude::*;
 use state::{Attempt, Phase, Record, Status};
 
@@ -133,7 +135,7 @@ impl EPaxos {
     }
 
     fn begin_pre_accept(&mut self, instance: Instance, ballot: Ballot, command: Command, ctx: &mut Ctx<'_>) {
-        let proposal = self.with_conflicts(instance, Proposal { command, seq: 1, deps: Set::new() });
+        let proposal = self.with_conflicts(instance, Proposal { command, seq: 1, deps: Rc::default() });
         let vote = Vote { ballot, status: Status::PreAcceptedUnchanged, proposal: proposal.clone() };
         self.cast_vote(instance, vote.clone(), ctx);
         self.begin_attempt(instance, ballot, Phase::PreAccept, Some(vote), ctx);
@@ -144,7 +146,7 @@ impl EPaxos {
     fn with_conflicts(&self, instance: Instance, mut proposal: Proposal) -> Proposal {
         for (&other, record) in self.records.iter().filter(|(other, _)| **other != instance) {
             if let Some(vote) = record.vote.as_ref().filter(|vote| vote.may_conflict_with(proposal.command)) {
-                proposal.deps.insert(other);
+                Rc::make_mut(&mut proposal.deps).insert(other);
                 proposal.seq = proposal.seq.max(vote.proposal.seq + 1);
             }
         }
@@ -214,7 +216,7 @@ impl EPaxos {
         ctx.step(label::COMMIT);
         self.stop_leading(instance, ctx);
         // Whatever a committed command depends on has to be committed too, by recovery if need be.
-        for &dependency in &proposal.deps {
+        for &dependency in proposal.deps.iter() {
             self.record_mut(dependency);
         }
         let record = self.record_mut(instance);

@@ -19,7 +19,7 @@ pub struct Ghost {
 struct InstanceHistory {
     proposed: Command,
     /// Conflicting instances that were committed when it was proposed.
-    earlier_conflicts: Set<Instance>,
+    earlier_conflicts: Rc<Set<Instance>>,
     /// First commit, and where it took place.
     first_commit: Option<(ProcessId, Proposal)>,
     /// First replica that executed it, and the number of conflicting commands that it had executed before.
@@ -40,7 +40,7 @@ impl Ghost {
             Indication::Proposed { instance, command } => {
                 let earlier = self.committed_conflicts(command).map(|(other, _)| other).collect();
                 let history = self.history_mut(instance);
-                (history.proposed, history.earlier_conflicts) = (command, earlier);
+                (history.proposed, history.earlier_conflicts) = (command, Rc::new(earlier));
             }
             Indication::Committed { instance, ref proposal } => self.observe_commit(process, instance, proposal),
             Indication::Executed { command: Command::NoOp, .. } => {}

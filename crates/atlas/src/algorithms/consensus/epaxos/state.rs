@@ -39,8 +39,8 @@ pub struct Proposal {
     pub(super) command: Command,
     /// Sequence number, which orders the commands of a cycle.
     pub(super) seq: u32,
-    /// Dependencies: instances with conflicting commands.
-    pub(super) deps: Set<Instance>,
+    /// Dependencies: instances with conflicting commands. They are shared, because each vote stores a copy of all records.
+    pub(super) deps: Rc<Set<Instance>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -116,7 +116,7 @@ impl Attempt {
         for Vote { proposal, .. } in self.votes() {
             union.command = proposal.command;
             union.seq = union.seq.max(proposal.seq);
-            union.deps.extend(proposal.deps.iter().copied());
+            Rc::make_mut(&mut union.deps).extend(proposal.deps.iter().copied());
         }
         union
     }

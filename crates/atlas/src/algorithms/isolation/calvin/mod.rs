@@ -18,6 +18,8 @@ mod words;
 pub use scenarios::scenarios;
 pub use transaction::{Request, Transaction};
 
+use std::rc::Rc;
+
 use crate::sim::prelude::*;
 
 /// Number of an epoch, from 1.
@@ -63,8 +65,9 @@ pub struct Calvin {
 /// The batches of one sequencer: all that a node stores.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct InputLog {
-    #[variable(name = "input log")]
-    batches: Vec<Batch>,
+    /// Shared, because a property reads a copy of every master's log after each event.
+    #[variable(name = "input log", with = Vec::to_value)]
+    batches: Rc<Vec<Batch>>,
 }
 
 /// Transactions that the sequencer of one partition has collected in one epoch.
@@ -253,7 +256,7 @@ impl Calvin {
 
     /// Logs a batch before anybody hears of it, so that no crash can change it.
     fn publish(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
-        self.log.batches.push(batch.clone());
+        Rc::make_mut(&mut self.log.batches).push(batch.clone());
         ctx.store(self.log.clone());
         self.distribute(batch, ctx);
     }

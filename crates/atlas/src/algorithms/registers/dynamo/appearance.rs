@@ -8,7 +8,10 @@ impl Appearance for Dynamo {
         "With R + W > N, every read quorum overlaps the quorum of the last successful write.";
     const NEXT: &'static str = "merkle-anti-entropy";
     const VIEW: ViewSpec = ViewSpec::new()
-        .playground(PlaygroundSpec::new().requests(&["write", "read"]).in_turn())
+        // With seven in a round, every node gets to read, however many are up. Siblings pile up at one that only writes.
+        .playground(
+            PlaygroundSpec::new().requests(&["write", "read", "read", "write", "read", "read", "write"]).in_turn(),
+        )
         .columns(&[
             StateColumn::new("store").note("value (dot, context)").versions(),
             StateColumn::new("hints").note("for other nodes"),

@@ -1,5 +1,7 @@
 //! What the store promises, judged from what its clients were told.
 
+use std::rc::Rc;
+
 use super::versions::TOMBSTONE;
 use super::words::value_text;
 use super::{Dot, Dynamo, Indication, Request, Siblings, Version};
@@ -15,7 +17,7 @@ pub struct Ghost {
     /// Versions that each client has read, and those that they replaced.
     seen: Map<ProcessId, Set<Dot>>,
     /// Versions that the writer of each version had seen.
-    replaced: Map<Dot, Set<Dot>>,
+    replaced: Map<Dot, Rc<Set<Dot>>>,
     /// Writes that had ended when each client's read began.
     ended_before_read: Map<ProcessId, Set<Dot>>,
     /// The first read that missed such a write.
@@ -81,7 +83,7 @@ impl Ghost {
         let mut seen = self.seen.get(&client).cloned().unwrap_or_default();
         // A client that has crashed since does not know any more what it had read.
         seen.retain(|id| self.dot(*id).number <= version.context.of(id.replica));
-        self.replaced.insert(self.id(version), seen);
+        self.replaced.insert(self.id(version), Rc::new(seen));
     }
 
     fn record_read(&mut self, client: ProcessId, versions: &Siblings) {
@@ -97,7 +99,7 @@ impl Ghost {
         let seen = self.seen.get_or_insert_with(client, Set::new);
         for id in ids {
             seen.insert(id);
-            seen.extend(self.replaced.get(&id).into_iter().flatten().copied());
+            seen.extend(self.replaced.get(&id).into_iter().flat_map(|replaced| replaced.iter().copied()));
         }
     }
 
@@ -162,16 +164,15 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
         }
     }
     kept.extend(ghost.collected.iter().copied());
-    // The writes and the sets of replaced versions are sorted, so one pass over each of them is enough.
     let kept: Set<Dot> = kept.into_iter().collect();
-    let mut replaced: Vec<_> = kept.iter().filter_map(|id| Some(ghost.replaced.get(id)?.iter().peekable())).collect();
-    let mut is_replaced = |dot: &Dot| {
-        replaced.iter_mut().any(|dots| {
-            while dots.next_if(|other| *other < dot).is_some() {}
-            dots.peek() == Some(&dot)
-        })
+    // Most writes are in the largest set of replaced versions. Both are sorted, so one pass over that set finds them.
+    let largest = kept.iter().filter_map(|id| ghost.replaced.get(id)).max_by_key(|replaced| replaced.len());
+    let mut replaced = largest.map_or([].iter(), |largest| largest.iter()).peekable();
+    let mut is_covered = |dot: &Dot| {
+        while replaced.next_if(|other| *other < dot).is_some() {}
+        replaced.peek() == Some(&dot) || kept.contains(dot) || kept.iter().rev().any(|id| ghost.covers(*id, *dot))
     };
-    let (dot, value) = ghost.written.iter().find(|(dot, _)| !is_replaced(dot) && !kept.contains(dot))?;
+    let (dot, value) = ghost.written.iter().find(|(dot, _)| !is_covered(dot))?;
     let value = value_text(*value);
     let sentence = format!("the write of {value} is lost, even though no later writer had read it");
     Some(Violation { process: Some(dot.replica), variable: "store", sentence })
