@@ -8,7 +8,7 @@ use orrery::faults::Fault;
 use orrery::model::{ProcessId, RoleStyle, Time};
 use orrery::sim::{Action, EventKind, Plan, PropertyStatus, ScriptEntryStatus, flags};
 use orrery::trace::Recording;
-use orrery_core::internal::{Act, RunVerdict, main_request, play_target, playground_plan};
+use orrery_core::internal::{Act, RunVerdict, main_offer, main_request, play_target, playground_plan};
 
 const EVENTS: u32 = 20_000;
 
@@ -17,6 +17,10 @@ fn playground(entry: &CatalogEntry, change: impl FnOnce(Plan) -> Plan) -> Record
     let plan = change(playground_plan(&*entry.algorithm(&default), default));
     assert_eq!(entry.validate(&plan), Ok(()), "{}", entry.card.id);
     Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new())
+}
+
+fn named(id: &str) -> Recording {
+    playground(catalog::find(id).unwrap(), |plan| plan)
 }
 
 /// What is wrong with the playground of this algorithm.
@@ -48,12 +52,11 @@ fn fault_of(entry: &CatalogEntry) -> Option<String> {
     } else if late().any(|row| row.kind == EventKind::Request && row.has(flags::IGNORED)) {
         "it ignores its automatic requests".to_owned()
     } else {
-        return None;
+        return accepted_clicks(&mut run, 1).err().map(|fault| format!("after {EVENTS} events, {fault}"));
     })
 }
 
-#[test]
-fn every_playground_keeps_its_properties_and_reaches_20_000_events_or_its_result() {
+fn assert_no_playground_has(fault_of: fn(&CatalogEntry) -> Option<String>) {
     let next = AtomicUsize::new(0);
     let work = || {
         // The consensus algorithms are at the end, and they take longest.
@@ -65,6 +68,102 @@ fn every_playground_keeps_its_properties_and_reaches_20_000_events_or_its_result
         [work(), helper.join().unwrap()].concat()
     });
     assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
+
+#[test]
+fn every_playground_keeps_its_properties_and_reaches_20_000_events_or_its_result() {
+    assert_no_playground_has(fault_of);
+}
+
+/// Clicks the main request this many times, and counts the clicks before the run comes to rest at its result.
+fn accepted_clicks(run: &mut Recording, clicks: u32) -> Result<u32, String> {
+    for click in 0..main_offer(&**run.algorithm()).map_or(0, |_| clicks) {
+        run.record_to(run.len() + 5);
+        // The button is off while every client waits for a reply.
+        let patience = run.len() + 200;
+        while main_request(run, run.last()).is_none() && run.len() < patience && run.record() {}
+        let Some(request) = main_request(run, run.last()) else {
+            return if run.head().is_over() { Ok(click) } else { Err(format!("click {} is refused", click + 1)) };
+        };
+        let before = run.head().clone();
+        act(run, &request);
+        let row = run.row(run.last()).unwrap();
+        let has_changed = before.variables(row.process) != run.head().variables(row.process);
+        if row.has(flags::IGNORED) || !(has_changed || row.sent > 0 || row.mark.is_some()) {
+            return Err(format!("click {} has no effect", click + 1));
+        }
+    }
+    Ok(clicks)
+}
+
+#[test]
+fn the_main_request_has_an_effect_30_times_unless_the_run_is_at_its_result() {
+    assert_no_playground_has(|entry| accepted_clicks(&mut playground(entry, |plan| plan), 30).err());
+    // These programs limit their requests for the checker's sake, but they have no result.
+    for id in ["reliable-link", "shard-move", "transactional-outbox"] {
+        assert_eq!(accepted_clicks(&mut named(id), 30), Ok(30), "{id}");
+    }
+}
+
+/// Makes these faults happen to the playground's target, 200 events apart.
+fn inflict(run: &mut Recording, faults: fn(ProcessId) -> Vec<Fault>) {
+    run.record_to(200);
+    for fault in faults(play_target(run, run.last())) {
+        act(run, &Action::Fault(fault));
+        run.record_to(run.len() + 200);
+    }
+}
+
+#[test]
+fn no_program_uses_up_its_budget_after_a_crash_and_a_partition() {
+    let stories: [fn(ProcessId) -> Vec<Fault>; 2] = [
+        |process| vec![Fault::Crash { process }, Fault::Recover { process }, Fault::Isolate { group: vec![process] }],
+        |process| vec![Fault::Isolate { group: vec![process] }, Fault::HealAll, Fault::Crash { process }],
+    ];
+    for (entry, story) in catalog::ALL.iter().flat_map(|entry| stories.map(|story| (entry, story))) {
+        let mut run = playground(entry, |plan| plan);
+        // Only programs have a budget.
+        if run.algorithm().fuel_used() > 0 {
+            inflict(&mut run, story);
+            assert!(run.record_to(EVENTS) || run.head().is_over(), "{} stops at event {}", entry.card.id, run.last());
+        }
+    }
+}
+
+#[test]
+fn kafka_goes_on_committing_after_its_leader_is_cut_off_and_restarted() {
+    let mut run = named("kafka-replication");
+    inflict(&mut run, |process| {
+        let group = vec![process];
+        vec![Fault::Isolate { group }, Fault::HealAll, Fault::Crash { process }, Fault::Recover { process }]
+    });
+    let acknowledged = run.rows(run.len() - 100, run.last()).filter(|(_, row)| row.mark.is_some());
+    assert!(acknowledged.count() >= 15 && run.head().violations().is_empty());
+}
+
+#[test]
+fn the_buttons_aim_at_the_server_whoever_acted_last() {
+    for (id, server) in [("retry-storm", "Server"), ("single-queue", "Server"), ("retry-amplification", "Database")] {
+        let mut run = named(id);
+        run.record_to(50);
+        assert!((0..50).all(|event| run.process_names()[play_target(&run, event).index()] == server), "{id}");
+    }
+    let mut chain = named("chain-replication");
+    inflict(&mut chain, |process| vec![Fault::Crash { process }]);
+    let role_of_target = |event| chain.world_at(event).role(play_target(&chain, event)).unwrap().name;
+    assert_eq!([1, chain.last()].map(role_of_target), ["head", "head"]);
+}
+
+#[test]
+fn a_new_value_is_above_all_earlier_ones_of_its_kind() {
+    let mut run = named("raft");
+    run_for_a_second(&mut run);
+    let process = play_target(&run, run.last());
+    let members = run.head().fresh_argument(3);
+    for argument in [8, 7] {
+        act(&mut run, &Action::Request { process, offer: 0, argument });
+    }
+    assert_eq!((press(&mut run), run.head().fresh_argument(3)), ((process, 9), members));
 }
 
 fn act(run: &mut Recording, action: &Action) {
@@ -107,7 +206,7 @@ fn the_buttons_follow_rafts_newest_leader_and_a_stale_read_is_not_linearizable()
 
 #[test]
 fn automatic_requests_take_turns_and_their_values_start_over() {
-    let mut run = playground(catalog::find("abd-register").unwrap(), |plan| plan);
+    let mut run = named("abd-register");
     run.record_to(3_000);
     let requests = run.acts(0, run.last()).iter().filter_map(|(event, action)| match Act::of(action) {
         Act::Request { process, offer, argument } => Some((*run.row(*event).unwrap(), process.0, offer, argument)),

@@ -13,6 +13,7 @@ fn builder_call(clause: &str) -> Option<String> {
     Some(match word {
         "manual" if rest.is_empty() => ".manual()".to_owned(),
         "processes" | "every" => format!(".{word}({})", rest.parse::<u16>().ok()?),
+        "target" => format!(".target({})", process(rest)?),
         "requests" => format!(".requests(&{:?})", items.collect::<Vec<_>>()),
         "set" => format!(".parameters(&{:?})", items.map(parameter).collect::<Option<Vec<_>>>()?),
         "open" => format!(".opening(&[{}])", items.map(opening_request).collect::<Option<Vec<_>>>()?.join(", ")),
@@ -29,9 +30,13 @@ fn parameter(item: &str) -> Option<(&str, i64)> {
 /// Reads `5 ms elect at A`.
 fn opening_request(item: &str) -> Option<String> {
     let (at_ms, request) = item.split_once(" ms ")?;
-    let (name, process) = request.split_once(" at ")?;
-    let &[letter @ b'A'..=b'Z'] = process.as_bytes() else { return None };
-    Some(format!("({}, ProcessId({}), {name:?})", at_ms.parse::<u32>().ok()?, letter - b'A'))
+    let (name, letter) = request.split_once(" at ")?;
+    Some(format!("({}, {}, {name:?})", at_ms.parse::<u32>().ok()?, process(letter)?))
+}
+
+fn process(letter: &str) -> Option<String> {
+    let &[letter @ b'A'..=b'Z'] = letter.as_bytes() else { return None };
+    Some(format!("ProcessId({})", letter - b'A'))
 }
 
 #[cfg(test)]

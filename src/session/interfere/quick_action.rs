@@ -1,7 +1,5 @@
 //! Quick actions, and what each means for the selection.
 
-use orrery_core::internal::arguments_of;
-
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, MessageId, ProcessId};
 use crate::scene::input::scene_input::Selection;
@@ -90,24 +88,13 @@ impl Shown {
         }
     }
 
-    /// Gives the last number of a request a value above all used so far, so that two writes differ. Other actions are unchanged.
+    /// Gives the last number of a request a new value, so that two writes differ. Other actions are unchanged.
     pub fn with_fresh_argument(&self, action: Action) -> Action {
         let Action::Request { process, offer, argument } = action else { return action };
-        let arguments = arguments_of(&**self.recording().algorithm(), offer);
-        let Some(last) = arguments.iter().rfind(|argument| argument.first_process.is_none()) else {
-            return Action::Request { process, offer, argument };
-        };
-        let mut used_arguments =
-            self.recording().acts(0, self.playback.event).iter().filter_map(|(_, act)| match act {
-                Action::Request { offer: other, argument, .. } if *other == offer => Some(last.value_in(*argument)),
-                _ => None,
-            });
-        // A playground goes on for long enough to use up a range, so there the values start over.
-        let previous = if self.is_live() { used_arguments.next_back() } else { used_arguments.max() };
-        let next =
-            |previous: u32| if self.is_live() && previous >= last.max { last.min } else { previous.saturating_add(1) };
-        let value = previous.map_or(last.value_in(argument), next);
-        Action::Request { process, offer, argument: last.set_in(argument, value) }
+        let world = self.world();
+        let argument =
+            if self.is_live() { world.fresh_argument(offer) } else { world.counted_argument(offer, argument) };
+        Action::Request { process, offer, argument }
     }
 
     fn process_status(&self, process: ProcessId) -> Option<ProcessStatus> {

@@ -6,6 +6,8 @@
 //! **Invariant:** links store only the directive that turns the requests on. Changing how this file picks a request
 //! changes the runs of existing links.
 
+use std::rc::Rc;
+
 use super::action::{Action, Refusal};
 use super::arguments::arguments_of;
 use super::directive::Directive;
@@ -13,6 +15,7 @@ use super::erased::DynAlgorithm;
 use super::play::{RequestValues, main_offer, offer_named};
 use super::step::{Cause, Step};
 use super::world::World;
+use crate::model::argument::Argument;
 use crate::model::{MILLISECOND, ProcessId, RoleStyle, Time, splitmix64};
 
 /// The longest interval between automatic requests, which is one hour.
@@ -36,13 +39,13 @@ impl Generator {
 }
 
 /// What the next made-up request needs to know about the earlier requests, whoever made them.
-#[derive(Clone, Copy, Default, Hash)]
+#[derive(Clone, Default, Hash)]
 pub(super) struct PastRequests {
     count: u32,
     /// The process after the one that got the last request.
     next_process: u16,
-    /// The kind and the argument of the last request that had one.
-    last_value: Option<(u8, u32)>,
+    /// For each [`counter`], its highest value since it last started over.
+    highest_values: Rc<Vec<Option<u32>>>,
 }
 
 impl World {
@@ -83,12 +86,13 @@ impl World {
         let spec = &self.algorithm.view_spec().playground;
         let first = if spec.takes_turns { None } else { self.leading_process() };
         let mix = if main_offer(&*self.algorithm) == Some(generator.offer) { spec.requests } else { &[] };
+        let accepts = |world: &World, request: &Action| world.refusal(request).is_none();
         let request = match mix.len() {
-            0 => self.fresh_request(generator.offer, first),
+            0 => self.fresh_request(generator.offer, first, accepts),
             // A kind that no process accepts gives its turn to the next one.
             kinds => (0..kinds).find_map(|skipped| {
                 let name = mix[(generator.count as usize + skipped) % kinds];
-                self.fresh_request(offer_named(&*self.algorithm, name)?, first)
+                self.fresh_request(offer_named(&*self.algorithm, name)?, first, accepts)
             }),
         };
         Some((generator.due, request?))
@@ -112,12 +116,12 @@ impl World {
     }
 
     pub(super) fn note_request(&mut self, process: ProcessId, offer: u8, argument: u32) {
-        let has_value = self.algorithm.offers().get(usize::from(offer)).is_some_and(|kind| kind.argument.is_some());
         let past = &mut self.past_requests;
         (past.count, past.next_process) = (past.count + 1, process.0 + 1);
-        if has_value {
-            past.last_value = Some((offer, argument));
-        }
+        let Some((index, number)) = counter(&*self.algorithm, offer) else { return };
+        let values = Rc::make_mut(&mut past.highest_values);
+        values.resize(values.len().max(index + 1), None);
+        values[index] = values[index].filter(|highest| *highest < number.max).max(Some(number.value_in(argument)));
     }
 
     /// The leader with the highest term, or else a coordinator, or else the holder of a token or a lock.
@@ -140,8 +144,13 @@ impl World {
         best.map(|(process, _)| process)
     }
 
-    /// A request of this kind that can be made now: at `first` if it accepts it, or else at the next process in turn.
-    pub(super) fn fresh_request(&self, offer: u8, first: Option<ProcessId>) -> Option<Action> {
+    /// A request of this kind that passes the test: at `first`, or else at the next process in turn.
+    pub(super) fn fresh_request(
+        &self,
+        offer: u8,
+        first: Option<ProcessId>,
+        test: fn(&World, &Action) -> bool,
+    ) -> Option<Action> {
         let algorithm = &*self.algorithm;
         let (count, next) = (u32::from(self.plan.processes), u32::from(self.past_requests.next_process));
         let in_turn = (next..next + count).map(|index| ProcessId((index % count) as u16));
@@ -150,7 +159,7 @@ impl World {
             for process in first.into_iter().chain(in_turn.clone()) {
                 let Some(offer) = self.with_any_receiver(offer, process) else { continue };
                 let request = Action::Request { process, offer, argument };
-                if self.refusal(&request).is_none() {
+                if test(self, &request) {
                     return Some(request);
                 }
             }
@@ -176,23 +185,38 @@ impl World {
         splitmix64(splitmix64(self.plan.seed) ^ u64::from(self.past_requests.count))
     }
 
-    /// The argument for the next request of this kind. Of several numbers, only the last one varies.
-    fn fresh_argument(&self, offer: u8) -> u32 {
-        let last_number =
-            |offer| arguments_of(&*self.algorithm, offer).into_iter().rfind(|it| it.first_process.is_none());
-        let default = default_argument(&*self.algorithm, offer);
-        let Some(number) = last_number(offer) else { return default };
-        let value = match self.algorithm.view_spec().playground.values {
-            RequestValues::Default => return default,
-            RequestValues::Scattered => number.min + (self.scattered() % number.count()) as u32,
-            RequestValues::Counting => {
-                let previous = self.past_requests.last_value;
-                let previous = previous.and_then(|(offer, argument)| Some(last_number(offer)?.value_in(argument)));
-                previous.filter(|previous| *previous < number.max).map_or(1, |previous| previous + 1)
+    /// The argument for a playground's next request of this kind.
+    #[doc(hidden)]
+    pub fn fresh_argument(&self, offer: u8) -> u32 {
+        let algorithm = &*self.algorithm;
+        let default = default_argument(algorithm, offer);
+        let Some((_, number)) = counter(algorithm, offer) else { return default };
+        match algorithm.view_spec().playground.values {
+            RequestValues::Default => default,
+            RequestValues::Scattered => number.set_in(default, number.min + (self.scattered() % number.count()) as u32),
+            RequestValues::Counting if main_offer(algorithm) == Some(offer) => {
+                self.counted_argument(offer, number.set_in(default, 1))
             }
-        };
-        number.set_in(default, value)
+            RequestValues::Counting => self.counted_argument(offer, default),
+        }
     }
+
+    /// Raises an argument above the earlier ones, so that two writes differ. It starts over at the end of its range,
+    /// and the first request keeps the argument that it has.
+    #[doc(hidden)]
+    pub fn counted_argument(&self, offer: u8, argument: u32) -> u32 {
+        let Some((index, number)) = counter(&*self.algorithm, offer) else { return argument };
+        let Some(&Some(highest)) = self.past_requests.highest_values.get(index) else { return argument };
+        number.set_in(argument, if highest < number.max { highest + 1 } else { number.min })
+    }
+}
+
+/// The number that varies in this kind of request, which is its last one, and the index of that number's counter.
+/// Kinds that declare the same argument, such as "write x" and "write y," share a counter.
+fn counter(algorithm: &dyn DynAlgorithm, offer: u8) -> Option<(usize, Argument)> {
+    let declared = algorithm.offers().get(usize::from(offer))?.argument?;
+    let index = algorithm.offers().iter().position(|kind| kind.argument == Some(declared))?;
+    Some((index, arguments_of(algorithm, offer).into_iter().rfind(|it| it.first_process.is_none())?))
 }
 
 pub(super) fn default_argument(algorithm: &dyn DynAlgorithm, offer: u8) -> u32 {

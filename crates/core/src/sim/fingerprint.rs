@@ -184,7 +184,7 @@ impl World {
             digest.mix(watch.fingerprint());
         }
         if let Some(generator) = self.generator() {
-            digest.mix(digest_of(&(generator, self.past_requests)));
+            digest.mix(digest_of(&(generator, &self.past_requests)));
         }
         for pending in &self.pending {
             digest.mix(pending.due.0);

@@ -5,6 +5,7 @@ use super::automatic::default_argument;
 use super::directive::Directive;
 use super::erased::DynAlgorithm;
 use super::plan::Plan;
+use super::step::{Cause, Step, flags};
 use super::world::World;
 use crate::faults::When;
 use crate::links::{DelayDistribution, PRESETS};
@@ -33,6 +34,9 @@ pub struct PlaygroundSpec {
     pub takes_turns: bool,
     /// The requests that start the run, each with its time in milliseconds and its process.
     pub opening: &'static [(u32, ProcessId, &'static str)],
+    /// The process that the buttons for faults aim at, instead of the leader or the last process to act. While it is
+    /// down, they aim at the next one. If the run has fewer processes, it stands for the last.
+    pub target: Option<ProcessId>,
     /// Whether the run starts with automatic requests on.
     pub is_automatic: bool,
     /// The number of typical message delays between two automatic requests.
@@ -65,6 +69,7 @@ impl PlaygroundSpec {
             values: RequestValues::Counting,
             takes_turns: false,
             opening: &[],
+            target: None,
             is_automatic: true,
             delays_between_requests: DELAYS_BETWEEN_REQUESTS,
             has_constant_delay: false,
@@ -98,6 +103,10 @@ impl PlaygroundSpec {
 
     pub const fn opening(self, opening: &'static [(u32, ProcessId, &'static str)]) -> PlaygroundSpec {
         PlaygroundSpec { opening, ..self }
+    }
+
+    pub const fn target(self, target: ProcessId) -> PlaygroundSpec {
+        PlaygroundSpec { target: Some(target), ..self }
     }
 
     /// Starts with automatic requests off, because the algorithm keeps itself busy or decides only once.
@@ -179,8 +188,16 @@ pub fn typical_delay(plan: &Plan) -> u64 {
 }
 
 impl World {
-    /// The main request with a fresh value, at `target` if it accepts it, or else at the next process that does.
+    /// The main request with a fresh value, at `target` if it acts on it, or else at the next process that does.
     pub(crate) fn main_request(&self, target: ProcessId) -> Option<Action> {
-        self.fresh_request(main_offer(&*self.algorithm)?, Some(target))
+        self.fresh_request(main_offer(&*self.algorithm)?, Some(target), World::acts_on)
+    }
+
+    /// Some algorithms accept a request and then ignore it, so this tries it out.
+    fn acts_on(&self, request: &Action) -> bool {
+        let mut step = Step::default();
+        self.refusal(request).is_none()
+            && self.clone().apply(request, Cause::User, &mut step).is_ok()
+            && !step.row.has(flags::IGNORED)
     }
 }

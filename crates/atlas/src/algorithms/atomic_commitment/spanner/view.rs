@@ -10,7 +10,7 @@ pub const READING: &str = "Snapshot read";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["client"], &["shard"]])
-    .playground(PlaygroundSpec::new().requests(&["write both", "read both", "write x", "write y"]).every(12))
+    .playground(PlaygroundSpec::new().requests(&["write both", "read both", "write x", "write y"]).every(12).target(A))
     .columns(&[
         StateColumn::new("TT.now()").note("earliest to latest, in ms"),
         StateColumn::new("versions").note("value and timestamp"),

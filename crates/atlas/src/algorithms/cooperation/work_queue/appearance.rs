@@ -9,7 +9,7 @@ impl Appearance for WorkQueue {
     const CHARTED: &'static [&'static str] = &["open tasks"];
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["supervisor"], &["idle"], &["storage"]])
-        .playground(PlaygroundSpec::new().every(3))
+        .playground(PlaygroundSpec::new().every(3).target(C))
         .columns(&[
             StateColumn::new("tasks").note("the queue").queue(),
             StateColumn::new("task").note("current lease"),

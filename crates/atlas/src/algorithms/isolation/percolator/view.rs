@@ -10,7 +10,9 @@ pub const RESOLVING: &str = "Resolve a lock";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["oracle"], &["client"], &["row"]])
-    .playground(PlaygroundSpec::new().requests(&["transfer", "read"]).values(RequestValues::Scattered).every(20))
+    .playground(
+        PlaygroundSpec::new().requests(&["transfer", "read"]).values(RequestValues::Scattered).every(20).target(D),
+    )
     .columns(&[
         StateColumn::new("data").note("balance"),
         StateColumn::new("lock").note("open transaction"),

@@ -10,7 +10,7 @@ impl Appearance for LeaseLock {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["lock service"], &["idle"], &["storage"]])
-        .playground(PlaygroundSpec::new().in_turn())
+        .playground(PlaygroundSpec::new().in_turn().every(12))
         .columns(&[
             StateColumn::new("state"),
             StateColumn::new("token").shown_as("fencing token").short("token"),

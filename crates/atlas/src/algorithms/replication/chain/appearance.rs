@@ -10,7 +10,7 @@ impl Appearance for Chain {
     const NEXT: &'static str = "craq";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["client", "master"]])
-        .playground(PlaygroundSpec::new().requests(&["write", "read"]))
+        .playground(PlaygroundSpec::new().requests(&["write", "read"]).target(A))
         .columns(&[
             StateColumn::new("Hist").note("applied updates").log(),
             StateColumn::new("Sent").note("unacknowledged").queue(),

@@ -9,7 +9,7 @@ impl Appearance for Craq {
     const NEXT: &'static str = "abd-register";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["client"]])
-        .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(4))
+        .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(4).target(A))
         .columns(&[
             StateColumn::new("versions").note("newest first").versions(),
             StateColumn::new("clean").shown_as("latest clean").short("clean"),

@@ -9,7 +9,7 @@ impl Appearance for PrimaryBackup {
     const NEXT: &'static str = "chain-replication";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["client", "view service"]])
-        .playground(PlaygroundSpec::new().requests(&["write", "read"]))
+        .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(12))
         .columns(&[
             StateColumn::new("log").log(),
             StateColumn::new("view").note("and its primary"),
