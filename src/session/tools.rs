@@ -88,9 +88,10 @@ pub(super) fn playground() -> Option<Playground> {
     PLAYGROUND.get()
 }
 
-/// Outside a lecture, a presenter's remote moves between the key events of a playground.
+/// A presenter's remote moves between the key events of a playground, unless that is an untouched step of a lecture.
 fn intercept_in_playground(session: &mut Session, message: &SessionMessage) -> bool {
-    let is_in_lecture = session.workspace.lectures.lecture_step().is_some();
+    let lectures = &session.workspace.lectures;
+    let is_in_lecture = lectures.lecture_progress().is_some() && !lectures.is_improvising(session);
     let stage = &mut session.stage();
     match message {
         SessionMessage::Present(PresentMessage::On) if !is_in_lecture => {

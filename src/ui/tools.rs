@@ -81,6 +81,8 @@ pub struct Tools {
     pub popover: fn(&Session, &Callback<Input>) -> Html,
     /// The steps that led to a violation in a playground.
     pub explanation_pane: fn(&Shown, &Callback<Input>) -> Html,
+    /// The charts beside a playground.
+    pub charts_pane: fn(&Shown, &Callback<Input>) -> Html,
     /// The button that compares the run with another one.
     pub compare_button: fn(&Callback<Input>) -> Html,
     /// The button that opens the charts, with these classes. It is empty if the run has no measures.
@@ -183,6 +185,7 @@ pub fn install_tools() {
         program_editor: write::program_editor,
         popover: watch::popover,
         explanation_pane: playground::explanation_pane,
+        charts_pane: playground::charts_pane,
         compare_button: side_by_side::compare_button,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,

@@ -7,9 +7,21 @@ function installManualClock() {
   const request = globalThis.requestAnimationFrame.bind(globalThis);
   let now = 0;
   globalThis.frameRequests = 0;
+  let whileHidden = Promise.resolve();
   globalThis.requestAnimationFrame = (callback) => {
     globalThis.frameRequests += 1;
-    return request(() => callback(now));
+    return request(() => whileHidden.then(() => callback(now)));
+  };
+  /** Holds the frames back, as if the tab were hidden for this many seconds. Returns the number of timers set meanwhile. */
+  globalThis.hideFor = async (seconds) => {
+    const { setTimeout, setInterval } = globalThis;
+    let timers = 0;
+    const counted = (set) => (...args) => (timers++, set(...args));
+    Object.assign(globalThis, { setTimeout: counted(setTimeout), setInterval: counted(setInterval) });
+    whileHidden = new Promise((resolve) => setTimeout(resolve, 700)).then(() => (now += 1_000 * seconds));
+    await whileHidden;
+    Object.assign(globalThis, { setTimeout, setInterval });
+    return timers;
   };
   globalThis.elapse = async (seconds) => {
     // The page counts at most 100 ms for one frame.

@@ -10,6 +10,7 @@ before(async () => (site = await start()));
 after(() => site.close());
 
 const withRole = async (page, role) => Object.values(await stateTable(page)).filter((row) => role.test(row.Role)).map((row) => row.Process);
+const rowsWith = async (page, pattern) => Object.values(await stateTable(page)).filter((row) => pattern.test(Object.values(row).join(" ")));
 const leaderOf = async (page) => (await withRole(page, /^leader/))[0];
 
 /** Lets time pass until `check` gives something, and returns that. */
@@ -95,6 +96,8 @@ test("the class changes Dynamo's read quorum", () =>
     assert.ok(await page.getByText("R = 1").isVisible());
     await clickButton(page, /^(Put|Write)/);
     assert.match(await headline(page), /put|writ/i);
+    const [, value] = /(\d+)/.exec(await headline(page));
+    await runUntil(page, async () => (await rowsWith(page, new RegExp(`\\b${value}\\b`))).length >= 3);
   }));
 
 test("the class adds a Paxos proposer, and a second one right after it", () =>
@@ -105,6 +108,10 @@ test("the class adds a Paxos proposer, and a second one right after it", () =>
       assert.match(await headline(page), new RegExp(`^${letter} .*(propos|PREPARE)`, "i"));
     }
     await untilHeadline(page, /chosen|learns/);
+    await elapse(page, 5);
+    const decisions = Object.values(await stateTable(page)).map((row) => row.chosen);
+    assert.equal(new Set(decisions).size, 1);
+    assert.match(decisions[0], /^\d/);
   }));
 
 test("the class sends a message with a vector clock, and nothing else happens", () =>
@@ -123,6 +130,21 @@ test("the class makes PBFT's primary lie", () =>
     assert.match(await headline(page), /A may lie to B and D/);
     assert.ok((await chips(page)).includes("A Byzantine"));
     await untilHeadline(page, /view|forge/i);
+    await runUntil(page, async () => /^primary/.test((await stateTable(page)).B.Role));
+    assert.match((await stateTable(page)).C.view, /^1/);
+  }));
+
+test("a request waits for PBFT's busy client, and then goes out by itself", () =>
+  present("pbft", async (page) => {
+    await clickButton(page, /^Crash/);
+    const send = page.getByRole("button", { name: "Send a request" });
+    await runUntil(page, () => send.isVisible());
+    await send.click();
+    await page.getByRole("button", { name: "Waiting to send…" }).waitFor();
+    await runUntil(page, async () => !(await page.getByRole("button", { name: "Waiting to send…" }).isVisible()));
+    assert.match(await headline(page), /REQUEST/);
+    await clickButton(page, "Undo");
+    assert.deepEqual((await chips(page))[0], "A crashed", "Undo takes back the request, which was the latest move");
   }));
 
 test("a guide, search, and Explore lead to a playground, and so does your own program", async () => {
@@ -192,7 +214,7 @@ test("without a rule, a stale read pauses the run and is explained", async () =>
   await elapse(page, 2);
   await chooseAt(page, old, /^Read/);
   assert.equal(await isRunning(page), false);
-  assert.match(await page.locator(".play-status").textContent(), /^Violated: /);
+  assert.match(await page.locator(".play-status").textContent(), /^Violates “/);
   await clickButton(page, /^Show why$/);
   const why = page.getByRole("region", { name: "Why the property is violated" });
   assert.ok((await why.getByRole("listitem").count()) >= 2);
@@ -261,6 +283,60 @@ test("the keyboard reaches the buttons, the speed, and a link, and a paused play
   const requested = await page.evaluate(() => globalThis.frameRequests);
   await elapse(page, 1);
   assert.equal(await page.evaluate(() => globalThis.frameRequests), requested);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a hidden playground runs no scripts, and it goes on where it was", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft");
+  await runUntil(page, () => leaderOf(page));
+  const before = await orrery(page, "event");
+  // A browser gives a hidden tab no animation frames, but it does run its timers.
+  const timers = await page.evaluate(() => globalThis.hideFor(3_600));
+  assert.deepEqual([timers, await orrery(page, "event")], [0, before]);
+  await elapse(page, 3);
+  const after = await orrery(page, "event");
+  assert.ok(before < after && after < before + 30, `from ${before} to ${after}`);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("an overload algorithm opens with charts, which follow the run and show a crash", async () => {
+  const { page, context, faults } = await openPlayground(site, "retry-storm");
+  const charts = page.getByRole("region", { name: "Charts" });
+  const description = () => charts.getByRole("img").getAttribute("aria-label");
+  await elapse(page, 2);
+  const early = await description();
+  assert.match(early, /^Charts from 0 to .*[Qq]ueue/);
+  await clickButton(page, /^Crash/);
+  await elapse(page, 2);
+  assert.notEqual(await description(), early);
+  assert.match(await description(), /crash/i);
+  const isCut = (button) => button.scrollWidth > button.clientWidth;
+  assert.equal(await page.getByRole("button", { name: /^Restart/ }).last().evaluate(isCut), false);
+  assert.deepEqual(await axe(page), []);
+  await clickButton(page, "Undo");
+  assert.doesNotMatch(await description(), /crash/i);
+
+  await clickButton(page, "Pseudocode");
+  assert.deepEqual([await charts.count(), await page.getByRole("region", { name: "Pseudocode" }).count()], [0, 1]);
+  await clickButton(page, /^Charts$/);
+  await clickButton(page, "Open the full charts");
+  await page.locator("#charts-heading").waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the Timeline stays after a reload, and a process's menu leads to more faults", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft");
+  await clickButton(page, "Timeline");
+  await page.waitForURL(/picture=timeline/);
+  await page.reload();
+  await ready(page);
+  assert.equal(await page.getByRole("button", { name: "Timeline" }).getAttribute("aria-pressed"), "true");
+  await clickButton(page, "Network");
+  await chooseAt(page, "C", /^More faults/);
+  await page.getByRole("dialog", { name: "More faults" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -11,6 +11,7 @@ mod elsewhere;
 mod layouts;
 mod legend;
 mod levels;
+mod live_timeline;
 mod marks;
 mod network;
 mod overlaps;

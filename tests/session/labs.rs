@@ -324,6 +324,25 @@ fn a_run_without_chance_is_given_some_and_the_curve_belongs_to_its_run() {
 }
 
 #[test]
+fn random_delays_keep_a_violation_that_the_user_s_move_caused() {
+    let entry = orrery::catalog::find("raft").unwrap();
+    let mut shipped = entry.scenario("vote-forgotten").unwrap();
+    let whole = Session::shipped(entry, shipped.clone());
+    // The user makes the script's last move by hand.
+    let last = shipped.plan.script.pop().unwrap();
+    let event = (1..whole.recording().last()).rfind(|event| whole.recording().act(*event) == Some(&last.act)).unwrap();
+    let mut session = Session::shipped(entry, shipped);
+    session.update(orrery::session::PlaybackMessage::Seek(event - 1));
+    session.update(orrery::session::ActMessage::Action(last.act));
+    session.record_to(whole.recording().len());
+    session.update(TooLateMessage::Ask);
+    choose(&mut session, "Just show me");
+    session.update(TooLateMessage::VaryDelays);
+    assert_eq!(session.recording().decisions().last().map(|made| &made.action), whole.recording().act(event));
+    assert!(choose(&mut session, "Just show me").violation_percents[0].1 < 100);
+}
+
+#[test]
 fn the_command_counts_runs_that_go_wrong_later_than_the_given_one_ends() {
     let orrery = |line: &str| {
         let output = std::process::Command::new(env!("CARGO_BIN_EXE_orrery")).args(line.split_whitespace()).output();

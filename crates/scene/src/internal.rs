@@ -25,5 +25,5 @@ pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
 pub use crate::scene::words::generic::message_name;
 pub use crate::scene::words::incident::{incident_heading, violation_heading};
 pub use crate::scene::words::moves::{is_move, is_wait, moves_up_to};
-pub use crate::scene::words::narration::{narration, narration_in};
+pub use crate::scene::words::narration::{narration, narration_in, property_label, unreached_property};
 pub use crate::scene::words::symbols::sign_meaning;

@@ -3,7 +3,8 @@
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
 use crate::session::message::{
-    Input, Pane, Panel, PanelMessage, Picture, PinMessage, ScenarioMessage, SideBySideCommand, WorkMessage,
+    Input, Pane, Panel, PanelMessage, Picture, PinMessage, ScenarioMessage, SideBySideCommand, SpeakerMessage,
+    WorkMessage,
 };
 
 /// A command that sends any message, released or not.
@@ -83,6 +84,11 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::TogglePane(Pane::Network),
         },
         InputCommand {
+            name: "Continue the lecture at its next step",
+            synonyms: &["next slide", "stop improvising"],
+            input: Input::Speaker(SpeakerMessage::NextStep),
+        },
+        InputCommand {
             name: "Show or hide the details",
             synonyms: &["fold the inspector", "collapse side panel"],
             input: Input::TogglePane(Pane::Details),
@@ -105,7 +111,7 @@ pub fn input_commands() -> Vec<InputCommand> {
     .collect()
 }
 
-fn playground_commands() -> [InputCommand; 7] {
+fn playground_commands() -> [InputCommand; 8] {
     use crate::session::message::{PlayButton, PlayMessage};
     let command = |name, synonyms, message| InputCommand { name, synonyms, input: Input::Play(message) };
     let press = PlayMessage::Press;
@@ -116,6 +122,7 @@ fn playground_commands() -> [InputCommand; 7] {
         command("Partition or heal the playground's network", &[], press(PlayButton::PartitionOrHeal)),
         command("Crash or restart the playground's leader", &["kill the leader"], press(PlayButton::CrashOrRestart)),
         command("Send the playground's main request", &[], press(PlayButton::MainRequest)),
+        command("Show the playground's charts", &["live charts"], PlayMessage::ShowCharts(true)),
         command(
             "Turn automatic requests on or off",
             &["workload", "load generator"],

@@ -173,8 +173,9 @@ impl Labs {
         let delay = DelayDistribution::Uniform { min: micros / 2, max: micros.saturating_add(micros / 2) };
         let network = Network { delay, ..question.plan.network };
         (1..=SEEDS_TRIED).map(|seed| Plan::clone(&question.plan).network(network).seed(seed)).find(|plan| {
-            let tried =
-                Shown::with_plan(shown.run.entry, plan.clone(), TooLateCurve::event_limit(question.last_event), 0);
+            // The restart will replay the user's moves, and the violation may depend on them.
+            let (mut tried, _) = shown.replay_moves(plan.clone(), &|action| Some(action.clone()));
+            tried.recording_mut().record_to(TooLateCurve::event_limit(question.last_event));
             violation_event(tried.recording(), question.property).is_some()
         })
     }

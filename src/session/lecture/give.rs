@@ -39,6 +39,13 @@ impl LectureLibrary {
         Some((open.step_number.min(step_count), step_count))
     }
 
+    /// Whether the speaker has changed the run of the current step. The remote control then stays in that run.
+    pub(crate) fn is_improvising(&self, shown: &Shown) -> bool {
+        let Some(open) = self.open.as_ref().filter(|open| open.waiting.is_none()) else { return false };
+        let has_run = self.lecture_step().is_some() && self.lecture_drawing_link().is_none() && shown.is_watched();
+        has_run && shown.is_changed() && open.step_run.as_ref().is_none_or(|run| !run.is_shown(shown))
+    }
+
     /// The opening or closing slide, while it is shown.
     pub(crate) fn lecture_slide(&self, shown: &Shown) -> Option<SlideView> {
         let open = self.open.as_ref().filter(|_| shown.view.presenting.is_some())?;
@@ -99,7 +106,7 @@ impl LectureLibrary {
     }
 
     /// Shows a step of the lecture that is given.
-    fn go_to_lecture_step(&mut self, step_number: usize, shown: &Shown) -> Response {
+    pub(super) fn go_to_lecture_step(&mut self, step_number: usize, shown: &Shown) -> Response {
         let Some(open) = &mut self.open else { return Response::default() };
         if step_number > open.lecture.steps.len() + usize::from(!open.lecture.remember.is_empty()) {
             return Response::notify("This is the end of the lecture.".to_owned());
@@ -164,7 +171,9 @@ impl LectureLibrary {
 
     /// Goes on in the lecture. Without one, or before the question of a step, it goes on in the run.
     pub(in crate::session) fn advance_lecture(&mut self, shown: &Shown, learning: &Learning) -> Response {
-        let Some(open) = &self.open else { return Continuation::NextStoryStep.into() };
+        let Some(open) = self.open.as_ref().filter(|_| !self.is_improvising(shown)) else {
+            return Continuation::NextStoryStep.into();
+        };
         let (next_step, event) = (open.step_number + 1, shown.playback.event);
         if open.waiting.is_some() {
             return self
@@ -204,7 +213,8 @@ impl LectureLibrary {
 
     /// Goes back in the lecture. Without one, or after the answer to a question, it goes back in the run.
     pub(in crate::session) fn go_back_in_lecture(&mut self, shown: &Shown) -> Response {
-        let Some(step_number) = self.open.as_ref().map(|open| open.step_number) else {
+        let Some(step_number) = self.open.as_ref().filter(|_| !self.is_improvising(shown)).map(|open| open.step_number)
+        else {
             return Continuation::PreviousStoryStep.into();
         };
         let is_waiting = self.open.as_ref().is_some_and(|open| open.waiting.is_some());

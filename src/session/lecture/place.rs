@@ -46,6 +46,11 @@ impl RunIdentity {
             plan: Rc::clone(shown.recording().plan()),
         }
     }
+
+    /// Whether the shown fork is this run. Forks that were undone don't matter.
+    pub fn is_shown(&self, shown: &Shown) -> bool {
+        *self == RunIdentity { fork_count: self.fork_count, ..RunIdentity::of(shown) }
+    }
 }
 
 /// A lecture that was left before its end.
@@ -160,6 +165,10 @@ impl LectureLibrary {
                 change_presentation(shown, |it| it.shows_notes = false)
                     .and(was_blocked.then(|| Response::refuse(refusal.to_owned())))
             }
+            SpeakerMessage::NextStep => match &self.open {
+                Some(open) => self.go_to_lecture_step(open.step_number + 1, shown),
+                None => Response::refuse("That only works while you're giving a lecture.".to_owned()),
+            },
             SpeakerMessage::Escape => self.leave_presentation(shown),
         }
     }

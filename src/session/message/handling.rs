@@ -150,7 +150,7 @@ fn playground_row(message: &PlayMessage) -> Handling {
         PlayMessage::Open(_) | PlayMessage::Continue => TOOL,
         PlayMessage::StartAgain | PlayMessage::Press(_) => ACT,
         PlayMessage::SeekTime(_) | PlayMessage::GoLive | PlayMessage::NextNews | PlayMessage::PreviousNews => MOVE,
-        PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) => {
+        PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) | PlayMessage::ShowCharts(_) => {
             Handling { keeps_notice: true, changes_address: false, ..FIRST_VISIT }
         }
     }

@@ -90,6 +90,8 @@ pub enum SpeakerMessage {
     Restore(String),
     /// The notes window was closed, or the browser refused to open it.
     NotesClosed { was_blocked: bool },
+    /// Goes to the next step of the lecture, even from a run that the speaker has changed.
+    NextStep,
     /// Closes what lies over the presentation, or else leaves the presentation.
     Escape,
 }

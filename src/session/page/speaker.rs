@@ -129,6 +129,9 @@ fn next_press(session: &Session) -> &'static str {
         Some((Phase::Open, _)) if is_framed => "Reveals the answer.",
         Some((Phase::Open, _)) => "Highlights the choices.",
         Some((Phase::Running, _)) => "Skips ahead to the outcome.",
+        None if session.workspace.lectures.is_improvising(session) => {
+            "Goes on in the run that you changed. Click “Continue the lecture” to leave it."
+        }
         Some((Phase::Told, _)) | None => MOVES_ON,
     }
 }

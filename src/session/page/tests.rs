@@ -3,12 +3,12 @@
 use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::session::lecture::place::Bookmark;
-use crate::session::message::{Input, SpeakerMessage};
+use crate::session::message::{Input, PlayMessage, SpeakerMessage};
 use crate::session::page::speaker::{SpeakerNotes, note_sections};
 use crate::session::questions::story::frame_answers;
 use crate::session::{
-    ActMessage, LectureField, LectureId, LectureMessage, PanelMessage, PresentMessage, QuestionMessage, QuestionView,
-    RunMessage, Session,
+    ActMessage, BranchMessage, LectureField, LectureId, LectureMessage, PanelMessage, PresentMessage, QuestionMessage,
+    QuestionView, RunMessage, Session,
 };
 use crate::sim::Action;
 
@@ -75,6 +75,31 @@ fn a_change_that_the_speaker_made_survives_a_reload() {
     session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
     let next = reloaded(&session);
     assert_eq!((next.workspace.lectures.lecture_progress(), next.recording().decisions().len()), (Some((2, 8)), 1));
+}
+
+#[test]
+fn the_remote_control_stays_in_a_step_that_the_speaker_has_changed() {
+    let step = |session: &Session| session.workspace.lectures.lecture_progress().map(|(number, _)| number);
+    let crash = ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) }));
+    for is_playground in [false, true] {
+        let mut session = from_step(CONSENSUS, 2);
+        assert!(session.is_watched() && !session.workspace.lectures.is_improvising(&session));
+        if is_playground {
+            session.handle(Input::Play(PlayMessage::Continue));
+        }
+        session.update(crash.clone());
+        for key in [PresentMessage::On, PresentMessage::Back] {
+            (0..30).for_each(|_| session.update(key.clone()));
+            assert_eq!((step(&session), session.recording().decisions().len()), (Some(2), 1));
+        }
+        session.handle(Input::Speaker(SpeakerMessage::NextStep));
+        assert_eq!(step(&session), Some(3));
+    }
+    let mut session = from_step(CONSENSUS, 2);
+    session.update(crash);
+    session.update(BranchMessage::Undo);
+    (0..30).for_each(|_| page_down(&mut session));
+    assert!(step(&session) > Some(2), "without the change, the lecture goes on");
 }
 
 #[test]

@@ -151,6 +151,18 @@ pub(in crate::session) fn previous_story_step(stage: &mut Stage<'_>) -> Response
         // Back before the answer, the question is open again.
         return Response::default().then(QuestionMessage::Again);
     }
-    stage.seek(earlier.unwrap_or(0));
+    match previous_scenario(stage).filter(|_| event == 0 && stage.view.presenting.is_some()) {
+        Some(previous) => stage.open_run(previous),
+        None => stage.seek(earlier.unwrap_or(0)),
+    }
     Response::default()
+}
+
+/// The end of the scenario from which the forward key leads to the shown one, unless leaving would lose a change.
+fn previous_scenario(shown: &Shown) -> Option<Shown> {
+    let (entry, shipped) = (shown.run.entry, shown.run.shipped.as_ref().filter(|_| shown.is_as_shipped())?);
+    let earlier = (entry.scenarios)().into_iter().take_while(|other| other.id != shipped.id).last()?;
+    let mut previous = Shown::shipped(entry, earlier);
+    previous.playback.event = previous.story_end();
+    Some(previous)
 }

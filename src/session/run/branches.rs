@@ -257,6 +257,8 @@ impl Stage<'_> {
                 }
                 let text = if is_redo {
                     "You're back in the fork with your change."
+                } else if self.is_live() {
+                    "Your last change was undone."
                 } else {
                     "You're back in the run as it was before your last change. The fork with that change is \
                      still available."

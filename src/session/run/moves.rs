@@ -4,7 +4,7 @@
 
 use orrery_core::internal::{Act, Directive};
 
-use crate::model::Time;
+use crate::model::{ProcessId, Time};
 use crate::scene::words::sentence;
 use crate::session::lookup::time_of;
 use crate::sim::{Action, flags};
@@ -45,6 +45,8 @@ pub(in crate::session) struct Replay {
     pub waited: u64,
     max_events: u32,
     is_cut_short: bool,
+    /// Whether a request went to another process than before.
+    has_redirected: bool,
     replayed_count: usize,
     /// A description of each move that no longer applies.
     dropped: Vec<String>,
@@ -61,6 +63,7 @@ impl Replay {
             waited: 0,
             max_events,
             is_cut_short: false,
+            has_redirected: false,
             replayed_count: 0,
             dropped: Vec::new(),
         };
@@ -105,10 +108,13 @@ impl Replay {
             world.message(message.id).is_some_and(|other| message.forged || other.kind == message.kind)
         });
         let applies = |action: &Action| is_reached && is_same_message && world.refusal(action).is_none();
-        let Some(action) = translate(action).filter(applies) else {
+        let translated = translate(action);
+        let redirected = translated.iter().flat_map(|action| same_request_elsewhere(action, world.plan().processes));
+        let Some(action) = translated.iter().cloned().chain(redirected).find(applies) else {
             let what = sentence::action_in_plan(&**old.algorithm(), old.plan(), action);
             return self.dropped.push(format!("“{what}” at {at}"));
         };
+        self.has_redirected |= Some(&action) != translated.as_ref();
         let micros = u32::try_from(at.since(world.now())).unwrap_or(u32::MAX);
         let wait = (micros > 0).then(|| Directive::Wait { micros }.action());
         let last = self.recording.last();
@@ -143,6 +149,18 @@ impl Replay {
             2..=MAX_LISTED_MOVES => format!(" These moves no longer apply: {listed}."),
             count => format!(" {count} moves no longer apply, starting with these: {listed}."),
         };
-        cut_short + &dropped
+        let redirected = match self.has_redirected {
+            true => " A request that its process no longer accepts went to one that does.",
+            false => "",
+        };
+        cut_short + redirected + &dropped
     }
+}
+
+/// A request at each of the processes. With other settings, another process may be the leader that has to get it.
+fn same_request_elsewhere(action: &Action, process_count: u16) -> Vec<Action> {
+    let (Act::Request { .. }, &Action::Request { offer, argument, .. }) = (Act::of(action), action) else {
+        return Vec::new();
+    };
+    ProcessId::all(process_count).map(|process| Action::Request { process, offer, argument }).collect()
 }

@@ -10,6 +10,7 @@ use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
 use crate::session::run::moves::{Replay, Translate};
 use crate::session::run::stage::Stage;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
+use crate::session::state::live::Live;
 use crate::sim::{BuiltinScenario, CURRENT_RULES, Plan};
 use crate::trace::{BranchTree, Recording};
 
@@ -105,8 +106,6 @@ impl Stage<'_> {
         next.causality.explained = self.causality.explained;
         next.pins = self.pins.for_processes(next.recording().plan().processes);
         self.replace_run_with_undo(next);
-        let position = Some((self.run.branch, self.playback.event));
-        self.live.iter_mut().for_each(|live| (live.position, live.waited) = (position, replay.waited));
         if let Some(notice) = notice {
             self.notify(notice);
         }
@@ -130,7 +129,10 @@ impl Shown {
         let replay = Replay::of(self.recording(), self.playback.event, now, start, translate);
         let branches = self.branches_around(replay.recording.clone());
         let branch = branches.list().len() - 1;
-        (Shown::from_branches(self.run.entry, branches, branch, replay.playhead), replay)
+        let mut next = Shown::from_branches(self.run.entry, branches, branch, replay.playhead);
+        let clock = Live { position: Some((branch, replay.playhead)), waited: replay.waited, ..Live::default() };
+        next.live = self.live.is_some().then_some(clock);
+        (next, replay)
     }
 
     /// Records the replayed run about as far as the shown one. If that is a fork, the new one is too, so that it can

@@ -4,7 +4,8 @@ use crate::document::{Density, Document, DocumentBranch, Exercise};
 use crate::model::{Map, Set};
 use crate::session::run::branches::UndoStack;
 use crate::session::shown::Shown;
-use crate::sim::BuiltinScenario;
+use crate::sim::{BuiltinScenario, Plan};
+use crate::trace::Recording;
 
 impl Shown {
     /// Exercise that is shared with the run. One with questions opens in the calm view, unless the author has chosen a
@@ -28,7 +29,7 @@ impl Shown {
     /// Whether the user has acted in the shown fork, or changed the settings of its scenario.
     pub(crate) fn is_changed(&self) -> bool {
         let recording = self.recording();
-        let has_other_plan = self.run.shipped.as_ref().is_some_and(|shipped| shipped.plan != **recording.plan());
+        let has_other_plan = self.run.shipped.as_ref().is_some_and(|shipped| !follows_plan(recording, &shipped.plan));
         self.run.branch > 0 || !recording.decisions().is_empty() || has_other_plan
     }
 
@@ -40,6 +41,17 @@ impl Shown {
             && first.decisions().is_empty()
             && self.questions.exercise.is_empty()
     }
+}
+
+/// Whether the recording runs this plan. An older version of the rules counts if the algorithm wasn't corrected since.
+pub(in crate::session) fn follows_plan(recording: &Recording, plan: &Plan) -> bool {
+    let rules_version = recording.plan().rules_version();
+    if rules_version == plan.rules_version() {
+        return **recording.plan() == *plan;
+    }
+    let mut plan = plan.clone();
+    plan.set_rules_version(rules_version);
+    recording.algorithm().corrections(rules_version).is_empty() && **recording.plan() == plan
 }
 
 /// The document as it is given to others: without forks that were undone, unless they are wanted, and open where

@@ -9,7 +9,6 @@ use crate::session::run::branches::UndoStack;
 use crate::session::run::policy::Guide;
 use crate::session::shown::{Shown, View};
 use crate::session::state::lens::LensView;
-use crate::session::state::live::Live;
 
 /// Write access to the run: it can seek, open another run, add to the undo history, and tell the user something.
 /// Features never get it. They return a response, which the session carries out here.
@@ -94,7 +93,9 @@ impl Stage<'_> {
         (next.view.picture.from, next.view.picture.to) = (None, None);
         next.playback.jumps = self.playback.jumps + 1;
         next.run.opened = self.run.opened;
-        next.live = self.live.as_ref().map(Live::restarted).or(next.live);
+        if let Some(live) = &self.live {
+            next.live = Some(live.carried_over_to(next.live.take().unwrap_or_default()));
+        }
         (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
         (next.guide, next.waiting) = (self.guide, std::mem::take(&mut self.waiting));
         (*self.lens_view, *self.visible_past) = (None, None);

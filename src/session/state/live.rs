@@ -10,9 +10,11 @@ pub(crate) struct Live {
     pub waited: u64,
     /// Simulated microseconds in a second, once the user has chosen a speed.
     pub chosen_speed: Option<u64>,
+    /// Whether the charts are open, once the user has opened or closed them.
+    pub shows_charts: Option<bool>,
     /// The headline and the second line.
     pub text: (String, String),
-    /// Whether that text is about a move of the user's.
+    /// Whether that text is about the start or a move of the user's.
     pub tells_move: bool,
     /// How long that text has been on screen, in real microseconds.
     pub text_age: u64,
@@ -20,6 +22,8 @@ pub(crate) struct Live {
     pub waiting_news: Vec<u32>,
     /// Whether the run pauses at the next key event.
     pub stops_at_news: bool,
+    /// Whether the main request goes out as soon as a process accepts it.
+    pub awaits_request: bool,
     /// The process that the buttons keep aiming at while the pointer is on them.
     pub held_target: Option<ProcessId>,
     /// Whether the recording ends at the live edge, the furthest moment that was shown. Other views record ahead.
@@ -27,8 +31,9 @@ pub(crate) struct Live {
 }
 
 impl Live {
-    /// The state for the same playground under other settings.
-    pub fn restarted(&self) -> Live {
-        Live { chosen_speed: self.chosen_speed, ..Live::default() }
+    /// The state for the same playground under other settings. It has the clock of `next`, and the user's choices.
+    pub fn carried_over_to(&self, next: Live) -> Live {
+        let (chosen_speed, shows_charts) = (self.chosen_speed, self.shows_charts);
+        Live { position: next.position, waited: next.waited, chosen_speed, shows_charts, ..Live::default() }
     }
 }

@@ -30,6 +30,8 @@ pub(crate) enum ChipKind {
     Broken,
     /// Something still works, but badly.
     Degraded,
+    /// A rule of the algorithm is disabled.
+    Rule,
     /// It isn't a fault.
     Setting,
 }
@@ -61,7 +63,7 @@ pub(crate) fn setting_chips(shown: &Shown) -> Vec<Chip> {
         label: format!("Without “{}”", variant.rule.trim_end_matches('.')),
         remedy: "Enable the rule".to_owned(),
         icon: GlyphKind::Ignored,
-        kind: ChipKind::Broken,
+        kind: ChipKind::Rule,
         message: shown.toggle_variant_message(variant.id),
     });
     let requests = shown.world().automatic_requests().map(|(offer, _)| {

@@ -1,6 +1,6 @@
 //! The headline of a playground: the user's move, what came of it, and the key events.
 
-use orrery_scene::internal::is_wait;
+use orrery_scene::internal::{is_wait, unreached_property};
 
 use crate::session::shown::Shown;
 use crate::session::watch::outline::outline_up_to;
@@ -8,6 +8,13 @@ use crate::session::watch::outline::outline_up_to;
 /// Whether this event deserves a headline: it is the start, a move, the consequence of one, or a key event.
 pub(crate) fn is_news(shown: &Shown, event: u32) -> bool {
     outline_up_to(shown, event, event).news(event).is_some()
+}
+
+/// The latest safety property that has been violated, or else a liveness property that the run has ended without.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) fn violated_property(shown: &Shown) -> Option<u8> {
+    let world = shown.world();
+    world.violations().last().map(|violation| violation.property).or_else(|| Some(unreached_property(&world)?.0))
 }
 
 /// The headline and the second line for this event. They depend on no later event.

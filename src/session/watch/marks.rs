@@ -7,12 +7,13 @@ use orrery_scene::internal::{KeyStep, key_steps};
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle};
 use crate::session::lookup::first_interesting_event;
+use crate::session::run::sharing::follows_plan;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::watch::changed::last_change;
 use crate::session::watch::ending::ending_of;
 use crate::session::watch::outline::outline;
-use crate::sim::{EventKind, EventRow, Plan, flags};
+use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Recording;
 
 /// Least weight of an event that decides something, such as a decision or an election.
@@ -113,17 +114,6 @@ pub(in crate::session) fn next_milestone(shown: &Shown) -> u32 {
     }
     let next_interesting = first_interesting_event(shown.recording(), event + 1);
     next_interesting.unwrap_or_else(|| event.saturating_add(crate::session::shown::RECORDED_AHEAD))
-}
-
-/// Whether the recording runs this plan. An older version of the rules counts if the algorithm wasn't corrected since.
-fn follows_plan(recording: &Recording, plan: &Plan) -> bool {
-    let rules_version = recording.plan().rules_version();
-    if rules_version == plan.rules_version() {
-        return **recording.plan() == *plan;
-    }
-    let mut plan = plan.clone();
-    plan.set_rules_version(rules_version);
-    recording.algorithm().corrections(rules_version).is_empty() && **recording.plan() == plan
 }
 
 /// The last event in this range that decides something, or else changes a role, or else is interesting at all.

@@ -12,7 +12,7 @@ use crate::scene::words::sentence;
 use crate::session::interfere::quick_action::DELAY_STEP_US;
 use crate::session::interfere::sides::other_side;
 use crate::session::lookup::messages_in_flight;
-use crate::session::message::{ActMessage, LensMessage, QuickAction, SessionMessage};
+use crate::session::message::{ActMessage, LensMessage, Panel, PanelMessage, QuickAction, SessionMessage};
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
 use crate::trace::MessageRow;
@@ -80,7 +80,8 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     let see_as = SessionMessage::Lens(LensMessage::SeeAs(Some(process)));
     let see_as = MenuChoice::new(format!("Show only what {process} knows"), GlyphKind::IconEye, see_as);
     let requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
-    let groups = [requests, faults, vec![with_shortcut(shown, see_as, "Shift+e")]];
+    let more = MenuChoice::new("More faults…".to_owned(), GlyphKind::Bolt, PanelMessage::Show(Panel::Interfere).into());
+    let groups = [requests, faults, vec![with_shortcut(shown, more, "."), with_shortcut(shown, see_as, "Shift+e")]];
     SelectionMenu {
         name: process.to_string(),
         description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),

@@ -118,7 +118,9 @@ pub(in crate::session) fn with_other_program(
         let (mut next, replay) =
             shown.replay_moves(plan, &|action| IndexMapping { old: &old, new: program }.map_action(action));
         next.run.title.clone_from(&shown.run.title);
-        return Ok((next, replay.losses().strip_prefix(' ').map(str::to_owned)));
+        let has_lost_forks = next.run.branches.list().len() < shown.run.branches.list().len();
+        let forks = if has_lost_forks { " Only this fork was kept. Undo brings the others back." } else { "" };
+        return Ok((next, (replay.losses() + forks).strip_prefix(' ').map(str::to_owned)));
     }
     let mut edited = with_program(shown.document(), &old, program);
     follow_scenario(shown.run.branches.get(0).recording.plan(), &mut edited);

@@ -10,7 +10,9 @@ use yew::prelude::*;
 use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::view::question_progress;
-use crate::session::{Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
+use crate::session::{
+    Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, SpeakerMessage, VotesView,
+};
 use crate::ui::browser::reach;
 use crate::ui::calm::{card_class, card_name};
 use crate::ui::layout::header::{button, on_click_send};
@@ -37,6 +39,9 @@ pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
             if presenting.code { { qr_figure(session) } }
             { slide }
             if let Some(view) = session.workspace.lectures.votes_view(session) { { vote_counter(&view, dispatch) } }
+            if session.workspace.lectures.is_improvising(session) {
+                <button type="button" class="boxed room-continue" onclick={on_click_send(dispatch, Input::Speaker(SpeakerMessage::NextStep))}>{ "Continue the lecture" }</button>
+            }
             <div class="room-foot">
                 { presenter_buttons(dispatch) }
                 if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{progress_noun} {number} of {count}")}></progress> }

@@ -220,7 +220,7 @@ impl Address {
 
 /// Whether a playground has only run by itself since it was opened.
 fn is_untouched(session: &Session) -> bool {
-    !session.can_undo() && (session.playback.playing || session.playback.event == 0)
+    !session.can_undo() && session.pins.picture.is_none() && (session.playback.playing || session.playback.event == 0)
 }
 
 /// Fragment for what is shown: its name if it has one, else the link of the run.

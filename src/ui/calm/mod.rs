@@ -18,7 +18,7 @@ pub use foot::playback_button;
 pub use heading::{Terms, heading, heading_under, with_names};
 pub use home::first_question_message;
 pub use marks::{POPOVER_ID, VARIABLES_ID};
-pub use sheet::CalmPicture;
+pub use sheet::{CalmPicture, NARROW_WINDOW_QUERY};
 pub use switch::picture_switch;
 pub use top::top_bar;
 pub use vote::{card_class, card_name};
@@ -87,7 +87,11 @@ pub fn page(
                 { parts.heading }
                 if let Some(beside) = parts.beside { <div id={fit::BESIDE_ID} class="beside">{ beside }</div> }
                 <div id={sheet::SHEET_ID} class="sheet">
-                    if let Some(tools) = tools { { (tools.popover)(session, dispatch) } }
+                    if let Some(tools) = tools {
+                        { (tools.popover)(session, dispatch) }
+                    } else if session.is_live() && session.selection.selection.hit().is_some() {
+                        <p id={POPOVER_ID} class="popover is-loading" role="status">{ "Loading the menu…" }</p>
+                    }
                     { parts.overlay }
                     <div id={sheet::SCROLLER_ID} class="picture">
                         <canvas ref={canvas.clone()} role="img" aria-label={format!("{} up to the current step", shown.card().name)} aria-describedby={sheet::DESCRIPTION_ID}

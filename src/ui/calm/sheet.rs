@@ -24,7 +24,7 @@ use crate::ui::canvas::surface::Surface;
 use crate::ui::tools;
 
 /// Media query for windows in which time runs down. `static/calm.css` has the same.
-const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
+pub const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
 
 /// The size of a handle's element, in pixels.
 const HANDLE_SIZE: f32 = 32.0;

@@ -43,7 +43,7 @@ pub fn charts_button(shown: &Shown, class: &'static str, dispatch: &Callback<Inp
     html! { if has_measures(shown) { <button type="button" {class} {onclick}><span>{ "Charts" }</span></button> } }
 }
 
-fn has_measures(shown: &Shown) -> bool {
+pub fn has_measures(shown: &Shown) -> bool {
     !shown.recording().algorithm().declared_measures().is_empty()
 }
 

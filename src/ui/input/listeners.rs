@@ -7,7 +7,9 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::recorded::MAX_RECORD_BYTES;
-use crate::session::{Input, PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage};
+use crate::session::{
+    Input, PanelMessage, PlayButton, PlayMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage,
+};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
@@ -106,7 +108,9 @@ impl App {
                 if frames.needs_paint {
                     picture.paint(&session.borrow());
                 }
-                if frames.needs_render {
+                if frames.sends_request {
+                    dispatch.emit(Input::Play(PlayMessage::Press(PlayButton::MainRequest)));
+                } else if frames.needs_render {
                     clock_ran.emit(());
                 }
                 return frames.needs_frame;

@@ -3,9 +3,10 @@
 use yew::prelude::*;
 
 use super::scrubber::scrubber;
+use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::watch::playground::buttons::{INTERVALS_MS, button, request_every, target};
-use crate::session::watch::playground::clock::{LIVE_SPEEDS, is_full, is_quiet, speed, speed_index, speed_text};
+use crate::session::watch::playground::buttons::{INTERVALS_MS, button, can_await_request, request_every, rivals};
+use crate::session::watch::playground::clock::{LIVE_SPEEDS, is_full, speed, speed_index, speed_text};
 use crate::session::watch::touch::request_choices;
 use crate::session::{
     ActMessage, BranchMessage, Input, MenuChoice, PlayButton, PlayMessage, PlaybackMessage, Session, Shown,
@@ -53,6 +54,8 @@ fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         if shown.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
+            <button type="button" class="go play-again" aria-label="Start again" title="Start again, without your moves"
+                onclick={on_click_send(dispatch, Input::Play(PlayMessage::StartAgain))}>{ sized_icon(GlyphKind::IconStart, 18, "") }</button>
             { button(PlaybackMessage::Step(-1), "go", "Back one step", shown.playback.event == 0, GlyphKind::IconPrev) }
             { button(PlaybackMessage::TogglePlay, "go boxed", label, false, glyph) }
             { button(PlaybackMessage::Step(1), "go", "Forward one step", false, GlyphKind::IconNext) }
@@ -82,9 +85,15 @@ fn press(pressed: PlayButton, dispatch: &Callback<Input>) -> Callback<MouseEvent
 
 fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Input>) -> Html {
     let Some(choice) = button(shown, pressed) else { return html! {} };
+    // The style sheet makes room for the longest label, so that the buttons stay where they are.
+    let names = ProcessId::all(shown.recording().plan().processes).map(|process| process.to_string());
+    let widest = match pressed {
+        PlayButton::CrashOrRestart => format!("Restart {}", names.max_by_key(String::len).unwrap_or_default()),
+        _ => "Partition".to_owned(),
+    };
     html! {
         <button type="button" class="wide boxed play-fault" onclick={press(pressed, dispatch)}>
-            { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &choice.name) }</span>
+            { sized_icon(choice.icon, 16, "") }<span data-widest={widest}>{ with_names(shown, &choice.name) }</span>
         </button>
     }
 }
@@ -94,27 +103,26 @@ fn request_buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let request = button(shown, PlayButton::MainRequest).filter(|_| !is_full(shown));
     let start_again = on_click_send(dispatch, Input::Play(PlayMessage::StartAgain));
     let has_requests = !shown.recording().algorithm().offers().is_empty();
-    let (label, onclick) = match request {
-        Some(request) => (request.name, Some(press(PlayButton::MainRequest, dispatch))),
-        None if is_quiet(shown) || is_full(shown) || !has_requests => {
-            ("Start again".to_owned(), Some(start_again.clone()))
-        }
-        None => ("Send a request".to_owned(), None),
+    let (send, is_waiting) =
+        (press(PlayButton::MainRequest, dispatch), shown.live.as_ref().is_some_and(|live| live.awaits_request));
+    let (label, title, onclick) = match request {
+        Some(request) => (request.name, None, send),
+        None if !can_await_request(shown) => ("Start again".to_owned(), None, start_again),
+        None if is_waiting => ("Waiting to send…".to_owned(), Some("Click to take the request back."), send),
+        None => ("Send a request".to_owned(), Some("It goes out as soon as a process accepts it."), send),
     };
-    let title = if onclick.is_some() { label.clone() } else { "No process accepts a request right now.".to_owned() };
     html! {
         <div class="play-request">
-            <button type="button" class="wide primary" {title} aria-disabled={onclick.is_none().then_some("true")} {onclick}>
+            <button type="button" class="wide primary" {title} {onclick}>
                 <span>{ with_names(shown, &label) }</span>
             </button>
-            if has_requests { { request_menu(shown, start_again, dispatch) } }
+            if has_requests { { request_menu(shown, dispatch) } }
         </div>
     }
 }
 
-fn request_menu(shown: &Shown, start_again: Callback<MouseEvent>, dispatch: &Callback<Input>) -> Html {
-    let process = target(shown);
-    let request = |choice: MenuChoice| {
+fn request_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let request = |process: ProcessId, choice: MenuChoice| {
         html! {
             <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
                 { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
@@ -127,8 +135,7 @@ fn request_menu(shown: &Shown, start_again: Callback<MouseEvent>, dispatch: &Cal
             <summary class="wide primary has-menu" aria-label="More requests"></summary>
             <div class="foot-list what-if-list">
                 <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                    { for request_choices(shown, process).into_iter().map(request) }
-                    <li><button type="button" onclick={start_again}>{ sized_icon(GlyphKind::IconStart, 16, "") }<span>{ "Start again" }</span></button></li>
+                    for process in rivals(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
                 </ul>
                 <p>{ "To choose another process or value, click that process." }</p>
                 <label class="play-switch">

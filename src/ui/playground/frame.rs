@@ -2,7 +2,7 @@
 
 use crate::scene::draw::display_list::HitTarget;
 use crate::session::Session;
-use crate::session::watch::playground::clock::is_ticking;
+use crate::session::watch::playground::clock::{is_request_due, is_ticking};
 use crate::ui::browser::browser;
 
 /// The longest time between two renders of the page while the clock runs, ms.
@@ -16,6 +16,8 @@ pub struct LiveFrames {
     pub needs_render: bool,
     pub needs_paint: bool,
     pub needs_frame: bool,
+    /// Whether the request that the user has been waiting to send can go out now.
+    pub sends_request: bool,
 }
 
 /// Runs the clock for one frame. It waits for a message that is selected or pointed at, so that you can act on it.
@@ -31,7 +33,8 @@ pub fn advance(frames: &mut LiveFrames, session: &mut Session, pointed_at: Optio
         return;
     }
     let event = session.playback.event;
-    let has_news = session.run_clock((1_000.0 * elapsed_ms) as u64);
+    let has_news = is_request_due(session) || session.run_clock((1_000.0 * elapsed_ms) as u64);
+    frames.sends_request = is_request_due(session);
     frames.since_render_ms += elapsed_ms;
     frames.needs_frame = is_ticking(session);
     frames.needs_render = has_news || !frames.needs_frame || frames.since_render_ms >= RENDER_INTERVAL_MS;

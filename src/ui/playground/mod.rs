@@ -1,11 +1,13 @@
 //! The page of a playground: the headline, the settings beside it, the chips, and the footer with its buttons.
 
+mod charts;
 mod foot;
 mod frame;
 mod scrubber;
 mod settings;
 mod why;
 
+pub use charts::charts_pane;
 pub use frame::{LiveFrames, advance};
 pub use why::explanation_pane;
 
@@ -17,6 +19,7 @@ use super::{tools, watch};
 use crate::embedded::embedded_text;
 use crate::session::page::heading::Heading;
 use crate::session::watch::chips::{chips, setting_chips};
+use crate::session::watch::live::violated_property;
 use crate::session::{Input, Session};
 
 pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
@@ -25,7 +28,7 @@ pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchP
     let text = Heading { title: vec![session.run.title.clone()], verdict: None, headline, detail };
     let mut chips = chips(session);
     chips.extend(setting_chips(session));
-    let is_explaining = session.causality.explained.is_some();
+    let is_explaining = session.causality.explained.is_some() && violated_property(session).is_some();
     WatchParts {
         heading: calm::heading(session, &text, html! {}, dispatch),
         beside: Some(settings::settings(session, dispatch)),
@@ -36,6 +39,8 @@ pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchP
                     { (tools.explanation_pane)(session, dispatch) }
                 } else if session.view.looks.code {
                     { watch::pseudocode_pane(session, dispatch) }
+                } else if let Some(tools) = tools::loaded().filter(|_| charts::are_shown(session)) {
+                    { (tools.charts_pane)(session, dispatch) }
                 }
             </>
         },

@@ -38,7 +38,7 @@ pub fn scrubber(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             if view.is_at_edge {
                 <p>{ format!("{} · {time}", if shown.playback.playing { "Live" } else { "Paused" }) }</p>
             } else {
-                <p><button type="button" title="If you change anything here, the run continues in a fork."
+                <p>{ format!("{time} · ") }<button type="button" title="If you change anything here, the run continues in a fork."
                     onclick={on_click_send(dispatch, Input::Play(PlayMessage::GoLive))}>{ "Back to live" }</button></p>
             }
         </div>

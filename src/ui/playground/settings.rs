@@ -1,11 +1,15 @@
 //! Beside the headline of a playground: whether a property is violated, and the settings that restart the run.
 
+use orrery_scene::internal::property_label;
 use yew::prelude::*;
 
+use super::charts;
 use crate::model::Variant;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::page::parameters::playground_steppers;
-use crate::session::{Input, Panel, PanelMessage, Shown};
+use crate::session::watch::live::violated_property;
+use crate::session::{Input, Panel, PanelMessage, PlayMessage, Shown, ViewMessage};
+use crate::ui::charts::has_measures;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::watch;
 use crate::ui::widgets::icon::sized_icon;
@@ -15,7 +19,7 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (process_count, parameters) = playground_steppers(shown);
     html! {
         <div class="play-settings">
-            { status(shown, dispatch) }
+            <div class="play-views">{ pane_buttons(shown, dispatch) }{ status(shown, dispatch) }</div>
             <div class="play-steppers" role="group" aria-label="Settings">
                 for stepper in process_count.iter().chain(&parameters) { { watch::stepper(stepper, dispatch) } }
                 { rules_menu(shown, dispatch) }
@@ -24,16 +28,30 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     }
 }
 
+/// The buttons that open the charts and the pseudocode beside the picture.
+fn pane_buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let button = |name: &'static str, class: &'static str, is_open: bool, input: Input| {
+        html! { <button type="button" {class} aria-pressed={is_open.to_string()} onclick={on_click_send(dispatch, input)}>{ name }</button> }
+    };
+    let shows_charts = charts::are_shown(shown);
+    html! {
+        <>
+            if has_measures(shown) { { button("Charts", "", shows_charts, Input::Play(PlayMessage::ShowCharts(!shows_charts))) } }
+            { button("Pseudocode", "play-code", shown.view.looks.code, ViewMessage::ToggleCode.into()) }
+        </>
+    }
+}
+
 fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let world = shown.world();
-    let Some(violation) = world.violations().last() else {
+    let Some(property) = violated_property(shown) else {
         let has_properties = !world.algorithm().properties().is_empty();
         return html! { if has_properties { <p class="play-status">{ sized_icon(GlyphKind::IconTick, 16, "") }{ "No violations" }</p> } };
     };
-    let name = world.algorithm().properties().get(usize::from(violation.property)).map_or("", |info| info.name);
+    let text = format!("Violates “{}”", property_label(&world, property, None));
     html! {
-        <button type="button" class="play-status is-violated" title="Show why" onclick={on_click_send(dispatch, Input::ShowWhy(violation.property))}>
-            { sized_icon(GlyphKind::Violation, 16, "") }<span>{ format!("Violated: {name}") }</span>
+        <button type="button" class="play-status is-violated" title={format!("{text}. Show why")} onclick={on_click_send(dispatch, Input::ShowWhy(property))}>
+            { sized_icon(GlyphKind::Violation, 16, "") }<span>{ text }</span>
         </button>
     }
 }

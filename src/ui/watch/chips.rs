@@ -5,12 +5,15 @@ use yew::prelude::*;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::watch::chips::{Chip, ChipKind};
 use crate::session::{Input, Shown};
+use crate::ui::browser::browser;
+use crate::ui::calm::NARROW_WINDOW_QUERY;
 use crate::ui::layout::header::on_click_send;
 use crate::ui::widgets::icon::sized_icon;
 use crate::ui::widgets::menu;
 
 /// With more chips than this, the last ones are in a menu.
 const MAX_IN_ROW: usize = 3;
+const MAX_IN_ROW_ON_PHONE: usize = 2;
 
 /// The chips, followed by `extra`. Until the user has acted in a playground, the row says how to do that.
 pub fn chip_bar(shown: &Shown, chips: &[Chip], extra: Html, dispatch: &Callback<Input>) -> Html {
@@ -18,6 +21,7 @@ pub fn chip_bar(shown: &Shown, chips: &[Chip], extra: Html, dispatch: &Callback<
         let class = match chip.kind {
             ChipKind::Broken => "fault-chip is-broken",
             ChipKind::Degraded => "fault-chip is-degraded",
+            ChipKind::Rule => "fault-chip is-broken is-rule",
             ChipKind::Setting => "fault-chip",
         };
         let name = format!("{}. {}", chip.label, chip.remedy);
@@ -27,7 +31,8 @@ pub fn chip_bar(shown: &Shown, chips: &[Chip], extra: Html, dispatch: &Callback<
             </button>
         }
     };
-    let (in_row, rest) = chips.split_at(if chips.len() > MAX_IN_ROW { MAX_IN_ROW - 1 } else { chips.len() });
+    let most = if browser::matches_media(NARROW_WINDOW_QUERY) { MAX_IN_ROW_ON_PHONE } else { MAX_IN_ROW };
+    let (in_row, rest) = chips.split_at(if chips.len() > most { most - 1 } else { chips.len() });
     html! {
         <div class="fault-chips" role="group" aria-label="Active faults">
             { for in_row.iter().map(chip) }

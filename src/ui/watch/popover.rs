@@ -126,9 +126,9 @@ fn value(entry: &Entry) -> Html {
 }
 
 fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
-    // Going back in time leaves the popover open, because the message can be changed there.
+    // Going back in time leaves the popover open, because the message can be changed there. A panel needs the selection.
     let onclick = match choice.message {
-        SessionMessage::Playback(_) => on_click_send(dispatch, choice.message.clone()),
+        SessionMessage::Playback(_) | SessionMessage::Panel(_) => on_click_send(dispatch, choice.message.clone()),
         _ => on_choose(dispatch, choice),
     };
     html! {

@@ -128,6 +128,17 @@ impl MeasuredRun {
         None
     }
 
+    /// Goes on with these decisions, as when a user acts in a run that is being measured. Returns false, and changes
+    /// nothing, if they would have led to another past.
+    pub fn continue_with(&mut self, decisions: &[Decision]) -> bool {
+        let is_past = |decision: &&Decision| decision.after + 1 < self.world.events();
+        let has_same_past = decisions.iter().take_while(is_past).eq(self.decisions.iter().take_while(is_past));
+        if has_same_past && self.decisions != decisions {
+            (self.decisions, self.stop_reason) = (decisions.to_vec(), None);
+        }
+        has_same_past
+    }
+
     /// Plays the rest of the run.
     pub fn completed(mut self) -> MeasuredRun {
         while !self.advance(u32::MAX) {}

@@ -96,6 +96,7 @@ fn sidebar(library: &Library, page: &Page, article: &Article) -> String {
     let (root, mut deeper) = (page.root(), String::new());
     if let Some((entry, card)) = page.algorithm.as_deref().and_then(catalog::find).zip(article.card.as_ref()) {
         let opening = |panel: &str| card.run.replacen('#', &format!("&open={panel}#"), 1);
+        deeper += &item(root, &format!("?algorithm={}&page=playground", entry.card.id), "Playground");
         deeper += &item(root, &opening("about"), "Pseudocode");
         deeper += &item(root, &opening("scenarios"), &format!("All {} scenarios", (entry.scenarios)().len()));
         if ALL_LESSON_IDS.contains(&entry.card.id) {

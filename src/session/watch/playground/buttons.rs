@@ -2,8 +2,9 @@
 
 use orrery_core::internal::{Directive, default_interval_ms, main_offer, main_request, play_target};
 
+use super::clock::{is_full, is_quiet};
 use crate::faults::Fault;
-use crate::model::ProcessId;
+use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::message::PlayButton;
 use crate::session::shown::Shown;
@@ -13,10 +14,22 @@ use crate::sim::{Action, ProcessStatus};
 /// The intervals that are offered for automatic requests, ms.
 pub(crate) const INTERVALS_MS: [u32; 11] = [5, 10, 20, 50, 100, 200, 400, 1_000, 2_000, 5_000, 10_000];
 
+/// The menu of requests lists at most this many processes.
+const MAX_RIVALS: usize = 3;
+
 /// The leader, or whichever process matters most now. It stays the same while the pointer is on the buttons.
 pub(crate) fn target(shown: &Shown) -> ProcessId {
     let held = shown.live.as_ref().and_then(|live| live.held_target);
     held.unwrap_or_else(|| play_target(shown.recording(), shown.playback.event))
+}
+
+/// The target, followed by the other processes that believe they are the leader.
+pub(crate) fn rivals(shown: &Shown) -> Vec<ProcessId> {
+    let (world, target) = (shown.world(), target(shown));
+    let leads = |process: &ProcessId| world.style(*process) == RoleStyle::Leader;
+    let others =
+        ProcessId::all(world.plan().processes).filter(|other| *other != target && leads(&target) && leads(other));
+    [target].into_iter().chain(others).take(MAX_RIVALS).collect()
 }
 
 /// What the button does now. It is `None` if it can't do anything.
@@ -43,7 +56,13 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
         }
         PlayButton::MainRequest => {
             let request = main_request(shown.recording(), shown.playback.event)?;
-            action_choice(shown, request_name(shown, &request), GlyphKind::Invoke, request)
+            let name = match request {
+                Action::Request { process, .. } if rivals(shown).len() > 1 => {
+                    format!("{} at {process}", request_name(shown, &request))
+                }
+                _ => request_name(shown, &request),
+            };
+            action_choice(shown, name, GlyphKind::Invoke, request)
         }
         PlayButton::AutomaticRequests => {
             let usual = || default_interval_ms(&**world.algorithm(), world.plan());
@@ -52,6 +71,11 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
         }
     };
     choice.refusal.is_none().then_some(choice)
+}
+
+/// Whether a process may yet accept the main request, if none does now.
+pub(crate) fn can_await_request(shown: &Shown) -> bool {
+    !shown.recording().algorithm().offers().is_empty() && !is_quiet(shown) && !is_full(shown)
 }
 
 /// The action that sends the main request at this interval from now on. An interval of 0 stops that.

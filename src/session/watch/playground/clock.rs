@@ -3,8 +3,10 @@
 use orrery_core::internal::{typical_delay, with_commas};
 use orrery_scene::internal::LiveClock;
 
+use super::buttons::button;
 use crate::model::{SECOND, Time};
 use crate::session::lookup::{messages_in_flight, time_of};
+use crate::session::message::PlayButton;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::watch::live::{is_news, live_text};
@@ -108,7 +110,12 @@ fn hurry(shown: &Shown, gap: u64) -> u64 {
     }
 }
 
-/// Lets this much real time pass. Returns whether the headline has changed or the run has paused.
+/// Whether the user has asked for the main request earlier, and a process accepts it now.
+pub(crate) fn is_request_due(shown: &Shown) -> bool {
+    shown.live.as_ref().is_some_and(|live| live.awaits_request) && button(shown, PlayButton::MainRequest).is_some()
+}
+
+/// Lets this much real time pass. Returns whether the headline has changed, the run has paused, or a request is due.
 pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> bool {
     if !stage.is_live() || !stage.playback.playing {
         return false;
@@ -127,7 +134,7 @@ pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> 
         }
         budget -= left / hurry;
         play_next_event(stage);
-        if !stage.playback.playing {
+        if !stage.playback.playing || is_request_due(stage) {
             return true;
         }
     }
@@ -192,9 +199,11 @@ pub(super) fn tell(stage: &mut Stage<'_>, event: u32) {
         0 => ("Watch the system run, and break it whenever you like.".to_owned(), stage.card().purpose.to_owned()),
         _ => live_text(stage, event),
     };
-    let tells_move = stage.recording().row(event).is_some_and(|row| row.has(flags::USER));
+    let tells_move = event == 0 || stage.recording().row(event).is_some_and(|row| row.has(flags::USER));
+    // The greeting gives way to the first news at once.
+    let age = if event == 0 { NEWS_MICROS } else { 0 };
     if let Some(live) = &mut stage.live {
         live.tells_move = tells_move;
-        (live.text, live.text_age, live.waiting_news, live.stops_at_news) = (text, 0, Vec::new(), false);
+        (live.text, live.text_age, live.waiting_news, live.stops_at_news) = (text, age, Vec::new(), false);
     }
 }

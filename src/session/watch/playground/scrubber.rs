@@ -44,7 +44,9 @@ pub(crate) fn scrubber(shown: &Shown) -> Scrubber {
     let end = time_of(recording, recording.last()).max(now);
     let position = |time: Time| (time.0 * TRACK).checked_div(end.0).unwrap_or(TRACK);
     let mut dots: Vec<Dot> = Vec::new();
-    let mut last_label = TRACK;
+    let is_at_edge = shown.playback.event == recording.last();
+    // In the past, the text at the end of the track is longer.
+    let mut last_label = if is_at_edge { TRACK } else { TRACK - LABEL_GAP / 2 };
     for event in (0..SLOTS).rev().filter_map(|slot| key_event_in(recording, slot, end)) {
         let position = position(time_of(recording, event));
         let has_room = position >= LABEL_GAP / 3 && position + LABEL_GAP <= last_label;
@@ -59,7 +61,6 @@ pub(crate) fn scrubber(shown: &Shown) -> Scrubber {
         (position(time_of(recording, from)), to.map_or(TRACK, |to| position(time_of(recording, to))))
     };
     let bands = faulty_stretches(recording).into_iter().map(band).collect();
-    let is_at_edge = shown.playback.event == recording.last();
     Scrubber { now, end, is_at_edge, position: position(now), dots, bands }
 }
 

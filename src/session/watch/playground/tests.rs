@@ -1,6 +1,6 @@
 //! Tests of the playground, with a clock that they run by hand.
 
-use super::buttons::{button, target};
+use super::buttons::{button, rivals, target};
 use super::clock::{self, LAST_LIVE_EVENT, is_quiet, is_ticking, now};
 use super::scrubber::{TRACK, scrubber};
 use crate::catalog;
@@ -9,6 +9,7 @@ use crate::model::{ProcessId, RoleStyle, SECOND, Time};
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{Input, PlayButton, PlayMessage, WriteMessage};
 use crate::session::watch::chips::{chips, setting_chips};
+use crate::session::watch::live::violated_property;
 use crate::session::watch::menus::selection_menu;
 use crate::session::watch::view::is_violated_at;
 use crate::session::{
@@ -244,6 +245,47 @@ fn a_headline_stays_for_a_while_and_then_gives_way_to_the_next_key_event() {
 }
 
 #[test]
+fn a_request_that_no_process_accepts_yet_waits_until_one_does() {
+    let mut session = playground("pbft");
+    while button(&session, PlayButton::MainRequest).is_some() {
+        session.run_clock(FRAME_MICROS);
+    }
+    let press = |session: &mut Session| play(session, PlayMessage::Press(PlayButton::MainRequest));
+    for (clicks, is_sent) in [(2, false), (1, true)] {
+        (0..clicks).for_each(|_| press(&mut session));
+        assert!(!is_refused(&session) && session.recording().decisions().is_empty());
+        assert_eq!(session.live.as_ref().is_some_and(|live| live.awaits_request), is_sent);
+    }
+    // Even a frame with many events ends at the one that frees the client.
+    assert!(session.run_clock(60 * SECOND) && clock::is_request_due(&session));
+    press(&mut session);
+    assert!(matches!(session.recording().act(session.playback.event), Some(Action::Request { .. })));
+    assert!(!clock::is_request_due(&session));
+}
+
+#[test]
+fn pausing_brings_the_headline_up_to_date() {
+    let mut session = raft();
+    play(&mut session, PlayMessage::SetSpeed(SECOND));
+    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+    run_for(&mut session, 1);
+    session.update(PlaybackMessage::TogglePlay);
+    assert!(headline(&session).contains(&leaders(&session)[0].to_string()), "{}", headline(&session));
+}
+
+#[test]
+fn with_two_leaders_the_main_button_says_where_its_request_goes() {
+    let mut session = raft();
+    let name = |session: &Session| button(session, PlayButton::MainRequest).expect("a button").name;
+    let old = target(&session);
+    assert_eq!(name(&session), "Write x=1");
+    play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
+    run_for(&mut session, 60);
+    let new = target(&session);
+    assert_eq!((name(&session), rivals(&session)), (format!("Write x=1 at {new}"), vec![new, old]));
+}
+
+#[test]
 fn a_change_of_settings_keeps_the_playground_running_with_its_faults() {
     let mut session = raft();
     choose(&mut session, Selection::Process(ProcessId(2)), "Crash C");
@@ -256,6 +298,41 @@ fn a_change_of_settings_keeps_the_playground_running_with_its_faults() {
     play(&mut session, PlayMessage::StartAgain);
     run_for(&mut session, 30);
     assert_eq!((session.world().plan().processes, chip_labels(&session).len()), (6, 0));
+}
+
+#[test]
+fn after_a_change_of_settings_a_write_goes_to_the_new_leader() {
+    let mut session = raft();
+    run_for(&mut session, 20);
+    let old = leaders(&session)[0];
+    play(&mut session, PlayMessage::Press(PlayButton::MainRequest));
+    let has_other_leader = (2..20).any(|seed| {
+        session.update(RunMessage::Configure(SetupMessage::Seed(seed)));
+        leaders(&session)[0] != old
+    });
+    let last_move = &session.recording().decisions().last().expect("the write").action;
+    assert!(
+        has_other_leader && matches!(last_move, Action::Request { process, .. } if *process == leaders(&session)[0])
+    );
+    assert!(notice(&session).ends_with("went to one that does."), "{}", notice(&session));
+}
+
+#[test]
+fn a_run_that_ends_short_of_its_goal_counts_as_a_violation() {
+    let mut scenarios = catalog::loaded()
+        .into_iter()
+        .flat_map(|entry| (entry.scenarios)().into_iter().map(move |shipped| Session::shipped(entry, shipped)));
+    let violates_only_liveness = |session: &Session| {
+        let recording = session.recording();
+        recording.head().violations().is_empty() && session.narration(recording.last()).reason.contains("This violates")
+    };
+    let mut session = scenarios.find(violates_only_liveness).expect("a scenario that gets stuck");
+    let last = session.recording().last();
+    let verdicts = [last - 1, last].map(|event| {
+        session.update(PlaybackMessage::Seek(event));
+        violated_property(&session).is_some()
+    });
+    assert_eq!(verdicts, [false, true]);
 }
 
 #[test]
@@ -336,6 +413,23 @@ fn the_remote_control_stays_in_a_changed_scenario() {
 }
 
 #[test]
+fn the_back_key_returns_from_the_next_scenario() {
+    let mut session = Session::landing();
+    session.update(PresentMessage::Toggle);
+    let (first, end) = (session.run.title.clone(), session.story_end());
+    while session.run.title == first {
+        session.update(PresentMessage::On);
+    }
+    let second = session.run.title.clone();
+    for _ in 0..20 {
+        if session.run.title == second {
+            session.update(PresentMessage::Back);
+        }
+    }
+    assert_eq!((session.run.title.as_str(), session.playback.event), (first.as_str(), end));
+}
+
+#[test]
 fn a_playground_stops_at_its_limit() {
     let mut session = playground("heartbeat-fd");
     session.record_to(LAST_LIVE_EVENT - 10);
@@ -400,6 +494,24 @@ fn a_move_in_a_playground_keeps_its_time_when_the_program_is_edited() {
     assert_eq!(crash_time(&session), Some(Time(50_000)));
     set_period(&mut session, "7 ms");
     assert_eq!((crash_time(&session), session.is_live(), notice(&session)), (Some(Time(50_000)), true, ""));
+}
+
+#[test]
+fn an_edit_keeps_the_clock_and_says_that_other_forks_are_gone() {
+    let mut session = ticking("30 ms");
+    session.run_clock(10 * SECOND);
+    play(&mut session, PlayMessage::SeekTime(40_000));
+    session.update(ActMessage::Action(CRASH));
+    play(&mut session, PlayMessage::SeekTime(10_000));
+    session.update(ActMessage::Action(CRASH));
+    session.update(PlaybackMessage::TogglePlay);
+    session.run_clock(SECOND);
+    assert_eq!((session.forks().len(), now(&session)), (3, Time(20_000)));
+    set_period(&mut session, "31 ms");
+    assert_eq!(
+        (now(&session), notice(&session)),
+        (Time(20_000), "Only this fork was kept. Undo brings the others back.")
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use orrery_scene::internal::is_wait;
 
-use super::buttons::button;
+use super::buttons::{button, can_await_request};
 use super::clock::{LIVE_SPEEDS, latest_news, move_to, set_waited, speed_index, tell};
 use super::open::{continue_run, open, start_again};
 use crate::model::Time;
@@ -35,6 +35,13 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
             set_waited(stage, 0);
         }
         PlayMessage::SetSpeed(speed) => set_speed(stage, speed),
+        PlayMessage::ShowCharts(true) if stage.recording().algorithm().declared_measures().is_empty() => {
+            stage.refuse("This algorithm reports no measures, so it has no charts.".to_owned());
+        }
+        PlayMessage::ShowCharts(shows) => {
+            stage.view.looks.code &= !shows;
+            stage.live.iter_mut().for_each(|live| live.shows_charts = Some(shows));
+        }
         PlayMessage::HoldTarget(holds) => {
             let held = holds.then(|| target(stage));
             stage.live.iter_mut().for_each(|live| live.held_target = held);
@@ -58,6 +65,9 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMess
         SessionMessage::Playback(PlaybackMessage::TogglePlay) => {
             stage.playback.playing = !stage.playback.playing;
             stage.live.iter_mut().for_each(|live| live.stops_at_news = false);
+            // A picture that stands still should have the headline that belongs to it.
+            let newest = stage.live.as_ref().and_then(|live| live.waiting_news.last().copied());
+            newest.into_iter().for_each(|event| tell(stage, event));
         }
         SessionMessage::Playback(PlaybackMessage::Faster) => {
             set_speed(stage, LIVE_SPEEDS[(speed_index(stage) + 1).min(LIVE_SPEEDS.len() - 1)]);
@@ -144,7 +154,16 @@ fn set_speed(stage: &mut Stage<'_>, speed: u64) {
 }
 
 fn press(stage: &mut Stage<'_>, pressed: PlayButton) {
-    match button(stage, pressed).map(|choice| choice.message) {
+    let message = button(stage, pressed).map(|choice| choice.message);
+    if pressed == PlayButton::MainRequest {
+        let can_wait = message.is_none() && can_await_request(stage);
+        // A second click takes the request back.
+        stage.live.iter_mut().for_each(|live| live.awaits_request = can_wait && !live.awaits_request);
+        if can_wait {
+            return;
+        }
+    }
+    match message {
         Some(SessionMessage::Act(message)) => update_act(stage, message),
         _ => stage.refuse("That action isn't possible in this run right now.".to_owned()),
     }

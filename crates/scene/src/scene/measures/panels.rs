@@ -206,6 +206,11 @@ impl TimeCharts {
             });
             text += &format!(" {}: {}.", panel.title, values.collect::<Vec<_>>().join(", "));
         }
+        let is_in_force = |fault: &FaultInterval| fault.from <= at && fault.until.is_none_or(|until| at < until);
+        for (fault, name) in self.faults.iter().filter(|(fault, _)| is_in_force(fault)) {
+            let what = format!("{name} {}", fault.outage.word());
+            text += &format!(" Fault: {} since {}.", what.trim(), duration_text(fault.from.0));
+        }
         text
     }
 }

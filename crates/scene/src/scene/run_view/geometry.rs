@@ -8,7 +8,7 @@ use super::table::cells::PADDING;
 use super::table::model::wanted_columns;
 use super::table::plan::{Planner, TablePlan};
 use super::time_axis::{AxisPlanner, TimeAxis};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, Time};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
@@ -37,6 +37,8 @@ pub struct Geometry {
     pub(super) sizes: &'static Sizes,
     /// Whether a live clock drives the picture, which then has no current step.
     pub(super) is_live: bool,
+    /// The simulated time that a playground's diagram has scrolled to.
+    pub time: Option<Time>,
     pub width: f32,
     pub height: f32,
     /// Each process that has a lane, with its position across time.
@@ -94,6 +96,7 @@ impl Geometry {
             screen,
             sizes,
             is_live: options.clock.is_some(),
+            time: None,
             width,
             height,
             lanes: processes
@@ -193,6 +196,13 @@ impl Geometry {
 
     /// The geometry while the diagram scrolls to make room for the newest event.
     pub(super) fn scrolled(&self, input: &SceneInput<'_>, outline: &Outline, options: &RunOptions) -> Geometry {
+        if let Some(clock) = options.clock.filter(|_| options.is_scrolling_live()) {
+            return Geometry {
+                axis: self.axis.at_time(input.recording, clock.now),
+                time: Some(clock.now),
+                ..self.clone()
+            };
+        }
         if options.scroll_lag <= 0.0 || input.event == 0 {
             return self.clone();
         }

@@ -94,7 +94,7 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     let symbols = diagram::draw(&mut list, input, outline, options, &geometry);
     discs::draw(&mut list, input, options, &geometry, &table);
     if let Some(fault) = &options.preview {
-        diagram::preview::draw(&mut list, input, &geometry, fault);
+        diagram::preview::draw(&mut list, input, &geometry.scrolled(input, outline, options), fault);
     }
     phases::draw(&mut list, &outline.phases(input.event), &geometry, options.has_switch, !options.has_switch);
     let legend = legend::draw(&mut list, symbols, (&table, &plan), &geometry);

@@ -95,6 +95,11 @@ pub struct QuestionMarks {
 }
 
 impl RunOptions {
+    /// Whether the diagram follows a playground's clock. It doesn't while it highlights older events.
+    pub(super) fn is_scrolling_live(&self) -> bool {
+        self.clock.is_some() && self.highlighted.is_empty()
+    }
+
     pub(super) fn open_question(&self) -> Option<&QuestionMarks> {
         self.question.as_ref().filter(|question| !question.is_answered)
     }

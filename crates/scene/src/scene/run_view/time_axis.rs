@@ -2,11 +2,15 @@
 //!
 //! Distances follow causality and not the clock: a message needs room for its label, and events at the same instant
 //! share a column. Recent messages get more room than older ones. Positions depend only on the past.
+//!
+//! A playground is the exception. Its distances follow simulated time, so that the diagram scrolls smoothly.
+
+use orrery_core::internal::typical_delay;
 
 use super::options::RunOptions;
 use super::outline::Outline;
 use super::sizes::Sizes;
-use crate::model::{Map, ProcessId, Set};
+use crate::model::{Map, ProcessId, Set, Time};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
@@ -27,6 +31,11 @@ const MIN_FOLDED: u32 = 3;
 const MIN_SEQUENCE_GAP: f32 = 9.0;
 /// In a counterexample, a delivery that changes nothing gets this share of the room that other steps get.
 const IDLE_SHARE: f32 = 0.35;
+/// In a playground, a typical message gets this share of the usual room.
+const LIVE_HOP_SHARE: f32 = 0.3;
+/// There, a longer gap between two events is drawn as if it took this many typical delays.
+const MAX_LIVE_GAP: f32 = 2.5;
+const LIVE_LOOKBACK: u32 = 400;
 
 /// Which events are left out to make room.
 #[derive(Clone, Copy, PartialEq)]
@@ -93,6 +102,19 @@ impl TimeAxis {
         &self.events
     }
 
+    /// The axis of a playground at the time `now`, which lies after its newest event.
+    pub fn at_time(&self, recording: &Recording, now: Time) -> TimeAxis {
+        let newest = self.events.last().and_then(|(event, _)| recording.row(*event));
+        let shift = newest.map_or(0.0, |row| self.length_of(recording, now.since(row.at)));
+        let events = self.events.iter().map(|(event, distance)| (*event, distance + shift)).collect();
+        TimeAxis::of_distances(events, self.hop)
+    }
+
+    /// The distance between two events of a playground that are this many microseconds apart.
+    fn length_of(&self, recording: &Recording, micros: u64) -> f32 {
+        self.hop * (micros as f32 / typical_delay(recording.plan()) as f32).min(MAX_LIVE_GAP)
+    }
+
     /// The axis while it scrolls from `before` to its own positions. A new event appears at `entry`.
     pub fn scrolled(&self, before: &TimeAxis, entry: f32, lag: f32) -> TimeAxis {
         let newest = before.events.last().map_or(0, |(event, _)| *event);
@@ -115,6 +137,9 @@ pub fn arriving<'a>(recording: &'a Recording, event: u32, row: &EventRow) -> Opt
 impl AxisPlanner<'_> {
     /// The axis right after the event `now`.
     pub fn plan(&self, now: u32) -> TimeAxis {
+        if self.options.is_scrolling_live() {
+            return self.in_simulated_time(now);
+        }
         let named = self.named_events(now);
         let first_named = named.first().copied().unwrap_or(now);
         let first = self.options.first_event.unwrap_or(now.saturating_sub(LOOKBACK).min(first_named));
@@ -223,6 +248,22 @@ impl AxisPlanner<'_> {
         }
         columns.extend(events.get(start..).filter(|rest| !rest.is_empty()));
         columns
+    }
+
+    fn in_simulated_time(&self, now: u32) -> TimeAxis {
+        let recording = self.input.recording;
+        let mut axis = TimeAxis { hop: LIVE_HOP_SHARE * self.sizes.hop, ..TimeAxis::default() };
+        let (mut distance, mut later) = (self.sizes.disc_radius + 14.0 * self.sizes.scale, None);
+        for event in (now.saturating_sub(LIVE_LOOKBACK)..=now).rev() {
+            let Some(row) = recording.row(event).filter(|row| self.is_drawn(event, row)) else { continue };
+            distance += later.replace(row.at).map_or(0.0, |later| axis.length_of(recording, later.since(row.at)));
+            axis.events.push((event, distance));
+            if distance > self.room + MAX_LIVE_GAP * axis.hop {
+                break;
+            }
+        }
+        axis.events.reverse();
+        axis
     }
 
     /// Spreads the steps of a counterexample evenly, because their order matters even where no message connects them.

@@ -4,6 +4,7 @@ use orrery_core::internal::{arguments_of, with_process_names};
 
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk, with_process_step};
 use super::{generic, recorded, sentence};
+use crate::model::ProcessId;
 use crate::sim::{Action, EventKind, EventRow, Narration, PropertyKind, PropertyStatus, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
@@ -65,10 +66,7 @@ fn with_violation(mut narration: Narration, recording: &Recording, event: u32, r
     let safety = safety.map(|first| (first.property, first.violation.sentence.clone()));
     let is_stuck_after_move = safety.is_none() && replayed.step.row.has(flags::USER);
     let Some((index, what)) = safety.or_else(|| unreached_property(&replayed.after)) else { return narration };
-    let properties = recording.algorithm().properties();
-    let name = properties.get(usize::from(index)).map_or("", |property| property.name);
-    let label = replayed.after.evidence(index, replayed.step.row.at_process()).label;
-    let property = if label.is_empty() { name } else { label };
+    let property = property_label(&replayed.after, index, replayed.step.row.at_process());
     let what = sentence::with_full_stop(sentence::capital(&what));
     let step = std::mem::take(&mut narration.headline);
     let verdict = format!("This violates the property “{property}.”");
@@ -99,8 +97,14 @@ fn with_violation(mut narration: Narration, recording: &Recording, event: u32, r
     narration.key("Violation")
 }
 
+/// What to call a property that a step of `actor` has violated.
+pub fn property_label(world: &World, index: u8, actor: Option<ProcessId>) -> &str {
+    let name = world.algorithm().properties().get(usize::from(index)).map_or("", |property| property.name);
+    Some(world.evidence(index, actor).label).filter(|label| !label.is_empty()).unwrap_or(name)
+}
+
 /// A liveness property is violated once nothing more can happen and it hasn't been reached.
-fn unreached_property(world: &World) -> Option<(u8, String)> {
+pub fn unreached_property(world: &World) -> Option<(u8, String)> {
     let properties = world.algorithm().properties().iter().zip(0..);
     let mut liveness = properties.filter(|(info, _)| info.kind != PropertyKind::Always && world.is_over());
     liveness.find_map(|(_, index)| match world.property_status(index) {

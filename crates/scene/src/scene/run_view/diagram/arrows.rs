@@ -1,7 +1,7 @@
 //! Lays out and draws messages. One in flight goes on as a dotted line, because its fate isn't known yet.
 
 use super::events::clearance;
-use crate::model::{ProcessId, ReplyVerdict};
+use crate::model::{ProcessId, ReplyVerdict, Time};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -9,7 +9,7 @@ use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{CutKind, RunOptions, Screen};
-use crate::sim::{DeliveryStatus, EventKind};
+use crate::sim::{DeliveryStatus, EventKind, PendingEvent};
 use crate::trace::MessageRow;
 
 /// Only the newest messages are drawn if there are more than this.
@@ -100,6 +100,28 @@ pub fn flight_progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)
     if row.ended == input.event + 1 { traveled + (1.0 - traveled) * step_progress } else { traveled }
 }
 
+/// The same share in this diagram. In a playground, a message moves steadily until it is due.
+pub fn drawn_progress(
+    input: &SceneInput<'_>,
+    geometry: &Geometry,
+    (serial, row): (u32, &MessageRow),
+    step: f32,
+) -> f32 {
+    let Some((now, sent)) = geometry.time.zip(input.recording.row(row.sent)) else {
+        return flight_progress(input, (serial, row), step);
+    };
+    let share = |due: Time| (now.since(sent.at) as f32 / due.since(sent.at).max(1) as f32).min(1.0);
+    let pending = input.world.pending().iter().find_map(|pending| match &pending.what {
+        PendingEvent::Message(message) if message.serial == serial => Some((pending.due, message.held)),
+        _ => None,
+    });
+    match pending {
+        Some((due, false)) => share(due),
+        // It is held back, or the link is about to lose it.
+        _ => share(row.due) * PROGRESS_AT_LOSS,
+    }
+}
+
 /// The arrows of the messages that the diagram reaches, in the order in which they are drawn.
 pub fn lay_out(
     input: &SceneInput<'_>,
@@ -155,7 +177,9 @@ fn relevance(
     fate: Fate,
 ) -> Relevance {
     let (recording, target) = (input.recording, HitTarget::Message(serial));
-    let current = input.focus().and_then(|event| recording.row(event)).map(|row| row.message);
+    // Between two events, a playground has no current step, whose label would only flash by.
+    let focus = input.focus().filter(|_| options.clock.is_none_or(|clock| clock.now == input.world.now()));
+    let current = focus.and_then(|event| recording.row(event)).map(|row| row.message);
     // The last reply of an earlier exchange may have caused the current message, but it doesn't explain it.
     let led_to_current = current.and_then(|current| recording.message(current)).is_some_and(|current| {
         let is_cause =
@@ -178,7 +202,7 @@ fn relevance(
             Relevance::Current
         }
         _ if input.is_idle(row.ended) => Relevance::Idle,
-        _ if Some(row.sent) == input.focus() => Relevance::New,
+        _ if Some(row.sent) == focus => Relevance::New,
         _ if options.figure_steps.contains(&row.sent) && !palette.is_idle_reply(row) => Relevance::Related,
         Fate::Arrived(event) if options.figure_steps.contains(&event) => Relevance::Related,
         _ if is_asked_about || options.choices().iter().any(|(choice, _)| *choice == target) => Relevance::Related,
@@ -216,7 +240,7 @@ fn route(
             let end = disc - (disc - from).unit() * (geometry.disc_radius() + 3.0 * scale);
             let hidden = ((geometry.start() - start) / (geometry.along(end) - start).max(1.0)).clamp(0.0, 1.0);
             (
-                from.lerp(end, hidden).lerp(end, flight_progress(input, (serial, row), step_progress)),
+                from.lerp(end, hidden).lerp(end, drawn_progress(input, geometry, (serial, row), step_progress)),
                 Ending::InFlight(end),
             )
         }

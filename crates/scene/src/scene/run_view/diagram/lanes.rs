@@ -157,7 +157,14 @@ fn draw_partition(
         list.polyline(zigzag(from, to, 2.5 * scale, 6.0 * scale), Stroke::new(Tone::Ink1, 1.25));
         placer.avoid_at_cost(from, to, 1.5);
         // A partition that began before the diagram has no event with a caption.
-        let text = TextBlock::line([Span::new("partition", geometry.sizes.small(), Tone::Ink1)]);
+        let is_linked = |third: ProcessId, end: ProcessId| {
+            worlds
+                .first()
+                .is_some_and(|(_, world)| third != end && !world.is_cut(third, end) && !world.is_cut(end, third))
+        };
+        let has_detour = geometry.lanes.iter().any(|(third, _)| is_linked(*third, one) && is_linked(*third, other));
+        let name = if has_detour { format!("{one}–{other} cut") } else { "partition".to_owned() };
+        let text = TextBlock::line([Span::new(&name, geometry.sizes.small(), Tone::Ink1)]);
         let area = Rect::centred(from + pt(0.5 * text.width() + 12.0, 0.0), text.width() + 8.0, text.height());
         let has_room = !geometry.is_vertical()
             && geometry.screen != Screen::Card

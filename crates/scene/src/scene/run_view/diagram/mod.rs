@@ -85,7 +85,7 @@ pub fn draw_noting_labels(
     cuts::draw(list, input, options, &geometry, &mut placer);
     choices::draw(list, options, (&arrows, &marks), &geometry, &mut placer);
     // Labels are placed for the picture at rest and then move with it, so that they don't jump during a step.
-    let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0;
+    let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0 || geometry.time.is_some();
     let resting = is_moving.then(|| {
         (arrows::lay_out(input, options, at_rest, &palette, 0.0), events::lay_out(input, options, at_rest, &palette))
     });

@@ -1,6 +1,6 @@
 //! What a fault would hit, before it is caused: crosses on what would be lost, and the seam of a split.
 
-use super::arrows::flight_progress;
+use super::arrows::drawn_progress;
 use crate::faults::Fault;
 use crate::model::{MessageId, ProcessId};
 use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitShape, HitTarget};
@@ -42,7 +42,7 @@ fn draw_crosses(
     let centres = list.hits.iter().filter_map(|hit| {
         let (HitTarget::Message(serial), HitShape::Segment(from, to)) = (hit.id, &hit.shape) else { return None };
         let row = input.recording.message(serial).filter(|row| row.ended > input.event && is_lost(row.id))?;
-        Some(from.lerp(*to, flight_progress(input, (serial, row), 0.0)))
+        Some(from.lerp(*to, drawn_progress(input, geometry, (serial, row), 0.0)))
     });
     for at in centres.collect::<Vec<_>>() {
         list.circle(at, 11.0 * geometry.sizes.scale, Some(Fill::Solid(Tone::Canvas)), None);

@@ -1,0 +1,160 @@
+//! The charts beside a playground whose algorithm reports measures. They grow with the run.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use orrery_atlas::internal::program_of;
+use orrery_core::internal::{MeasuredRun, RunLimit};
+use orrery_scene::internal::{ChartChoices, Split, TimeCharts, least_height, time_picture};
+use yew::prelude::*;
+
+use crate::document::MAX_EVENTS;
+use crate::model::Time;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::theme::{Theme, Tone};
+use crate::session::watch::playground::clock::now;
+use crate::session::{ChartsCommand, Input, PlayMessage, Shown};
+use crate::sim::{DynAlgorithm, Plan};
+use crate::trace::Decision;
+use crate::ui::browser::browser;
+use crate::ui::charts::has_measures;
+use crate::ui::layout::header::on_click_send;
+use crate::ui::own_page::Canvases;
+use crate::ui::widgets::icon::icon;
+
+const BOX_ID: &str = "play-charts";
+/// The charts open by themselves in a window that has room for them beside the picture and the table.
+const WIDE_WINDOW_QUERY: &str = "(min-width: 1200px)";
+/// Catching up with a long run takes several tasks of this many events, so that the page stays responsive.
+const EVENTS_PER_TASK: u32 = 250;
+/// The charts are computed again when the run has grown by this share of its length, which is about one pixel.
+const LEAST_GROWTH: u32 = 300;
+
+pub fn are_shown(shown: &Shown) -> bool {
+    let chosen = shown.live.as_ref().and_then(|live| live.shows_charts);
+    has_measures(shown) && !shown.view.looks.code && chosen.unwrap_or_else(|| browser::matches_media(WIDE_WINDOW_QUERY))
+}
+
+pub fn charts_pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let recording = shown.recording();
+    let props = Props {
+        id: shown.run.entry.card.id,
+        algorithm: recording.algorithm().clone(),
+        plan: recording.plan().clone(),
+        decisions: recording.decisions().to_vec(),
+        events: recording.len(),
+        now: now(shown),
+        theme: shown.view.looks.theme,
+    };
+    html! {
+        <section key="charts" class="watch-code play-charts" aria-label="Charts">
+            <p><b>{ "Charts" }</b>
+                <button type="button" class="card-link" onclick={on_click_send(dispatch, Input::Charts(ChartsCommand::OverTime))}>{ "Open the full charts" }</button>
+                <button type="button" aria-label="Close the charts" onclick={on_click_send(dispatch, Input::Play(PlayMessage::ShowCharts(false)))}>{ icon(GlyphKind::IconClose) }</button>
+            </p>
+            <LiveCharts ..props />
+        </section>
+    }
+}
+
+#[derive(Properties)]
+struct Props {
+    id: &'static str,
+    algorithm: Rc<dyn DynAlgorithm>,
+    plan: Rc<Plan>,
+    decisions: Vec<Decision>,
+    events: u32,
+    now: Time,
+    theme: Theme,
+}
+
+/// The page only renders when the run or the window has changed, so every render counts.
+impl PartialEq for Props {
+    fn eq(&self, _: &Props) -> bool {
+        false
+    }
+}
+
+struct LiveCharts {
+    /// A second copy of the run, because a recording doesn't keep what the processes report.
+    run: MeasuredRun,
+    choices: ChartChoices,
+    /// The charts, and the number of events that they cover.
+    charts: Option<(TimeCharts, u32)>,
+    canvases: Canvases,
+    next_task: Option<Timeout>,
+}
+
+fn measured_run(props: &Props) -> (MeasuredRun, ChartChoices) {
+    let limit = RunLimit { events: MAX_EVENTS, until: None };
+    let run = MeasuredRun::new(props.algorithm.clone(), Plan::clone(&props.plan), props.decisions.clone(), limit);
+    (run, ChartChoices::read(program_of(props.id, &props.plan), props.algorithm.declared_measures()))
+}
+
+impl LiveCharts {
+    /// Measures some more events. Returns whether that has caught up with the run.
+    fn catch_up(&mut self, ctx: &Context<Self>) -> bool {
+        let missing = ctx.props().events.saturating_sub(self.run.measurements().events);
+        if !self.run.advance(missing.min(EVENTS_PER_TASK)) && missing > EVENTS_PER_TASK {
+            let link = ctx.link().clone();
+            self.next_task = Some(Timeout::new(0, move || link.send_message(())));
+            return false;
+        }
+        let measured = self.run.measurements();
+        if self.charts.as_ref().is_none_or(|(_, covered)| measured.events - covered > covered / LEAST_GROWTH) {
+            let charts = TimeCharts::of_runs(&[measured], &self.choices, Split::Automatic, &[]).pop();
+            self.charts = charts.map(|charts| (charts, measured.events));
+        }
+        true
+    }
+
+    fn paint(&mut self, props: &Props) -> Option<()> {
+        self.canvases.prepare(props.theme);
+        let (charts, _) = self.charts.as_ref()?;
+        let now = Some(props.now.min(charts.end));
+        let least = least_height(charts, self.canvases.size(0)?.0, now);
+        browser::set_style(BOX_ID, &[("--least-height", format!("{least}px"))]);
+        self.canvases.show(0, time_picture(charts, self.canvases.size(0)?, now).list, Tone::Canvas);
+        Some(())
+    }
+}
+
+impl Component for LiveCharts {
+    type Message = ();
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let (run, choices) = measured_run(ctx.props());
+        let mut charts = LiveCharts { run, choices, charts: None, canvases: Canvases::new(1), next_task: None };
+        charts.catch_up(ctx);
+        charts
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let props = ctx.props();
+        let is_same_run = Rc::ptr_eq(&props.plan, &old.plan) && self.run.measurements().events <= props.events;
+        if !(is_same_run && self.run.continue_with(&props.decisions)) {
+            ((self.run, self.choices), self.charts) = (measured_run(props), None);
+        }
+        self.catch_up(ctx);
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
+        self.catch_up(ctx)
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let description = self.charts.as_ref().map(|(charts, _)| charts.description(ctx.props().now.min(charts.end)));
+        html! {
+            // It can take the focus, so that the keyboard can scroll it.
+            <div id={BOX_ID} tabindex="0" role="group" aria-label="Charts of this run" aria-busy={description.is_none().to_string()}>
+                <canvas ref={self.canvases.nodes[0].clone()} role="img" aria-label={description.unwrap_or_else(|| "Measuring the run".to_owned())} />
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.paint(ctx.props());
+    }
+}
