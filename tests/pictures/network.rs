@@ -1,10 +1,11 @@
 //! The Network picture: its reference screens, its motion under a live clock, and its marks for faults.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use orrery::catalog;
 use orrery::faults::Fault;
-use orrery::model::{ProcessId, Time};
+use orrery::model::{ProcessId, Time, Value};
 use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::draw::display_list::{DisplayList, HitTarget};
 use orrery::scene::draw::path::Point;
@@ -13,7 +14,7 @@ use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::{SceneInput, Selection};
 use orrery::sim::{Action, PendingEvent, Plan};
 use orrery::trace::Recording;
-use orrery_core::internal::{Directive, LinkChange};
+use orrery_core::internal::{Directive, LinkChange, playground_plan};
 use orrery_scene::internal::{
     ColumnChoice, LiveClock, Outline, RunOptions, RunPicture, Screen, network_view, run_view,
 };
@@ -47,6 +48,20 @@ fn free_run(algorithm: &str, processes: u16, events: u32) -> Recording {
     recording
 }
 
+/// An algorithm's playground, recorded to this many events.
+fn playground(algorithm: &str, events: u32) -> Recording {
+    let entry = catalog::find(algorithm).expect("it is in the catalog");
+    let plan = playground_plan(&*entry.algorithm(&Plan::new(entry.card)), Plan::new(entry.card));
+    let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
+    recording.record_to(events);
+    recording
+}
+
+/// The ends of the links that are drawn.
+fn links(list: &DisplayList) -> BTreeSet<(u16, u16)> {
+    list.hits.iter().filter_map(|hit| if let HitTarget::Link(a, b) = hit.id { Some((a, b)) } else { None }).collect()
+}
+
 fn after(recording: &Recording, action: &Action) -> Recording {
     recording.fork(recording.last(), action).expect("it can happen")
 }
@@ -56,7 +71,7 @@ fn live(recording: &Recording, now: Time, options: RunOptions) -> RunPicture {
     let event = recording.last_event_before(now.after(1));
     let past = recording.truncated_with(event, []);
     let options = RunOptions { clock: Some(LiveClock { now, micros_per_second: SPEED }), ..options };
-    let outline = Outline::of(&past, &ColumnChoice::default(), event);
+    let outline = Outline::of(&past, &ColumnChoice { is_live: true, ..ColumnChoice::default() }, event);
     network_view(&SceneInput::at(&past, event, &FontTable), &outline, &options, LAPTOP.1)
 }
 
@@ -222,10 +237,81 @@ fn each_virtual_node_is_named_on_a_small_ring() {
 fn every_declared_column_has_a_process() {
     for entry in entries() {
         let recording = Watched::new(entry.card.id, (entry.scenarios)()[0].id).recording;
-        let (start, all) = (recording.world_at(0), ProcessId::all(recording.plan().processes));
-        let roles: Vec<&str> = all.filter_map(|process| Some(start.role(process)?.name)).collect();
+        let mut roles: Vec<&str> = Vec::new();
+        for start in [recording.world_at(0), playground(entry.card.id, 1).world_at(0)] {
+            roles.extend(ProcessId::all(start.plan().processes).filter_map(|process| Some(start.role(process)?.name)));
+        }
         for tier in recording.algorithm().view_spec().tiers {
             assert!(tier.iter().any(|role| roles.contains(role)), "{}: {tier:?} among {roles:?}", entry.card.id);
         }
+    }
+}
+
+#[test]
+fn a_live_table_keeps_its_width_and_its_columns_while_its_logs_grow() {
+    for algorithm in ["cristian", "pbft", "total-order-sequencer", "zab"] {
+        let [first, last] = [1, 500].map(|events| newest(&playground(algorithm, events)));
+        let names = |it: &RunPicture| it.table.columns.iter().map(|column| column.column.name).collect::<Vec<_>>();
+        assert_eq!((names(&first), discs(&first.list)), (names(&last), discs(&last.list)), "{algorithm}");
+        assert!(last.geometry.now >= 600.0, "{algorithm}");
+    }
+}
+
+#[test]
+fn a_chain_is_a_row_in_its_own_order() {
+    for (algorithm, length) in [("chain-replication", 3), ("craq", 3), ("retry-amplification", 4)] {
+        let list = newest(&playground(algorithm, 60)).list;
+        let row: Vec<Point> = (0..length).map(|process| center(&list, HitTarget::Process(process))).collect();
+        assert!(row.windows(2).all(|pair| pair[0].y == pair[1].y && pair[0].x < pair[1].x), "{algorithm}: {row:?}");
+        assert!(links(&list).contains(&(0, 1)) && !links(&list).contains(&(0, 2)), "{algorithm}");
+    }
+}
+
+#[test]
+fn a_program_shows_its_overlay_or_the_links_that_it_uses() {
+    let ring = links(&newest(&playground("ring-collect", 20)).list);
+    assert_eq!(ring, BTreeSet::from([(0, 1), (1, 2), (2, 3), (3, 4), (0, 4)]));
+    let run = playground("hyparview", 1);
+    let (world, mut active) = (run.head(), BTreeSet::new());
+    for process in ProcessId::all(run.plan().processes) {
+        let state = world.host(process).and_then(|host| host.state.as_ref()).expect("it is up");
+        for variable in world.algorithm().variables(&**state) {
+            if let ("active", Value::Processes(all)) = (variable.name, variable.value) {
+                active.extend(all.iter().map(|other| (process.0.min(other.0), process.0.max(other.0))));
+            }
+        }
+    }
+    assert!(active.len() > 2);
+    assert_eq!(links(&newest(&run).list), active);
+}
+
+#[test]
+fn the_processes_of_a_growing_tree_stay_put() {
+    let run = Watched::new("dijkstra-scholten", "tree-of-work");
+    let places = |event: u32| discs(&network(&run, event, LAPTOP).list);
+    assert!((1..=run.recording.last()).all(|event| places(event) == places(0)));
+}
+
+#[test]
+fn when_all_answer_all_each_sender_labels_one_copy() {
+    let run = playground("paxos", 40);
+    let counts = run.rows(1, run.last()).map(|(_, row)| {
+        let list = live(&run, row.at.after(1), RunOptions::default()).list;
+        let messages = list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Message(_))).count();
+        (messages, words(&list).iter().filter(|word| word.text == "ACCEPTED").count())
+    });
+    let counts: Vec<(usize, usize)> = counts.collect();
+    assert!(counts.iter().any(|(messages, labeled)| *messages > 12 && *labeled > 0), "{counts:?}");
+    assert!(counts.iter().all(|(_, labeled)| *labeled <= 5), "{counts:?}");
+}
+
+#[test]
+fn a_disc_has_the_initial_of_a_word_unless_another_word_shares_it() {
+    for (algorithm, expected) in [("retry-storm", ["S", "C1"]), ("shard-move", ["Cl", "G1"])] {
+        let list = newest(&playground(algorithm, 1)).list;
+        let words = words(&list);
+        let name =
+            |process| words.iter().find(|it| it.area.distance(center(&list, HitTarget::Process(process))) == 0.0);
+        assert_eq!([0, 1].map(|process| name(process).expect("it has a name").text.as_str()), expected);
     }
 }

@@ -22,6 +22,8 @@ pub struct Program {
     pub next: String,
     /// The calls on `PlaygroundSpec` that declare its playground, as Rust.
     pub playground: String,
+    /// The call on `ViewSpec` that declares its Network picture, if there is one.
+    pub network: String,
     pub assumes: String,
     pub cost: String,
     pub sources: Vec<String>,
@@ -39,8 +41,8 @@ pub(crate) struct Placement {
 
 impl Program {
     /// The keys of the front matter that only the guide of a program has.
-    pub const KEYS: [&str; 8] =
-        ["chapter", "rank", "other-names", "idea", "takeaway", "next", "simplified", "playground"];
+    pub const KEYS: [&str; 9] =
+        ["chapter", "rank", "other-names", "idea", "takeaway", "next", "simplified", "playground", "network"];
     /// What the card calls the one cost that the guide states.
     pub const COST_LABEL: &str = "in short";
 
@@ -81,7 +83,14 @@ impl Program {
             let breaks = breaks.clone().or_else(|| alone.find_map(|scenario| scenario.violates.clone()));
             Ok([name.replace('_', "-"), sentence(reason), sentence(instead), breaks.unwrap_or_default()])
         };
+        let network = match optional("network").unwrap_or_default().split_whitespace().collect::<Vec<_>>()[..] {
+            [] => String::new(),
+            ["chain"] => ".chain()".to_owned(),
+            ["overlay", variable] => format!(".overlay({variable:?})"),
+            _ => return Err(Error::new(&guide_file, "\"network\" must be \"chain\", or \"overlay\" and a variable")),
+        };
         let program = Program {
+            network,
             idea: required("idea")?,
             takeaway: required("takeaway")?,
             next: required("next")?,

@@ -15,6 +15,7 @@ pub use crate::scene::run_view::heading::{heading, split_names};
 pub use crate::scene::run_view::key_steps::{KeyStep, key_steps};
 pub use crate::scene::run_view::moments::{StatePanel, moments, state_legend, state_panel};
 pub use crate::scene::run_view::network::network_view;
+pub use crate::scene::run_view::network::partition::partition_sides;
 pub use crate::scene::run_view::news::outcome::outcome_of_move;
 pub use crate::scene::run_view::options::{Cut, CutKind, LiveClock, Picture, QuestionMarks, RunOptions, Screen};
 pub use crate::scene::run_view::outline::{ColumnChoice, Outline, PhaseStrip};

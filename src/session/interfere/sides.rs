@@ -1,15 +1,21 @@
 //! The two sides of a partition.
 
+use orrery_scene::internal::partition_sides;
+
 use crate::model::ProcessId;
 use crate::sim::World;
 
+/// Whether some processes are cut off from all the others, however that came about.
+pub(in crate::session) fn has_partition(world: &World) -> bool {
+    !partition_sides(world).is_empty()
+}
+
 /// The processes that this one is cut off from, if a partition has left exactly two sides.
 pub(in crate::session) fn other_side(world: &World, process: ProcessId) -> Option<Vec<ProcessId>> {
-    let others: Vec<ProcessId> = world.cuts().filter(|(from, ..)| *from == process).map(|(_, to, _)| to).collect();
-    let own_count = usize::from(world.plan().processes) - others.len();
-    let is_across = |(from, to, _): &(ProcessId, ProcessId, u32)| {
-        others.binary_search(from).is_ok() != others.binary_search(to).is_ok()
-    };
-    let has_two_sides = world.cuts().count() == 2 * own_count * others.len() && world.cuts().all(|cut| is_across(&cut));
-    (has_two_sides && !others.is_empty()).then_some(others)
+    let sides = partition_sides(world);
+    let own = sides.get(process.index()).filter(|_| !sides.contains(&2))?;
+    let others: Vec<ProcessId> =
+        ProcessId::all(world.plan().processes).filter(|it| sides[it.index()] != *own).collect();
+    // Changing sides heals every link first, so it would undo any further cut.
+    (world.cuts().count() == 2 * others.len() * (sides.len() - others.len())).then_some(others)
 }

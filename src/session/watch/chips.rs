@@ -5,6 +5,7 @@ use orrery_core::internal::{Directive, LinkChange};
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::interfere::sides::has_partition;
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::{ActMessage, SessionMessage};
 use crate::session::shown::Shown;
@@ -73,24 +74,19 @@ pub(crate) fn setting_chips(shown: &Shown) -> Vec<Chip> {
     rules.chain(requests).collect()
 }
 
-/// Whether one fault has cut more than one link, and some of them are still cut.
-pub(in crate::session) fn has_partition(world: &World) -> bool {
-    let mut links: Vec<(u32, ProcessId, ProcessId)> = Vec::new();
-    for (from, to, event) in world.cuts() {
-        let link = (event, from.min(to), from.max(to));
-        if links.iter().any(|other| other.0 == event && *other != link) {
-            return true;
-        }
-        links.push(link);
-    }
-    false
-}
+/// More cuts than this share a chip. Each direction of a link counts.
+const MAX_SINGLE_CUTS: usize = 6;
 
-/// One chip for a partition, which stands for all cut links, or else one for each of them.
+/// One chip for a partition or for many cut links, or else one for each of them.
 fn cut_chips(world: &World) -> Vec<Chip> {
     let look = (GlyphKind::IconKnife, ChipKind::Broken);
+    let heal_all =
+        |label: &str, hint: &str| vec![chip(label.to_owned(), hint.to_owned(), look, Action::Fault(Fault::HealAll))];
     if has_partition(world) {
-        return vec![chip("Partition".to_owned(), "Heal it".to_owned(), look, Action::Fault(Fault::HealAll))];
+        return heal_all("Partition", "Heal it");
+    }
+    if world.cuts().nth(MAX_SINGLE_CUTS).is_some() {
+        return heal_all("Cut links", "Heal them");
     }
     let cut_chip = |(from, to, _): (ProcessId, ProcessId, u32)| {
         let both = world.cuts().any(|(back_from, back_to, _)| (back_from, back_to) == (to, from));

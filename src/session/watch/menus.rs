@@ -2,7 +2,7 @@
 
 use orrery_core::internal::{Directive, LinkChange};
 
-use super::chips::{behave, has_partition, is_lying};
+use super::chips::{behave, is_lying};
 use super::touch::{MenuChoice, SelectionMenu, action_choice, request_choices};
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{FailureModel, MILLISECOND, ProcessId};
@@ -10,7 +10,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::interfere::quick_action::DELAY_STEP_US;
-use crate::session::interfere::sides::other_side;
+use crate::session::interfere::sides::{has_partition, other_side};
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::{ActMessage, LensMessage, Panel, PanelMessage, QuickAction, SessionMessage};
 use crate::session::shown::Shown;

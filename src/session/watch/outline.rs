@@ -32,6 +32,7 @@ pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
         scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario).map(str::to_owned),
         pinned: shown.pins.columns.clone(),
         follows_moves: shown.incident().is_none(),
+        is_live: shown.is_live() && shown.lens.viewpoint().is_none(),
         ..ColumnChoice::default()
     }
 }

@@ -10,7 +10,7 @@ use super::{CatalogEntry, entry};
 use crate::algorithms::*;
 
 macro_rules! programs {
-    ($($module:ident = ($card:expr, $text:literal, $takeaway:literal, $next:literal, $former:expr, $play:expr);)*) => {
+    ($($module:ident = ($card:expr, $text:literal, $takeaway:literal, $next:literal, $former:expr, $view:expr);)*) => {
         /// The entries that are written as programs.
         pub(super) static PROGRAMS: [&ListedProgram; <[&str]>::len(&[$($next),*])] = [$(&programs::$module::PROGRAM),*];
 
@@ -20,11 +20,11 @@ macro_rules! programs {
 
                 use crate::catalog::CatalogEntry;
                 use crate::model::*;
-                use crate::sim::PlaygroundSpec;
+                use crate::sim::{PlaygroundSpec, ViewSpec};
 
                 static CARD: Card = $card;
                 pub static PROGRAM: ListedProgram =
-                    ListedProgram::new(&CARD, $text, $takeaway, $next, $former).with_playground($play);
+                    ListedProgram::new(&CARD, $text, $takeaway, $next, $former).with_view($view);
                 pub const ENTRY: CatalogEntry = CatalogEntry {
                     card: &CARD,
                     behaviour: |plan| PROGRAM.algorithm(plan),

@@ -28,7 +28,7 @@ use crate::sim::relevance::Relevance;
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
     FirstViolation, HandlerEffects, HandlerEnv, Holdings, IgnoredEvent, LivenessProgress, LocalEnv, Measure, Narration,
-    Plan, PlaygroundSpec, ProcessStep, Sample, SearchHints, StateRow, ViewSpec, with_link_layer,
+    Plan, ProcessStep, Sample, SearchHints, StateRow, ViewSpec, with_link_layer,
 };
 
 /// Algorithm of this program, for the processes of this plan: with the plan's parameters, on the links that it asks
@@ -86,7 +86,7 @@ impl ProgramAlgorithm {
             column_role: column_role(&program, &setup),
             measures: measures(&program),
             arguments: program.requests.iter().map(|request| request.arguments_in(&program, &setup)).collect(),
-            view_spec: view_of(&program, listed.map_or(PlaygroundSpec::new(), |listed| listed.playground)),
+            view_spec: view_of(&program, listed.map_or(ViewSpec::new(), |listed| listed.view)),
             names: InternedNames::new(&program),
             line_labels: (1..).zip(program.text.lines()).map(|(number, text)| line_label(number, text)).collect(),
             initial_observer: super::properties::initial_observer_state(&program, &setup),

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::model::interned;
 use crate::program::definition::Definition;
-use crate::sim::{PlaygroundSpec, ViewSpec};
+use crate::sim::ViewSpec;
 
 /// Greatest total size of the interned names, in bytes: enough for some ten thousand edits.
 const MAX_BYTES: usize = 1_000_000;
@@ -42,18 +42,19 @@ pub fn intern_bounded(text: &str) -> &'static str {
 }
 
 /// A view that declares the program's phases. If the program has only one role, that is the view's plain role.
-pub fn view_of(program: &Definition, playground: PlaygroundSpec) -> &'static ViewSpec {
+pub fn view_of(program: &Definition, declared: ViewSpec) -> &'static ViewSpec {
     // A program's timeouts were chosen for the delays of its default plan.
-    let playground = playground.constant_delay();
+    let playground = declared.playground.constant_delay();
+    // Two roles are usually clients and servers. Otherwise, only a run shows who talks to whom.
+    let is_sparse = declared.is_sparse || program.roles.len() != 2;
     let sequences = &program.phases[..];
     let plain_role = match &program.roles[..] {
         [only] => intern_bounded(&only.description),
         _ => ViewSpec::new().plain_role,
     };
+    let view = ViewSpec { playground, plain_role, is_sparse, ..declared };
     VIEWS.with_borrow_mut(|views| {
-        let is_same = |view: &&&ViewSpec| {
-            view.phases == sequences && view.plain_role == plain_role && view.playground == playground
-        };
+        let is_same = |known: &&&ViewSpec| known.phases == sequences && ***known == view.phases(known.phases);
         if let Some(known) = views.iter().find(is_same) {
             return *known;
         }
@@ -62,7 +63,7 @@ pub fn view_of(program: &Definition, playground: PlaygroundSpec) -> &'static Vie
         }
         let leak = |sequence: &Vec<String>| &*sequence.iter().map(|it| intern_bounded(it)).collect::<Vec<_>>().leak();
         let phases = sequences.iter().map(leak).collect::<Vec<_>>().leak();
-        let view = &*Box::leak(Box::new(ViewSpec::new().phases(phases).plain_role(plain_role).playground(playground)));
+        let view = &*Box::leak(Box::new(view.phases(phases)));
         views.push(view);
         view
     })

@@ -19,6 +19,12 @@ pub struct ViewSpec {
     /// The columns of the Network picture from left to right, each with the names of the roles that its processes have
     /// at the start. The processes with any other role form a circle to the right of the columns.
     pub tiers: &'static [&'static [&'static str]],
+    /// Whether the processes in no tier form a row instead of a circle. The tiers then go in a row above it.
+    pub is_chain: bool,
+    /// Whether each process talks to only a few others, so that Network draws only the links that were used lately.
+    pub is_sparse: bool,
+    /// The variable that holds a process's neighbors or its successor, to which Network draws its links.
+    pub overlay: &'static str,
     pub scenarios: &'static [ScenarioView],
     /// The role of a process that has no special one. A crashed process's lane says what it was only for other roles.
     pub plain_role: &'static str,
@@ -37,6 +43,9 @@ impl ViewSpec {
             parameters: &[],
             meanings: &[],
             tiers: &[],
+            is_chain: false,
+            is_sparse: false,
+            overlay: "",
             scenarios: &[],
             plain_role: "process",
             unsaved: &[],
@@ -66,6 +75,14 @@ impl ViewSpec {
 
     pub const fn tiers(self, tiers: &'static [&'static [&'static str]]) -> ViewSpec {
         ViewSpec { tiers, ..self }
+    }
+
+    pub const fn chain(self) -> ViewSpec {
+        ViewSpec { is_chain: true, is_sparse: true, ..self }
+    }
+
+    pub const fn overlay(self, overlay: &'static str) -> ViewSpec {
+        ViewSpec { overlay, is_sparse: true, ..self }
     }
 
     pub const fn scenarios(self, scenarios: &'static [ScenarioView]) -> ViewSpec {

@@ -192,6 +192,24 @@ fn a_move_of_several_actions_is_undone_at_once() {
 }
 
 #[test]
+fn cut_links_count_as_a_partition_only_while_they_separate_the_processes() {
+    let (mut session, from) = (raft(), ProcessId(0));
+    let inject = |session: &mut Session, fault: Fault| {
+        session.update(ActMessage::Do(Action::Fault(fault)));
+        chip_labels(session)
+    };
+    let cut = |to: u16| Fault::Cut { from, to: ProcessId(to), both: true };
+    assert_eq!(inject(&mut session, cut(1)), ["A–B cut"]);
+    for to in [2, 3] {
+        inject(&mut session, cut(to));
+    }
+    assert_eq!(inject(&mut session, cut(4)), ["Partition"]);
+    inject(&mut session, Fault::Isolate { group: vec![from, ProcessId(1)] });
+    assert_eq!(inject(&mut session, Fault::Heal { from, to: ProcessId(1), both: true }), ["Partition"]);
+    assert_eq!(inject(&mut session, Fault::Heal { from, to: ProcessId(2), both: true }), ["Cut links"]);
+}
+
+#[test]
 fn a_process_can_change_sides() {
     let mut session = raft();
     choose(&mut session, Selection::Process(ProcessId(0)), "Isolate A");

@@ -9,7 +9,7 @@ use crate::model::Card;
 use crate::program::ProgramText;
 use crate::program_run::algorithm::listed_algorithm;
 use crate::program_run::planned::definition_of;
-use crate::sim::{BuiltinScenario, CURRENT_RULES, DynAlgorithm, ExpectedOutcome, Plan, PlaygroundSpec};
+use crate::sim::{BuiltinScenario, CURRENT_RULES, DynAlgorithm, ExpectedOutcome, Plan, ViewSpec};
 
 /// A program of the catalog, with the card that was generated for it.
 pub struct ListedProgram {
@@ -20,7 +20,8 @@ pub struct ListedProgram {
     pub next: &'static str,
     /// The texts from before each correction, oldest first.
     pub former: &'static [FormerProgram],
-    pub playground: PlaygroundSpec,
+    /// What its guide declares about its playground and its Network picture.
+    pub view: ViewSpec,
     /// This is a pointer so that the page's first download can ask for scenarios without containing the interpreter.
     read: fn(&'static ListedProgram) -> Vec<ListedScenario>,
     scenarios: OnceLock<Vec<ListedScenario>>,
@@ -52,21 +53,12 @@ impl ListedProgram {
         next: &'static str,
         former: &'static [FormerProgram],
     ) -> Self {
-        let playground = PlaygroundSpec::new();
-        ListedProgram {
-            card,
-            text,
-            takeaway,
-            next,
-            former,
-            playground,
-            read: read_scenarios,
-            scenarios: OnceLock::new(),
-        }
+        let view = ViewSpec::new();
+        ListedProgram { card, text, takeaway, next, former, view, read: read_scenarios, scenarios: OnceLock::new() }
     }
 
-    pub const fn with_playground(mut self, playground: PlaygroundSpec) -> Self {
-        self.playground = playground;
+    pub const fn with_view(mut self, view: ViewSpec) -> Self {
+        self.view = view;
         self
     }
 

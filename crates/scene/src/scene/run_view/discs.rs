@@ -224,7 +224,7 @@ pub fn draw_disc(
         }),
     };
     list.circle(at, radius, Some(Fill::Solid(if is_highlighted { Tone::Selection } else { fill })), Some(edge));
-    let name = abbreviation(&process.to_string());
+    let name = abbreviation(process, input.process_count());
     let font = Font::new((0.9 * radius).max(sizes.small().size)).weight(FontWeight::Id);
     let (font, name) = fit_name(input.measure, &name, font, if sizes.is_projector() { 1.9 } else { 1.55 } * radius);
     if radius >= 0.5 * font.size {
@@ -245,8 +245,9 @@ pub fn draw_disc(
     }
 }
 
-/// A long name is written out at the start of its lane, so its disc gets only its number or two of its letters.
-pub(super) fn abbreviation(name: &str) -> String {
+/// A long name is written out at the start of its lane, so its disc gets only its initial, its number, or both.
+pub(super) fn abbreviation(process: ProcessId, process_count: u16) -> String {
+    let name = process.to_string();
     // The part in parentheses tells “Store (East)” from “Store (West),” and “Store (S1)” from “Store (S2).”
     if let Some((_, addition)) = name.strip_suffix(')').and_then(|name| name.rsplit_once(" (")) {
         let sign = addition.chars().next_back().filter(char::is_ascii_digit).or(addition.chars().next());
@@ -257,11 +258,14 @@ pub(super) fn abbreviation(name: &str) -> String {
             [hundreds, tens, ones].iter().collect()
         }
         [_, _, .., tens, ones] if tens.is_ascii_digit() && ones.is_ascii_digit() => [tens, ones].iter().collect(),
-        // A capitalized word, such as the name of a role, reads best by its start.
+        // A capitalized word, such as the name of a role, needs its second letter only to tell it from another word.
         [first, second, _, ..] if first.is_uppercase() && name.chars().skip(1).all(char::is_lowercase) => {
-            [first, second].iter().collect()
+            let is_alike =
+                |other: String| other != name && other.starts_with(first) && other.chars().all(char::is_alphabetic);
+            let is_ambiguous = ProcessId::all(process_count).map(|other| other.to_string()).any(is_alike);
+            [first].into_iter().chain(is_ambiguous.then_some(second)).collect()
         }
         [first, _, _, .., last] => [first, last].iter().collect(),
-        _ => name.to_owned(),
+        _ => name,
     }
 }

@@ -19,6 +19,8 @@ use crate::sim::StateCell;
 /// Up to this many processes all have a lane. With more, only `ACTIVE_LANES` do, and one last lane sums up the rest.
 pub(super) const MAX_LANES: usize = 9;
 const ACTIVE_LANES: usize = 5;
+/// A live table takes at most this share of the picture.
+const MAX_LIVE_SHARE: f32 = 0.5;
 /// The side of the square in which a guide's figure shows its network.
 const SHAPE_SIDE: f32 = 300.0;
 const MAX_COLUMNS_BESIDE_SHAPE: usize = 3;
@@ -125,6 +127,7 @@ impl Geometry {
                 .collect(),
             mentioned: options.question.as_ref().map_or("", |question| &question.text),
             max_columns: if has_shape { MAX_COLUMNS_BESIDE_SHAPE } else { usize::MAX },
+            is_live: outline.samples.live_width.is_some(),
             pitch,
             sizes,
         };
@@ -148,8 +151,9 @@ impl Geometry {
         let min_diagram = if has_shape { 0.88 * sizes.min_diagram } else { sizes.min_diagram }.min(0.48 * self.width);
         let overhang = self.disc_radius() + 18.0 * sizes.scale;
         let room = (self.width - side - min_diagram - overhang).max(80.0);
-        let plan = planner.beside(room);
-        self.now = (self.width - side - plan.extent.min(room) - overhang).round();
+        let fixed = outline.samples.live_width.map(|width| (width * sizes.scale).min(MAX_LIVE_SHARE * self.width));
+        let plan = planner.beside(fixed.unwrap_or(room));
+        self.now = (self.width - side - fixed.unwrap_or(plan.extent.min(room)) - overhang).round();
         self.table = Rect::new(self.now, 0.0, self.width - side - self.now, bottom);
         self.shape = has_shape.then(|| Rect::new(self.width - side + 8.0, 12.0, side - 16.0, (bottom - 24.0).max(1.0)));
         // Until the lanes have a start, roles are measured with their notes.

@@ -101,8 +101,9 @@ fn table_panel(
     let left = 16.0 + names.fold(text_width("crashed", sizes.small()), f32::max).min(0.3 * width);
     let columns = wanted_columns(input, outline);
     let pairs = outline.samples.pairs.iter().collect();
-    let plan = Planner { columns: &columns, pairs, mentioned: "log", max_columns: usize::MAX, pitch, sizes }
-        .beside(width - left);
+    let plan =
+        Planner { columns: &columns, pairs, mentioned: "log", max_columns: usize::MAX, is_live: false, pitch, sizes }
+            .beside(width - left);
     let shown: Vec<StateColumn> = plan.columns.iter().map(|planned| planned.column).collect();
     let table = table_of(input, outline, &processes, &shown);
     let area = Rect::new(0.0, 0.0, width, sizes.header + pitch * processes.len() as f32);

@@ -12,6 +12,7 @@ use super::key_steps::news_of;
 use super::news::{News, ReadStep, Reporter};
 use super::rows::Reading;
 use super::table::model::former_role;
+use super::table::plan::live_width;
 use super::table::samples::Samples;
 use crate::model::{Map, ProcessId, ReplyVerdict, RoleStyle, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
@@ -28,6 +29,8 @@ const LOOKBACK: u32 = 300;
 const MAX_SAMPLED_PROCESSES: u16 = 32;
 /// A change to a cell counts as a consequence of a move for this many events.
 const CONSEQUENCE_EVENTS: u32 = 200;
+/// A live run's columns are sized from a trial of this many events.
+const TRIAL_EVENTS: u32 = 120;
 
 /// Which columns to show instead of the algorithm's usual ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,6 +43,8 @@ pub struct ColumnChoice {
     pub pinned: Vec<String>,
     /// Whether a column is added when the user's move or its consequences change it, and lulls in the news are filled.
     pub follows_moves: bool,
+    /// Whether the run has no end to size the columns from.
+    pub is_live: bool,
 }
 
 /// Where a step is in its sequence of phases.
@@ -130,6 +135,7 @@ impl Outline {
             let first = if current > MAX_READ_AT_ONCE { current - LOOKBACK } else { 0 }.max(recording.first());
             // Columns only grow, so that the now line doesn't move back and forth in a long run.
             let samples = match self.samples.roles.is_empty() {
+                true if self.choice.is_live => trial_samples(recording, &self.choice),
                 true => Samples::new(chosen_columns(recording, &self.choice)),
                 false => std::mem::take(&mut self.samples),
             };
@@ -281,6 +287,16 @@ impl Outline {
             self.finish_quorum(event, process, column.name, cell);
         }
     }
+}
+
+/// The cells of the run's first events without any moves, so that a live table has its columns from the start.
+fn trial_samples(recording: &Recording, choice: &ColumnChoice) -> Samples {
+    let mut trial = Recording::new(recording.algorithm().clone(), recording.plan().clone(), Vec::new());
+    trial.record_to(TRIAL_EVENTS);
+    let choice = ColumnChoice { is_live: false, follows_moves: false, ..choice.clone() };
+    let mut samples = Outline::of(&trial, &choice, trial.last()).samples;
+    samples.live_width = Some(live_width(&samples.wanted()));
+    samples
 }
 
 fn is_crash(row: &EventRow) -> bool {

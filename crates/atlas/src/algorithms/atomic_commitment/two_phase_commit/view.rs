@@ -19,7 +19,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .messages(&[
         MessageLabel::new("PREPARE", "T{transaction}").phase(PREPARING),
         MessageLabel::new("VOTE", "{vote}").phase(PREPARING).reply(),
-        MessageLabel::new("DECISION", "{decision}").phase(DECIDING),
+        MessageLabel::new("DECISION", "{decision}").capsule("decision").phase(DECIDING),
         MessageLabel::new("ACK", "").phase(DECIDING).reply().like("DECISION"),
         MessageLabel::new("INQUIRE", "").phase(RECOVERING),
     ])

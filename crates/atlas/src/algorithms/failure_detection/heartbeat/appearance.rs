@@ -15,9 +15,9 @@ impl Appearance for Heartbeat {
             StateColumn::new("Next timeout").short("Expires").timer(&["suspicion"]).optional(),
         ])
         .messages(&[
-            MessageLabel::new("PING", "seq {seq}").phase(words::PROBE),
-            MessageLabel::new("ACK", "seq {seq}").phase(words::WAIT).reply(),
-            MessageLabel::new("HEARTBEAT", "seq {seq}").phase(words::PROBE),
+            MessageLabel::new("PING", "seq {seq}").capsule("seq").phase(words::PROBE),
+            MessageLabel::new("ACK", "seq {seq}").capsule("seq").phase(words::WAIT).reply(),
+            MessageLabel::new("HEARTBEAT", "seq {seq}").capsule("seq").phase(words::PROBE),
         ])
         .phases(&[&[words::PROBE, words::WAIT, words::SUSPECT, words::RESTORE]])
         .meanings(&[

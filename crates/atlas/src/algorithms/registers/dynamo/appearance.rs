@@ -8,6 +8,7 @@ impl Appearance for Dynamo {
         "With R + W > N, every read quorum overlaps the quorum of the last successful write.";
     const NEXT: &'static str = "merkle-anti-entropy";
     const VIEW: ViewSpec = ViewSpec::new()
+        .tiers(&[&["other node"]])
         // With seven in a round, every node gets to read, however many are up. Siblings pile up at one that only writes.
         .playground(
             PlaygroundSpec::new().requests(&["write", "read", "read", "write", "read", "read", "write"]).in_turn(),

@@ -10,6 +10,8 @@ impl Appearance for Chain {
     const NEXT: &'static str = "craq";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["client", "master"]])
+        .chain()
+        .overlay("successor")
         .playground(PlaygroundSpec::new().requests(&["write", "read"]).target(A))
         .columns(&[
             StateColumn::new("Hist").note("applied updates").log(),

@@ -9,6 +9,7 @@ impl Appearance for Craq {
     const NEXT: &'static str = "abd-register";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["client"]])
+        .chain()
         .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(4).target(A))
         .columns(&[
             StateColumn::new("versions").note("newest first").versions(),

@@ -87,16 +87,20 @@ pub fn known_fate(input: &SceneInput<'_>, row: &MessageRow) -> Fate {
     }
 }
 
+/// Of several messages that leave together on one link, each stays behind the one before it. This counts up to three.
+pub fn siblings_ahead(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> f32 {
+    let first = input.recording.row(row.sent).map_or(serial, |sent| sent.first_sent.max(serial.saturating_sub(32)));
+    let ahead = (first..serial).filter(|other| input.recording.message(*other).is_some_and(|it| it.id.to == row.id.to));
+    ahead.count().min(3) as f32
+}
+
 /// The share of its way at which a message in flight is drawn. It is estimated from the usual delay, so as not to
 /// reveal the real arrival. `step_progress` moves the message that arrives next.
 pub fn flight_progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow), step_progress: f32) -> f32 {
     let sent = input.recording.row(row.sent);
     let elapsed = input.world.now().since(sent.map_or(row.due, |sent| sent.at)) as f32;
     let typical_delay = input.recording.plan().network.delay.typical_micros().max(1) as f32;
-    // Of several messages that leave together on one link, each stays a little behind the one before it.
-    let siblings = sent.map_or(serial, |sent| sent.first_sent.max(serial.saturating_sub(32)))..serial;
-    let ahead = siblings.filter(|other| input.recording.message(*other).is_some_and(|other| other.id.to == row.id.to));
-    let traveled = 0.5 + 0.35 * elapsed / (elapsed + typical_delay) - 0.11 * ahead.count().min(3) as f32;
+    let traveled = 0.5 + 0.35 * elapsed / (elapsed + typical_delay) - 0.11 * siblings_ahead(input, serial, row);
     if row.ended == input.event + 1 { traveled + (1.0 - traveled) * step_progress } else { traveled }
 }
 

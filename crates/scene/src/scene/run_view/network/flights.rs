@@ -5,7 +5,7 @@
 
 use super::Network;
 use crate::model::Time;
-use crate::scene::run_view::diagram::arrows::{Fate, PROGRESS_AT_LOSS, known_fate};
+use crate::scene::run_view::diagram::arrows::{Fate, PROGRESS_AT_LOSS, known_fate, siblings_ahead};
 use crate::scene::run_view::options::LiveClock;
 use crate::sim::{DeliveryStatus, InFlight, PendingEvent};
 use crate::trace::MessageRow;
@@ -171,12 +171,9 @@ impl Network<'_> {
         let Some(sent) = recording.row(row.sent) else { return 0.5 };
         let (elapsed, typical) =
             (self.now().since(sent.at) as f32, recording.plan().network.delay.typical_micros().max(1));
-        // Of several messages that leave together on one link, each stays behind the one before it.
-        let siblings = sent.first_sent.max(serial.saturating_sub(32))..serial;
-        let ahead = siblings.filter(|other| recording.message(*other).is_some_and(|other| other.id.to == row.id.to));
         // In a crowd, messages that have all come equally far would pile up in the middle.
         let spread = if self.layout.is_crowd { (serial % 8) as f32 * 0.08 - 0.28 } else { 0.0 };
-        (spread + 0.36 + 0.55 * elapsed / (elapsed + typical as f32) - 0.12 * ahead.count().min(3) as f32)
+        (spread + 0.36 + 0.55 * elapsed / (elapsed + typical as f32) - 0.12 * siblings_ahead(self.input, serial, row))
             .clamp(0.0, 0.95)
     }
 }

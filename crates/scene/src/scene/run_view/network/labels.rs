@@ -51,17 +51,19 @@ impl Labels {
         self.lines.push((from, to));
     }
 
-    /// Whether an area is inside the picture, and clear of the discs and of every other label. It may reach
-    /// `overlap` into a disc.
-    pub fn is_free(&self, area: &Rect, overlap: f32) -> bool {
+    /// Whether an area is inside the picture and clear of the discs. It may reach `overlap` into a disc.
+    pub fn has_room(&self, area: &Rect, overlap: f32) -> bool {
         let bounds = self.bounds;
         let is_inside = area.x >= bounds.x
             && area.y >= bounds.y
             && area.right() <= bounds.right()
             && area.bottom() <= bounds.bottom();
-        is_inside
-            && !self.taken.iter().any(|taken| taken.intersects(area))
-            && self.discs.iter().all(|(center, radius)| area.distance(*center) >= radius - overlap)
+        is_inside && self.discs.iter().all(|(center, radius)| area.distance(*center) >= radius - overlap)
+    }
+
+    /// Whether it is also clear of every other label.
+    pub fn is_free(&self, area: &Rect, overlap: f32) -> bool {
+        self.has_room(area, overlap) && !self.taken.iter().any(|taken| taken.intersects(area))
     }
 
     /// Writes a label in the free place that crosses the fewest lines. Returns whether there was one.

@@ -1,5 +1,6 @@
-//! Where the processes are: on the algorithm's ring or tree, in columns by role, on a circle, or in a crowd.
+//! Where the processes are: on the algorithm's ring or tree, in columns by role, in a chain, on a circle, or in a crowd.
 
+use super::partition::partition_sides;
 use super::ring::Ring;
 use super::sides::{self, Seam};
 use super::{crowd, tree};
@@ -7,11 +8,12 @@ use crate::model::ProcessId;
 use crate::scene::arena::flight_path::FlightPath;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::geometry::MAX_LANES;
 use crate::scene::run_view::sizes::Sizes;
 use crate::sim::Shape;
 
 /// Beyond this many processes, there are no captions and no idle links.
-pub const MAX_CAPTIONED: u16 = 9;
+pub const MAX_CAPTIONED: u16 = MAX_LANES as u16;
 /// Beyond this many processes, each is only a dot.
 pub const MAX_DISCS: u16 = 30;
 /// A ring with more processes than this is drawn as a crowd.
@@ -31,6 +33,8 @@ pub struct Layout {
     pub places: Vec<Point>,
     pub radius: f32,
     pub is_crowd: bool,
+    /// Whether the processes that have no tier form a row.
+    pub is_chain: bool,
     pub ring: Option<Ring>,
     /// The column of each process, or nothing if there are no columns. Those in no column form a circle.
     pub tiers: Vec<Option<u8>>,
@@ -44,12 +48,10 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// In a live run, the processes of a growing tree keep their places on a circle instead of jumping around.
     pub fn new(
         input: &SceneInput<'_>,
         shape: Option<&Shape>,
         (area, sizes): (Rect, &Sizes),
-        is_live: bool,
         has_captions: bool,
     ) -> Layout {
         let (count, room) = (input.process_count(), area.w.min(area.h).max(1.0));
@@ -62,21 +64,21 @@ impl Layout {
         let is_small = |tier: &Option<u8>| tier_sizes[slot(tier)] <= MAX_HUBS_IN_TIER;
         let is_hub = |process: &ProcessId| count > MAX_CAPTIONED && tiers.get(process.index()).is_some_and(is_small);
         let hubs: Vec<ProcessId> = ProcessId::all(count).filter(is_hub).collect();
-        let mut layout =
-            Layout { area, radius, hubs, sides: sides::of(input), is_crowd: count > MAX_DISCS, ..Layout::default() };
+        let sides = if input.viewpoint().is_some() { Vec::new() } else { partition_sides(&input.world) };
+        let mut layout = Layout { area, radius, hubs, sides, is_crowd: count > MAX_DISCS, ..Layout::default() };
         // Captions go beside the outer discs, or on a narrow screen above and below them.
         let caption = if has_captions && (count <= MAX_CAPTIONED || !layout.hubs.is_empty()) {
-            7.6 * sizes.label().size
+            8.6 * sizes.label().size
         } else {
             0.0
         };
-        let is_narrow = area.w < 4.2 * caption;
+        let is_narrow = area.w < 3.7 * caption;
         let rim = 1.4 * radius + 6.0;
         let margin = if is_narrow { pt(rim + 10.0, rim + sizes.label().size) } else { pt(rim + caption, rim) };
         let frame =
             Rect::centred(area.centre(), (area.w - 2.0 * margin.x).max(1.0), (area.h - 2.0 * margin.y).max(1.0));
         let no_wider = |ratio: f32| Rect::centred(frame.centre(), frame.w.min(ratio * frame.h), frame.h);
-        let tree = shape.and_then(|shape| tree::places(input, shape, is_live, no_wider(2.0)));
+        let tree = shape.and_then(|_| tree::places(input, no_wider(2.0)));
         match (shape, tree) {
             (Some(Shape::Ring(shape)), _) if count <= MAX_ON_RING => {
                 let ring = Ring::new(shape, area, (radius, sizes));
@@ -86,6 +88,13 @@ impl Layout {
                 layout.place_crowd(count, area.inflate(-16.0 * sizes.scale), frame.x);
             }
             (_, Some(places)) => layout.places = places,
+            _ if input.recording.algorithm().view_spec().is_chain && area.w > 70.0 * sizes.scale * f32::from(count) => {
+                // The captions of a chain go under it.
+                let size = pt(area.w - caption.max(2.0 * rim), frame.h - if is_narrow { 0.0 } else { 0.4 * caption });
+                let row = Rect { y: frame.y, ..Rect::centred(area.centre(), size.x.min(4.0 * frame.h), size.y) };
+                (layout.places, layout.is_chain) = (chain(&tiers, count, row), true);
+                layout.tiers = tiers;
+            }
             _ => {
                 layout.tiers = tiers;
                 layout.are_sides_together = layout.tiers.is_empty();
@@ -93,7 +102,10 @@ impl Layout {
                     let circle = circle(usize::from(count), no_wider(if count > 4 { 1.65 } else { 1.45 }));
                     sides::seats(&layout.sides, circle.len()).into_iter().map(|seat| circle[seat]).collect()
                 } else {
-                    columns(&layout.tiers, no_wider(2.0))
+                    // On a projector, the captions of the last column would otherwise lie between the links.
+                    let is_short = is_narrow && sizes.is_projector() && !layout.tiers.contains(&None);
+                    let frame = no_wider(2.0);
+                    columns(&layout.tiers, Rect { w: frame.w - if is_short { 0.8 * caption } else { 0.0 }, ..frame })
                 };
             }
         }
@@ -155,6 +167,10 @@ impl Layout {
         self.places.get(process.index()).copied().unwrap_or(self.area.centre())
     }
 
+    pub fn tier(&self, process: ProcessId) -> Option<u8> {
+        self.tiers.get(process.index()).copied().flatten()
+    }
+
     /// How much larger than on a laptop the marks around the discs are.
     pub fn scale(&self) -> f32 {
         (self.radius / FULL_RADIUS).max(0.6)
@@ -192,7 +208,7 @@ impl Layout {
 fn tiers(input: &SceneInput<'_>) -> Vec<Option<u8>> {
     let (algorithm, all) = (input.recording.algorithm(), || ProcessId::all(input.process_count()));
     let declared = algorithm.view_spec().tiers;
-    if declared.is_empty() {
+    if declared.is_empty() && !algorithm.view_spec().is_chain {
         let roles: Vec<Option<u8>> = all().map(|process| algorithm.declared_role(process)).collect();
         let role_count = roles.chunk_by(|one, next| one == next).count();
         // In a row of single processes, the links would run through each other.
@@ -218,6 +234,21 @@ fn circle(count: usize, frame: Rect) -> Vec<Point> {
         _ => pt(frame.x + frame.w * (at.x + left) / (left + right), frame.centre().y + 0.5 * frame.h * at.y / top),
     };
     points.iter().map(place).collect()
+}
+
+/// A row of the processes that are in no tier, under a shorter row of the others.
+fn chain(tiers: &[Option<u8>], count: u16, frame: Rect) -> Vec<Point> {
+    let is_above = |process: &ProcessId| tiers.get(process.index()).is_some_and(Option::is_some);
+    let place = |process: ProcessId| {
+        let row = || ProcessId::all(count).filter(|other| is_above(other) == is_above(&process));
+        let (index, length) = (row().filter(|other| *other < process).count() as f32, row().count() as f32);
+        match is_above(&process) {
+            true => pt(frame.x + frame.w * (index + 0.5) / length, frame.y),
+            false if tiers.is_empty() => pt(frame.x + frame.w * index / (length - 1.0).max(1.0), frame.centre().y),
+            false => pt(frame.x + frame.w * index / (length - 1.0).max(1.0), frame.bottom()),
+        }
+    };
+    ProcessId::all(count).map(place).collect()
 }
 
 /// A column for each tier from left to right, and then a circle of the processes that are in none.

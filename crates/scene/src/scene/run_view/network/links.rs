@@ -5,7 +5,7 @@ use super::flights::Flight;
 use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
 use crate::faults::Fault;
-use crate::model::ProcessId;
+use crate::model::{ProcessId, Value};
 use crate::scene::arena::flight_path::FlightPath;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Rect, pt, zigzag};
@@ -14,8 +14,8 @@ use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::sim::{Shape, TreeLinkKind};
 
-/// Between columns, a link is drawn if one of this many first messages has used it.
-const MAX_MESSAGES_READ: u32 = 500;
+/// Unless all links are drawn, one is drawn if one of this many newest messages has used it.
+const MAX_MESSAGES_READ: u32 = 300;
 /// In a crowd, at most this many cut links are marked.
 const MAX_MARKED_IN_CROWD: usize = 64;
 
@@ -104,19 +104,7 @@ impl Network<'_> {
                 let successors = ring.nodes.iter().zip(ring.nodes.iter().cycle().skip(1));
                 successors.for_each(|(node, next)| add((node.process, next.process), TreeLinkKind::Parent));
             }
-            None if count <= MAX_CAPTIONED => {
-                let tier = |process: ProcessId| layout.tiers.get(process.index()).copied().flatten();
-                let next_tier = |own: u8| layout.tiers.iter().flatten().copied().filter(|other| *other > own).min();
-                for (one, other) in ProcessId::all(count).flat_map(|one| ProcessId::all(count).map(move |it| (one, it)))
-                {
-                    if tier(one).and_then(next_tier) == tier(other) && world.has_link(one, other) {
-                        add((one, other), unused);
-                    }
-                }
-                let sent = (0..world.serials().min(MAX_MESSAGES_READ)).filter(|_| !layout.tiers.is_empty());
-                sent.filter_map(|serial| input.recording.message(serial))
-                    .for_each(|row| add((row.id.from, row.id.to), unused));
-            }
+            None => self.overlay().into_iter().chain(self.idle_links()).for_each(|(ends, kind)| add(ends, kind)),
             _ => {}
         }
         if !layout.is_crowd && (count <= MAX_CAPTIONED || flights.len() <= usize::from(count)) {
@@ -138,6 +126,48 @@ impl Network<'_> {
             };
             cuts.filter(is_single).for_each(|(from, to, _)| add((from, to), unused));
             world.link_changes().for_each(|(from, to, _)| add((from, to), unused));
+        }
+        links
+    }
+
+    /// The links to the processes that the declared variable holds. A single one is a successor, and gets an arrow.
+    fn overlay(&self) -> Vec<(Ends, TreeLinkKind)> {
+        let (world, mut links) = (&self.input.world, Vec::new());
+        let name = world.algorithm().view_spec().overlay;
+        for process in ProcessId::all(self.input.process_count()).filter(|it| !name.is_empty() && self.is_known(*it)) {
+            let state = world.host(process).and_then(|host| host.state.as_ref());
+            let variables = state.map_or(Vec::new(), |state| world.algorithm().variables(&**state));
+            match variables.iter().find(|variable| variable.name == name).map(|variable| &variable.value) {
+                Some(Value::Process(next)) => links.push(((process, *next), TreeLinkKind::Parent)),
+                Some(Value::Processes(all)) => {
+                    links.extend(all.iter().map(|it| ((process, *it), TreeLinkKind::Branch)))
+                }
+                _ => {}
+            }
+        }
+        links
+    }
+
+    /// The links within the circle and between neighboring columns, and those that were used lately.
+    fn idle_links(&self) -> Vec<(Ends, TreeLinkKind)> {
+        let (input, layout, mut links) = (self.input, &self.layout, Vec::new());
+        let (view, count, sent) = (input.world.algorithm().view_spec(), input.process_count(), input.world.serials());
+        if count > MAX_CAPTIONED {
+            return links;
+        }
+        let next_tier = |own: u8| layout.tiers.iter().flatten().copied().filter(|other| *other > own).min();
+        for (one, other) in ProcessId::all(count).flat_map(|one| ProcessId::all(count).map(move |it| (one, it))) {
+            let are_neighbors = layout.tier(one).and_then(next_tier) == layout.tier(other);
+            if !view.is_sparse && are_neighbors && input.world.has_link(one, other) {
+                links.push(((one, other), TreeLinkKind::Unused));
+            }
+        }
+        let recent =
+            (sent.saturating_sub(MAX_MESSAGES_READ)..sent).filter_map(|serial| input.recording.message(serial));
+        for row in recent.filter(|row| input.viewpoint().is_none_or(|viewpoint| viewpoint.knows(row))) {
+            let link = ((row.id.from, row.id.to), TreeLinkKind::Unused);
+            let is_left_to_overlay = !view.overlay.is_empty() && layout.tier(row.id.from) == layout.tier(row.id.to);
+            links.extend((!is_left_to_overlay && !links.contains(&link)).then_some(link));
         }
         links
     }

@@ -21,8 +21,12 @@ use crate::trace::MessageRow;
 /// A capsule has at most this many characters, unless it has only the message's name.
 const MAX_CAPSULE_CHARS: usize = 11;
 const MAX_NAME_CHARS: usize = 13;
+/// If there is only one kind of message, even a longer field says more than its name.
+const MAX_ONLY_KIND_CHARS: usize = 15;
 /// With more messages than this on screen, only the current one is a capsule.
 const MAX_CAPSULES: usize = 40;
+/// A message that goes to at least this many other processes counts as a broadcast.
+const MIN_BROADCAST: usize = 3;
 /// The legend names the kinds of this many of the newest messages, so that it doesn't flicker in a live run.
 const MAX_EXPLAINED: u32 = 120;
 /// A flight that takes less than this many seconds can't be followed, so its link glows instead.
@@ -43,12 +47,30 @@ impl Network<'_> {
         flight.is_current || self.is_pointed_at(HitTarget::Message(flight.serial))
     }
 
+    /// When everybody answers a broadcast with a broadcast, only the copy for each sender's next neighbor is labeled.
+    fn is_echo(&self, row: &MessageRow) -> bool {
+        let (recording, count) = (self.input.recording, self.input.process_count());
+        // How far around the circle each copy of a message goes.
+        let distance = |row: &MessageRow| (row.id.to.0 + count - row.id.from.0 - 1) % count;
+        let copies = |row: &MessageRow| -> Vec<u16> {
+            let serials = recording.row(row.sent).map_or(0..0, |it| it.first_sent..it.first_sent + u32::from(it.sent));
+            let siblings = serials.filter_map(|serial| recording.message(serial));
+            siblings.filter(|other| other.kind == row.kind && other.id.to != other.id.from).map(distance).collect()
+        };
+        let (own, cause) = (copies(row), recording.row(row.sent).and_then(|sent| recording.message(sent.message)));
+        own.len() >= MIN_BROADCAST
+            && cause.is_some_and(|cause| copies(cause).len() >= MIN_BROADCAST)
+            && own.iter().any(|other| *other < distance(row))
+    }
+
     /// The text of a message's capsule, or `None` if it's only a dot.
     fn capsule_text(&self, flight: &Flight, count: usize) -> Option<String> {
         let (recording, row) = (self.input.recording, &flight.row);
         let is_routine =
             self.palette.is_heartbeat(row) && (self.palette.is_idle_reply(row) || !self.palette.is_reply(row));
-        if !self.is_singled_out(flight) && (is_routine || self.layout.is_crowd || count > MAX_CAPSULES) {
+        if !self.is_singled_out(flight)
+            && (is_routine || self.layout.is_crowd || count > MAX_CAPSULES || self.is_echo(row))
+        {
             return None;
         }
         let (algorithm, event) = (recording.algorithm(), self.input.event);
@@ -68,8 +90,12 @@ impl Network<'_> {
         let needs_name = algorithm.kinds().len() > 1 && (field.is_empty() || self.layout.ring.is_none());
         let fits = |text: &str, most: usize| (1..=most).contains(&text.chars().count());
         let both = format!("{name} {detail}");
+        let link = self.layout.place(row.id.to) - self.layout.place(row.id.from);
+        let has_room = link.y.abs() >= self.layout.radius
+            || link.x.abs() >= 2.0 * self.layout.outer_radius() + 1.3 * text_width(&both, self.sizes.heading());
         let text = match () {
-            () if needs_name && fits(&both, MAX_CAPSULE_CHARS) => both.trim_end(),
+            () if needs_name && has_room && fits(&both, MAX_CAPSULE_CHARS) => both.trim_end(),
+            () if algorithm.kinds().len() == 1 && fits(&detail, MAX_ONLY_KIND_CHARS) => &detail,
             () if (!needs_name || !field.is_empty()) && fits(&detail, MAX_CAPSULE_CHARS) => &detail,
             () if fits(name, MAX_NAME_CHARS) => name,
             () => [detail.as_str(), &first].into_iter().find(|text| fits(text, MAX_CAPSULE_CHARS)).unwrap_or(short),
@@ -122,7 +148,7 @@ impl Network<'_> {
     pub(super) fn draw_messages(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (font, scale, is_too_fast) = (self.sizes.heading(), self.layout.scale(), self.is_too_fast());
         let trail_length = if self.layout.is_crowd { 30.0 } else { 14.0 };
-        let (mut marks, mut named, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut marks, mut named, mut labels, mut capsules) = (Vec::new(), Vec::new(), Vec::new(), Vec::<Rect>::new());
         let is_drawn = |flight: &&Flight| flight.stage == Stage::Moving && !is_too_fast || flight.is_current;
         let count = flights.iter().filter(is_drawn).count();
         let singled_out = flights.iter().filter(is_drawn).filter(|flight| self.is_singled_out(flight));
@@ -134,10 +160,15 @@ impl Network<'_> {
             let way = self.way(&flight.row, size);
             let mut area = Rect::centred(way.at(flight.progress), size.x, size.y);
             area.x = area.x.min(self.layout.area.right() - area.w).max(self.layout.area.x);
-            // If two capsules would overlap, the newer one becomes a dot.
-            let text = text.filter(|_| self.labels.is_free(&area.inflate(-2.0), 0.3 * self.layout.radius));
+            // If two capsules would overlap, the newer one becomes a dot. Only a moving one may pass over a caption.
+            let (inner, overlap) = (area.inflate(-2.0), 0.3 * self.layout.radius);
+            let text = text.filter(|_| match self.options.clock {
+                Some(_) => self.labels.has_room(&inner, overlap) && !capsules.iter().any(|it| it.intersects(&inner)),
+                None => self.labels.is_free(&inner, overlap),
+            });
             if text.is_some() {
                 self.labels.block(area);
+                capsules.push(area);
             }
             let width = if text.is_some() { 6.0 } else { 3.5 } * scale;
             if !matches!(flight.stage, Stage::Arrived(_)) {

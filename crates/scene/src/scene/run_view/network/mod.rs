@@ -7,6 +7,8 @@
 
 mod labels;
 
+pub mod partition;
+
 mod sides;
 
 mod layout;
@@ -102,7 +104,7 @@ impl<'a> Network<'a> {
     ) -> Network<'a> {
         let sizes = Sizes::of(options.screen);
         let shape = input.viewpoint().is_none().then(|| input.world.shape(input.acting_process())).flatten();
-        let layout = Layout::new(input, shape.as_ref(), (area, sizes), options.clock.is_some(), is_whole);
+        let layout = Layout::new(input, shape.as_ref(), (area, sizes), is_whole);
         let (palette, labels) = (Palette::of(input), Labels::within(area.inflate(2.0)));
         Network { input, outline, options, sizes, palette, shape, layout, is_whole, labels, symbols: Vec::new() }
     }

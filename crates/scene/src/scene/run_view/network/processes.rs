@@ -55,18 +55,22 @@ impl Network<'_> {
             let offset = at - self.layout.area.centre();
             let toward = match self.layout.ring {
                 Some(_) => offset,
+                None if self.layout.is_chain && self.layout.tier(process).is_none() => pt(0.0, 1.0),
                 None => pt(if offset.x < -1.0 { -1.0 } else { 1.0 }, 0.0),
             };
             let gap = outer + if self.layout.sides.is_empty() { 7.0 } else { 14.0 };
             let row = table.rows.iter().find(|row| row.process == process).filter(|_| at == self.layout.place(process));
             let row = row.filter(|_| self.is_captioned(process));
-            if let Some((_, StateCell::Queue(items))) = row.and_then(|row| first_cell(row, table)) {
+            // Among peers, a list is usually a history and not a backlog.
+            if let Some((_, StateCell::Queue(items))) = row.and_then(|row| first_cell(row, table))
+                && (self.layout.tier(process).is_some() || self.layout.hubs.contains(&process))
+            {
                 self.draw_queue(list, items, (at, outer));
             }
             let lines = self.caption((process, at), row, table);
             // Where space is short, a caption loses its last lines. Only an unusual role may then lie across links.
             let is_usual = row.is_some_and(|row| !row.is_down) && input.world.style(process) == RoleStyle::Plain;
-            let is_needed = !is_usual || abbreviation(&process.to_string()) != process.to_string();
+            let is_needed = !is_usual || abbreviation(process, input.process_count()) != process.to_string();
             for count in (1..=lines.len()).rev() {
                 let caption = lines[..count].iter().cloned().fold(TextBlock::default(), TextBlock::above);
                 let may_cross = count == 1 && (is_needed || self.shape.is_some());
@@ -105,7 +109,7 @@ impl Network<'_> {
         self.labels.block(area);
     }
 
-    fn is_known(&self, process: ProcessId) -> bool {
+    pub(super) fn is_known(&self, process: ProcessId) -> bool {
         self.input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process)
     }
 
@@ -142,7 +146,7 @@ impl Network<'_> {
         if left > 0.0 {
             list.arc(at, radius, 0.0, left.min(0.999), Stroke::new(Tone::Hue(hue), width).round());
         }
-        self.explain(Symbol::Timer(hue, name.to_owned()));
+        self.explain(Symbol::Timer(hue, name.replace('_', " ")));
     }
 
     /// The lines beside a disc: its name if the disc has only a part of it, its role, and one fact about its state.
@@ -163,7 +167,8 @@ impl Network<'_> {
             lines.extend((!text.is_empty()).then(|| TextBlock::wrapped(&spans, 10.5 * sizes.label().size)));
         };
         let name = process.to_string();
-        let has_long_name = abbreviation(&name) != name && (input.process_count() <= MAX_CAPTIONED || row.is_some());
+        let has_long_name = abbreviation(process, input.process_count()) != name
+            && (input.process_count() <= MAX_CAPTIONED || row.is_some());
         if has_long_name {
             add(&name, FontWeight::Strong, Tone::Ink0);
         }
@@ -180,7 +185,9 @@ impl Network<'_> {
         let host = input.world.host(process);
         let is_faulty = row.is_down || host.is_some_and(|host| host.paused || host.is_byzantine());
         let is_stale = is_stale(input, self.options, process) && !row.role.contains("stale");
-        let role = if row.role == ViewSpec::new().plain_role { "" } else { &row.role };
+        // “Node 2” needs no second line that says “node.”
+        let is_in_name = name.split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(&row.role));
+        let role = if row.role == ViewSpec::new().plain_role || is_in_name { "" } else { &row.role };
         let (weight, plain) = (if hue.is_some() { FontWeight::Strong } else { FontWeight::Label }, Tone::Ink0);
         let tone = hue.map_or(if has_long_name { Tone::Ink1 } else { plain }, Tone::TextHue);
         add(&format!("{}{role}", if is_stale { "stale " } else { "" }), weight, tone);
@@ -222,7 +229,8 @@ fn first_value(row: &TableRow, table: &StateTable) -> Option<String> {
         StateCell::Value(item) if !item.value.is_empty() => item.value.clone(),
         StateCell::Slots(_) => cell.to_string(),
         StateCell::Queue(items) if items.len() > 1 => format!("{} items", items.len()),
-        StateCell::Queue(items) | StateCell::Versions(items) if !items.is_empty() => {
+        StateCell::Queue(items) if items.len() == 1 => "1 item".to_owned(),
+        StateCell::Versions(items) if !items.is_empty() => {
             items.iter().map(|item| item.value.as_str()).collect::<Vec<_>>().join(", ")
         }
         StateCell::Queue(_) => "empty".to_owned(),

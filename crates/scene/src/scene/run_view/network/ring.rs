@@ -20,6 +20,8 @@ use crate::sim::{RingNode, RingShape, Shape};
 const RELAXATION_ROUNDS: usize = 60;
 /// The most messages that are drawn as the route of a lookup.
 const MAX_ROUTE_LENGTH: usize = 12;
+/// Keys pile up in a live run. Beyond this many, their labels would leave no room for the messages.
+const MAX_LABELED_KEYS: usize = 6;
 
 pub struct Ring {
     center: Point,
@@ -189,9 +191,12 @@ impl Network<'_> {
             };
             labels.push((TextBlock::line([Span::new(text, font, Tone::TextHue(Hue::Green))]), at, inward));
         }
+        let has_labels = labels.len() <= MAX_LABELED_KEYS || self.options.clock.is_none();
         for (label, at, inward) in labels {
             let beside = Beside { center: at, clearance: pt(0.45, 0.45) * size, toward: inward, may_cross: true };
-            self.labels.draw(list, &label, beside);
+            if has_labels {
+                self.labels.draw(list, &label, beside);
+            }
             self.explain(Symbol::Event(GlyphKind::Change, green, "key"));
         }
     }

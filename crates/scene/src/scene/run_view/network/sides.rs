@@ -1,4 +1,4 @@
-//! The sides of a partition: who is on which, the island under each, and the seam between two.
+//! The sides of a partition: where they sit, the island under each, and the seam between two.
 
 use super::{Network, dot};
 use crate::faults::Fault;
@@ -6,35 +6,10 @@ use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, zigzag};
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::input::groups::group_numbers;
-use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::legend::Symbol;
 
 /// The number of directions that are tried for a seam, and of corners that an island has.
 const DIRECTIONS: u8 = 48;
-
-/// The side of each process, from 0. It's empty while all of them can reach each other, and in one process's view.
-pub fn of(input: &SceneInput<'_>) -> Vec<usize> {
-    let world = &input.world;
-    if input.viewpoint().is_some() || world.cuts().next().is_none() {
-        return Vec::new();
-    }
-    if input.process_count() <= super::layout::MAX_DISCS {
-        return group_numbers(world);
-    }
-    // Looking at every pair of a crowd would take too long, so it's only told apart by who can reach one process.
-    let (mut sides, mut firsts): (Vec<usize>, Vec<ProcessId>) = (Vec::new(), Vec::new());
-    for process in ProcessId::all(input.process_count()) {
-        let side = firsts.iter().position(|first| !world.is_cut(*first, process) || !world.is_cut(process, *first));
-        sides.push(side.unwrap_or(firsts.len()));
-        firsts.extend(side.is_none().then_some(process));
-        if firsts.len() > 8 {
-            return Vec::new();
-        }
-    }
-    let cuts_between: usize = (0..firsts.len()).map(|side| size(&sides, side)).map(|n| n * (sides.len() - n)).sum();
-    if firsts.len() > 1 && world.cuts().size_hint().0 >= cuts_between { sides } else { Vec::new() }
-}
 
 pub fn count(sides: &[usize]) -> usize {
     sides.iter().max().map_or(0, |last| last + 1)

@@ -78,7 +78,9 @@ pub fn lay_out(
         let pairs = outline.samples.pairs.iter().take(rows).collect();
         let mentioned = options.question.as_ref().map_or("", |question| &question.text);
         let (pitch, sizes) = (geometry.pitch, table_sizes(&geometry));
-        plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, pitch, sizes }.beside(room);
+        let is_live = outline.samples.live_width.is_some();
+        plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, is_live, pitch, sizes }
+            .beside(room);
     }
     let (past, top) = (geometry.past(), CONTROLS_HEIGHT * sizes.scale);
     let right = if is_vertical { 6.0 } else { geometry.disc_radius() + 8.0 };

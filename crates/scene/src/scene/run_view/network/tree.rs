@@ -15,46 +15,32 @@ struct Node {
     leaves_before: f32,
 }
 
-/// The places in the frame, or `None` if there is no tree to go by.
+/// The places in the frame, or `None` if a circle is better.
 ///
-/// A graph that is there from the start keeps its places. A tree that grows is laid out again at each step, with the
-/// other processes in a row under it, unless the run is live.
-pub fn places(input: &SceneInput<'_>, shape: &Shape, is_live: bool, frame: Rect) -> Option<Vec<Point>> {
-    let count = input.process_count();
-    let (Shape::Tree(now), ..=MAX_DISCS) = (shape, count) else { return None };
-    let Shape::Tree(at_start) = input.recording.world_at(0).shape(None)? else { return None };
-    let mut nodes = breadth_first(&at_start);
-    let is_growing = nodes.len() < usize::from(count);
-    if is_growing {
-        if is_live || now.unlinked_label.is_empty() {
-            return None;
-        }
-        nodes = breadth_first(now);
+/// Processes never move, so a tree that only grows during the run doesn't count. Nor does a graph with many links
+/// within its levels, because they would run along a row.
+pub fn places(input: &SceneInput<'_>, frame: Rect) -> Option<Vec<Point>> {
+    let count = Some(input.process_count()).filter(|count| *count <= MAX_DISCS)?;
+    let Shape::Tree(shape) = input.recording.world_at(0).shape(None)? else { return None };
+    let nodes = breadth_first(&shape);
+    let node = |process| nodes.iter().find(|node| node.process == process);
+    let level = |process| node(process).map(|node| node.level);
+    if 3 * shape.links.iter().filter(|link| level(link.ends.0) == level(link.ends.1)).count() > usize::from(count) {
+        return None;
     }
-    let (depth, unlinked) =
-        (nodes.last().map_or(0, |node| node.level + 1), usize::from(count).saturating_sub(nodes.len()));
-    let rows = f32::from(depth) + if unlinked > 0 { 1.0 } else { 0.0 };
+    let depth = nodes.last()?.level + 1;
     let spread = |index: f32, count: f32| if count > 1.0 { index / (count - 1.0) } else { 0.5 };
     let leaves: f32 = nodes.iter().filter(|node| node.parent.is_none()).map(|node| node.leaves).sum();
     // A wide frame has more room for many levels if the root is on the left.
-    let is_sideways = !is_growing && depth > 3 && frame.w > 1.3 * frame.h;
-    let at = |across: f32, row: u16| {
-        let down = spread(f32::from(row), rows);
+    let is_sideways = depth > 3 && frame.w > 1.3 * frame.h;
+    let place = |node: &Node| {
+        let across = spread(node.leaves_before + 0.5 * (node.leaves - 1.0), leaves);
+        let across = 0.5 + (across - 0.5) * (0.34 * leaves).min(1.0);
+        let down = spread(f32::from(node.level), f32::from(depth));
         let (x, y) = if is_sideways { (down, across) } else { (across, down) };
         pt(frame.x + frame.w * x, frame.y + frame.h * y)
     };
-    let mut placed = -1.0;
-    let place = |process| match nodes.iter().find(|node| node.process == process) {
-        Some(node) => {
-            let x = spread(node.leaves_before + 0.5 * (node.leaves - 1.0), leaves);
-            at(0.5 + (x - 0.5) * (0.34 * leaves).min(1.0), node.level)
-        }
-        None => {
-            placed += 1.0;
-            at(spread(placed, unlinked as f32), depth)
-        }
-    };
-    Some(ProcessId::all(count).map(place).collect())
+    ProcessId::all(count).map(|process| node(process).map(place)).collect()
 }
 
 /// The processes that links reach from the roots, level by level.

@@ -5,6 +5,7 @@ use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, DrawItem, Fill
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::run_view::geometry::MAX_LANES;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::sizes::Sizes;
 use crate::sim::{CellItem, StateCell};
@@ -15,8 +16,6 @@ pub const PADDING: Point = pt(6.0, 3.0);
 const MAX_LARGE_CHARS: usize = 7;
 /// An old value that is longer than this is left to the popover.
 const MAX_WAS_CHARS: usize = 18;
-/// A quorum of more processes than this is written as a count.
-const MAX_DISCS: u16 = 9;
 
 /// The width and height that a picture may take.
 pub type Room = (f32, f32);
@@ -200,7 +199,11 @@ fn quorum(cell: &TableCell, room: Room, sizes: &Sizes) -> Option<CellPicture> {
     let (radius, pitch, line_gap) = (9.5, 22.0, if (1..*total).contains(needed) { 7.0 } else { 0.0 });
     let discs_width = f32::from(*total) * pitch + line_gap - 3.0;
     let has_short_names = members.iter().chain(&cell.awaited).all(|process| process.to_string().len() == 1);
-    if sizes.is_projector() || *total > MAX_DISCS || !has_short_names || discs_width + 2.0 * PADDING.x > room.0 {
+    if sizes.is_projector()
+        || usize::from(*total) > MAX_LANES
+        || !has_short_names
+        || discs_width + 2.0 * PADDING.x > room.0
+    {
         return None;
     }
     let caption = TextBlock::line([Span::new(cell.content.to_string(), sizes.small(), Tone::Ink1)]);

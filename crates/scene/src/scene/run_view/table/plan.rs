@@ -1,7 +1,8 @@
 //! Decides which columns the table shows and how much room each one gets.
 //!
 //! When space is short, logs lose their commands first, then headings are shortened, then logs show fewer entries, and
-//! only then are columns dropped from the end.
+//! only then are columns dropped from the end. A live table has a fixed width, and its logs fill what the other columns
+//! leave, so that nothing moves as they grow.
 
 use super::cells::{PADDING, Room, cell_picture, pairs_picture};
 use super::model::TableCell;
@@ -16,6 +17,9 @@ use crate::sim::{ColumnStyle, StateCell, StateColumn};
 /// The widths that a column of text is offered in turn, until its cells fit.
 const TEXT_WIDTHS: [f32; 4] = [150.0, 210.0, 280.0, 380.0];
 const MAX_STRIP_LENGTH: u32 = 13;
+/// In a live table, the least number of boxes in a log, and the greatest width of a column of text.
+const LIVE_STRIP_LENGTH: u32 = 4;
+const LIVE_TEXT_WIDTH: f32 = 180.0;
 /// On a phone, the heights of a heading, of an entry in a log, and of a process's role.
 pub const HEADING_HEIGHT: f32 = 18.0;
 pub const ENTRY_HEIGHT: f32 = 24.0;
@@ -48,6 +52,7 @@ pub struct Planner<'a> {
     /// A text whose columns are the last to be dropped.
     pub mentioned: &'a str,
     pub max_columns: usize,
+    pub is_live: bool,
     /// The distance between two lanes.
     pub pitch: f32,
     pub sizes: &'static Sizes,
@@ -76,6 +81,12 @@ const SQUEEZES: [Squeeze; 6] = [
 
 pub fn column_gap(sizes: &Sizes) -> f32 {
     8.0 * sizes.scale
+}
+
+/// The width of a live table with these columns. It has some to spare for the columns that moves add.
+pub fn live_width(columns: &[&ColumnSamples]) -> f32 {
+    let count = columns.len() + columns.iter().filter(|samples| samples.can_grow()).count();
+    130.0 + 95.0 * count.max(2) as f32
 }
 
 impl Planner<'_> {
@@ -119,11 +130,12 @@ impl Planner<'_> {
     /// The plan for a table to the right of the now line that is at most `room` wide, if that is possible.
     pub fn beside(&self, room: f32) -> TablePlan {
         let height = self.pitch - 4.0;
+        let text_room = if self.is_live { room.min(LIVE_TEXT_WIDTH * self.sizes.scale) } else { room };
         let text_widths: Vec<f32> =
-            self.columns.iter().map(|samples| self.text_width(samples, (room, height))).collect();
+            self.columns.iter().map(|samples| self.text_width(samples, (text_room, height))).collect();
         let mut plan = self.first_that_fits(room, |kept| {
             // A short log is more useful with its commands than a last column is.
-            let is_long = kept.iter().any(|index| self.columns[*index].max_length > 4);
+            let is_long = self.is_live || kept.iter().any(|index| self.columns[*index].max_length > 4);
             let squeezes = SQUEEZES.iter().filter(|squeeze| is_long || kept.len() <= 2 || !squeeze.is_compact);
             let plan = |squeeze: &Squeeze| {
                 let column = |index: &usize| self.column_beside(&self.columns[*index], text_widths[*index], *squeeze);
@@ -133,6 +145,10 @@ impl Planner<'_> {
             };
             squeezes.map(plan).collect()
         });
+        if self.is_live {
+            self.lengthen_strips(&mut plan, room);
+            return plan;
+        }
         for (_, pairs) in &self.pairs {
             let pairs = unchanged(pairs);
             let widths = [plan.extent, 0.5 * (plan.extent + room), room].into_iter().filter(|width| *width > 60.0);
@@ -141,6 +157,21 @@ impl Planner<'_> {
             plan.extent = plan.extent.max(width);
         }
         plan
+    }
+
+    /// Shares the room that is left among the logs and queues.
+    fn lengthen_strips(&self, plan: &mut TablePlan, room: f32) {
+        let can_grow = |planned: &&mut ColumnPlan| {
+            self.columns.iter().any(|samples| samples.column.name == planned.column.name && samples.can_grow())
+        };
+        let growing: Vec<&mut ColumnPlan> = plan.columns.iter_mut().filter(can_grow).collect();
+        let share = (room - plan.extent).max(0.0) / growing.len() as f32;
+        for planned in growing {
+            planned.extent += share;
+            if let Some((_, width, length)) = &mut planned.strip {
+                *length = (((planned.extent - 2.0 * PADDING.x) / *width) as u32).max(*length);
+            }
+        }
     }
 
     /// The width that the cells which aren't boxes need.
@@ -188,7 +219,8 @@ impl Planner<'_> {
             } else {
                 squeeze.max_length
             };
-            (form, width, samples.max_length.clamp(1, max_length))
+            let length = if self.is_live && samples.can_grow() { LIVE_STRIP_LENGTH } else { samples.max_length };
+            (form, width, length.clamp(1, max_length))
         });
         let strip_extent = strip.map_or(0.0, |(_, width, length)| width * length as f32 + 2.0 * PADDING.x);
         let heading_extent =

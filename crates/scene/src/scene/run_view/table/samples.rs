@@ -51,6 +51,8 @@ pub struct Samples {
     pub pairs: Vec<(ProcessId, Pairs)>,
     /// Every role with its note.
     pub roles: Set<(String, String)>,
+    /// In a live run, the width that the table keeps on a laptop, however its cells grow.
+    pub live_width: Option<f32>,
 }
 
 impl ColumnSamples {
@@ -66,6 +68,11 @@ impl ColumnSamples {
             has_changed: false,
             is_added: false,
         }
+    }
+
+    /// Whether it holds logs or queues, which can get longer without limit.
+    pub fn can_grow(&self) -> bool {
+        self.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Log { .. } | StateCell::Queue(_)))
     }
 
     pub fn add(&mut self, cell: StateCell, was: Option<StateCell>) {

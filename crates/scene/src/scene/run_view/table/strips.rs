@@ -196,7 +196,9 @@ pub fn slot_heading(table: &StateTable, column: usize, slot: Slot, max_width: f3
     let text = match (kind, slot) {
         (Some(StateCell::Log { .. }), Slot::Entry(index)) => index.to_string(),
         (Some(StateCell::Log { .. }), Slot::Earlier(from, to)) => format!("{from}–{to}"),
-        (Some(StateCell::Slots(_)), Slot::Entry(index)) => abbreviation(&ProcessId(index as u16 - 1).to_string()),
+        (Some(StateCell::Slots(all)), Slot::Entry(index)) => {
+            abbreviation(ProcessId(index as u16 - 1), all.len() as u16)
+        }
         _ => String::new(),
     };
     let is_current = matches!(slot, Slot::Entry(index) if cells().any(|cell| is_changed(cell, index) || cell.compared.contains(&Some(index))));
