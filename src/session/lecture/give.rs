@@ -43,7 +43,7 @@ impl LectureLibrary {
     pub(crate) fn is_improvising(&self, shown: &Shown) -> bool {
         let Some(open) = self.open.as_ref().filter(|open| open.waiting.is_none()) else { return false };
         let has_run = self.lecture_step().is_some() && self.lecture_drawing_link().is_none() && shown.is_watched();
-        has_run && shown.is_changed() && open.step_run.as_ref().is_none_or(|run| !run.is_shown(shown))
+        has_run && open.step_run.as_ref().map_or(shown.is_changed(), |run| !run.is_shown(shown))
     }
 
     /// The opening or closing slide, while it is shown.

@@ -33,6 +33,7 @@ pub(in crate::session) struct StepProgress {
 pub(in crate::session) struct RunIdentity {
     serial: u32,
     fork_count: usize,
+    fork: usize,
     decision_count: usize,
     plan: Rc<Plan>,
 }
@@ -42,6 +43,7 @@ impl RunIdentity {
         RunIdentity {
             serial: shown.run.opened,
             fork_count: shown.run.branches.list().len(),
+            fork: shown.run.branch,
             decision_count: shown.recording().decisions().len(),
             plan: Rc::clone(shown.recording().plan()),
         }

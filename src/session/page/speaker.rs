@@ -130,7 +130,7 @@ fn next_press(session: &Session) -> &'static str {
         Some((Phase::Open, _)) => "Highlights the choices.",
         Some((Phase::Running, _)) => "Skips ahead to the outcome.",
         None if session.workspace.lectures.is_improvising(session) => {
-            "Goes on in the run that you changed. Click “Continue the lecture” to leave it."
+            "Moves to the next key event in the run that you changed."
         }
         Some((Phase::Told, _)) | None => MOVES_ON,
     }

@@ -4,10 +4,10 @@
 
 use orrery_core::internal::{Act, Directive};
 
-use crate::model::{ProcessId, Time};
+use crate::model::{ProcessId, RoleStyle, Time};
 use crate::scene::words::sentence;
 use crate::session::lookup::time_of;
-use crate::sim::{Action, flags};
+use crate::sim::{Action, World, flags};
 use crate::trace::{Decision, Recording};
 
 /// A replay may always record this many events, and at most the second number, unless the old run was longer.
@@ -45,8 +45,8 @@ pub(in crate::session) struct Replay {
     pub waited: u64,
     max_events: u32,
     is_cut_short: bool,
-    /// Whether a request went to another process than before.
-    has_redirected: bool,
+    /// The old and the new leader, for the first request that went to another one than before.
+    redirection: Option<(ProcessId, ProcessId)>,
     replayed_count: usize,
     /// A description of each move that no longer applies.
     dropped: Vec<String>,
@@ -63,7 +63,7 @@ impl Replay {
             waited: 0,
             max_events,
             is_cut_short: false,
-            has_redirected: false,
+            redirection: None,
             replayed_count: 0,
             dropped: Vec::new(),
         };
@@ -109,12 +109,17 @@ impl Replay {
         });
         let applies = |action: &Action| is_reached && is_same_message && world.refusal(action).is_none();
         let translated = translate(action);
-        let redirected = translated.iter().flat_map(|action| same_request_elsewhere(action, world.plan().processes));
+        let redirected = translated.iter().flat_map(|action| for_other_leaders(action, &old.world_at(*after), world));
         let Some(action) = translated.iter().cloned().chain(redirected).find(applies) else {
             let what = sentence::action_in_plan(&**old.algorithm(), old.plan(), action);
             return self.dropped.push(format!("“{what}” at {at}"));
         };
-        self.has_redirected |= Some(&action) != translated.as_ref();
+        if let (Some(Action::Request { process: from, .. }), Action::Request { process: to, .. }) =
+            (translated, &action)
+            && from != *to
+        {
+            self.redirection.get_or_insert((from, *to));
+        }
         let micros = u32::try_from(at.since(world.now())).unwrap_or(u32::MAX);
         let wait = (micros > 0).then(|| Directive::Wait { micros }.action());
         let last = self.recording.last();
@@ -149,18 +154,20 @@ impl Replay {
             2..=MAX_LISTED_MOVES => format!(" These moves no longer apply: {listed}."),
             count => format!(" {count} moves no longer apply, starting with these: {listed}."),
         };
-        let redirected = match self.has_redirected {
-            true => " A request that its process no longer accepts went to one that does.",
-            false => "",
-        };
-        cut_short + redirected + &dropped
+        let redirected = self.redirection.map_or(String::new(), |(from, to)| {
+            format!(" {from} is no longer the leader at that time, so your request went to {to}.")
+        });
+        cut_short + &redirected + &dropped
     }
 }
 
-/// A request at each of the processes. With other settings, another process may be the leader that has to get it.
-fn same_request_elsewhere(action: &Action, process_count: u16) -> Vec<Action> {
-    let (Act::Request { .. }, &Action::Request { offer, argument, .. }) = (Act::of(action), action) else {
+/// If this is a request to a leader of the old run, the same request to each leader of the new one.
+fn for_other_leaders(action: &Action, old: &World, new: &World) -> Vec<Action> {
+    let (Act::Request { .. }, &Action::Request { process, offer, argument }) = (Act::of(action), action) else {
         return Vec::new();
     };
-    ProcessId::all(process_count).map(|process| Action::Request { process, offer, argument }).collect()
+    let leads = |world: &World, process: ProcessId| world.style(process) == RoleStyle::Leader;
+    let has_lost_lead = leads(old, process) && !leads(new, process);
+    let leaders = ProcessId::all(new.plan().processes).filter(|other| has_lost_lead && leads(new, *other));
+    leaders.map(|process| Action::Request { process, offer, argument }).collect()
 }

@@ -81,7 +81,9 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     let see_as = MenuChoice::new(format!("Show only what {process} knows"), GlyphKind::IconEye, see_as);
     let requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
     let more = MenuChoice::new("More faults…".to_owned(), GlyphKind::Bolt, PanelMessage::Show(Panel::Interfere).into());
-    let groups = [requests, faults, vec![with_shortcut(shown, more, "."), with_shortcut(shown, see_as, "Shift+e")]];
+    // In a presentation, the period blanks the screen.
+    let more = with_shortcut(shown, more, if shown.view.presenting.is_some() { "" } else { "." });
+    let groups = [requests, faults, vec![more, with_shortcut(shown, see_as, "Shift+e")]];
     SelectionMenu {
         name: process.to_string(),
         description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),

@@ -136,6 +136,10 @@ impl Component for LiveCharts {
         if !(is_same_run && self.run.continue_with(&props.decisions)) {
             ((self.run, self.choices), self.charts) = (measured_run(props), None);
         }
+        if props.decisions != old.decisions {
+            // A fault must show at once, however little it adds to the run.
+            self.charts = None;
+        }
         self.catch_up(ctx);
         true
     }

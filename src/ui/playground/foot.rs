@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::scrubber::scrubber;
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::watch::playground::buttons::{INTERVALS_MS, button, can_await_request, request_every, rivals};
+use crate::session::watch::playground::buttons::{INTERVALS_MS, button, can_await_request, request_every, requesters};
 use crate::session::watch::playground::clock::{LIVE_SPEEDS, is_full, speed, speed_index, speed_text};
 use crate::session::watch::touch::request_choices;
 use crate::session::{
@@ -135,7 +135,7 @@ fn request_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             <summary class="wide primary has-menu" aria-label="More requests"></summary>
             <div class="foot-list what-if-list">
                 <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                    for process in rivals(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
+                    for process in requesters(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
                 </ul>
                 <p>{ "To choose another process or value, click that process." }</p>
                 <label class="play-switch">

@@ -8,7 +8,7 @@ use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::message::PlayButton;
 use crate::session::shown::Shown;
-use crate::session::watch::touch::{MenuChoice, action_choice, request_name};
+use crate::session::watch::touch::{MenuChoice, action_choice, request_choices, request_name};
 use crate::sim::{Action, ProcessStatus};
 
 /// The intervals that are offered for automatic requests, ms.
@@ -24,12 +24,26 @@ pub(crate) fn target(shown: &Shown) -> ProcessId {
 }
 
 /// The target, followed by the other processes that believe they are the leader.
-pub(crate) fn rivals(shown: &Shown) -> Vec<ProcessId> {
+pub(super) fn rivals(shown: &Shown) -> Vec<ProcessId> {
     let (world, target) = (shown.world(), target(shown));
     let leads = |process: &ProcessId| world.style(*process) == RoleStyle::Leader;
     let others =
         ProcessId::all(world.plan().processes).filter(|other| *other != target && leads(&target) && leads(other));
     [target].into_iter().chain(others).take(MAX_RIVALS).collect()
+}
+
+/// The processes whose requests the menu lists. If the target takes none, as a server does, that is one of its clients.
+pub(crate) fn requesters(shown: &Shown) -> Vec<ProcessId> {
+    let (world, rivals) = (shown.world(), rivals(shown));
+    let takes_requests = |process: &ProcessId| world.offers_at(*process).next().is_some();
+    let accepts = |process: &ProcessId| request_choices(shown, *process).iter().any(|choice| choice.refusal.is_none());
+    if rivals.iter().any(accepts) {
+        return rivals;
+    }
+    match main_request(shown.recording(), shown.playback.event) {
+        Some(Action::Request { process, .. }) => vec![process],
+        _ => rivals.into_iter().chain(ProcessId::all(world.plan().processes)).filter(takes_requests).take(1).collect(),
+    }
 }
 
 /// What the button does now. It is `None` if it can't do anything.
@@ -42,7 +56,9 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             fault("Heal".to_owned(), GlyphKind::IconRelease, Fault::HealAll)
         }
         PlayButton::PartitionOrHeal => {
-            let group = minority_with(target(shown), process_count);
+            // A declared target is a server, and its clients don't belong on its side.
+            let is_declared = world.algorithm().view_spec().playground.target.is_some();
+            let group = if is_declared { vec![target(shown)] } else { minority_with(target(shown), process_count) };
             fault("Partition".to_owned(), GlyphKind::IconKnife, Fault::Isolate { group })
         }
         PlayButton::CrashOrRestart => {

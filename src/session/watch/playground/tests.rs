@@ -1,16 +1,19 @@
 //! Tests of the playground, with a clock that they run by hand.
 
-use super::buttons::{button, rivals, target};
+mod edits;
+
+use super::buttons::{button, requesters, rivals, target};
 use super::clock::{self, LAST_LIVE_EVENT, is_quiet, is_ticking, now};
 use super::scrubber::{TRACK, scrubber};
 use crate::catalog;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle, SECOND, Time};
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{Input, PlayButton, PlayMessage, WriteMessage};
+use crate::session::message::{Input, PlayButton, PlayMessage};
 use crate::session::watch::chips::{chips, setting_chips};
 use crate::session::watch::live::violated_property;
 use crate::session::watch::menus::selection_menu;
+use crate::session::watch::touch::request_choices;
 use crate::session::watch::view::is_violated_at;
 use crate::session::{
     ActMessage, BranchMessage, Density, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction, RunMessage,
@@ -65,6 +68,10 @@ fn choose(session: &mut Session, selection: Selection, name: &str) {
     assert!(!choice.plays_on);
     session.update(choice.message.clone());
     assert!(!is_refused(session), "{name}: {:?}", session.feedback.notice);
+}
+
+fn notice(session: &Session) -> &str {
+    session.feedback.notice.as_ref().map_or("", |notice| &notice.text)
 }
 
 fn is_refused(session: &Session) -> bool {
@@ -262,12 +269,38 @@ fn a_headline_stays_for_a_while_and_then_gives_way_to_the_next_key_event() {
     assert!(headline(&session).contains(&leaders(&session)[0].to_string()), "{}", headline(&session));
 }
 
+/// PBFT, while its only client waits for a reply.
+fn busy_pbft() -> Session {
+    let mut session = playground("pbft");
+    run_for(&mut session, 1);
+    assert!(button(&session, PlayButton::MainRequest).is_none());
+    session
+}
+
+#[test]
+fn going_back_in_time_takes_a_waiting_request_back() {
+    let mut session = busy_pbft();
+    play(&mut session, PlayMessage::Press(PlayButton::MainRequest));
+    play(&mut session, PlayMessage::SeekTime(0));
+    assert!(button(&session, PlayButton::MainRequest).is_some() && !clock::is_request_due(&session));
+}
+
+#[test]
+fn a_server_is_cut_off_alone_and_the_menu_lists_the_requests_of_a_client() {
+    let mut session = playground("retry-storm");
+    run_for(&mut session, 1);
+    let server = target(&session);
+    play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
+    assert!(session.world().cuts().all(|(from, to, _)| from == server || to == server));
+    assert_eq!(session.world().cuts().count(), 2 * usize::from(session.world().plan().processes - 1));
+    let session = playground("chain-replication");
+    let [client] = requesters(&session)[..] else { panic!("one process") };
+    assert!(client != target(&session) && request_choices(&session, client)[0].refusal.is_none());
+}
+
 #[test]
 fn a_request_that_no_process_accepts_yet_waits_until_one_does() {
-    let mut session = playground("pbft");
-    while button(&session, PlayButton::MainRequest).is_some() {
-        session.run_clock(FRAME_MICROS);
-    }
+    let mut session = busy_pbft();
     let press = |session: &mut Session| play(session, PlayMessage::Press(PlayButton::MainRequest));
     for (clicks, is_sent) in [(2, false), (1, true)] {
         (0..clicks).for_each(|_| press(&mut session));
@@ -332,7 +365,8 @@ fn after_a_change_of_settings_a_write_goes_to_the_new_leader() {
     assert!(
         has_other_leader && matches!(last_move, Action::Request { process, .. } if *process == leaders(&session)[0])
     );
-    assert!(notice(&session).ends_with("went to one that does."), "{}", notice(&session));
+    let said = format!("{old} is no longer the leader at that time, so your request went to {}.", leaders(&session)[0]);
+    assert!(notice(&session).ends_with(&said), "{}", notice(&session));
 }
 
 #[test]
@@ -435,10 +469,13 @@ fn the_back_key_returns_from_the_next_scenario() {
     let mut session = Session::landing();
     session.update(PresentMessage::Toggle);
     let (first, end) = (session.run.title.clone(), session.story_end());
-    while session.run.title == first {
-        session.update(PresentMessage::On);
+    for _ in 0..20 {
+        if session.run.title == first {
+            session.update(PresentMessage::On);
+        }
     }
     let second = session.run.title.clone();
+    assert_ne!(first, second);
     for _ in 0..20 {
         if session.run.title == second {
             session.update(PresentMessage::Back);
@@ -478,90 +515,9 @@ fn the_key_for_restarting_never_crashes_a_process() {
     assert_eq!(keys.map(|quick| press(&mut session, quick)), [0, 1, 0]);
 }
 
-const CRASH: Action = Action::Fault(Fault::Crash { process: ProcessId(1) });
-
-fn set_period(session: &mut Session, period: &str) {
-    let text = format!("on start:\n    timer t in {period}\n\non timer t:\n    timer t in {period}\n");
-    session.update(WriteMessage::SetText(text));
-}
-
-/// The playground of a program that only has a periodic timer.
-fn ticking(period: &str) -> Session {
-    let mut session = Session::landing();
-    session.update(WriteMessage::Show);
-    set_period(&mut session, period);
-    session.handle(Input::Play(PlayMessage::Open(None)));
-    session
-}
-
-fn notice(session: &Session) -> &str {
-    session.feedback.notice.as_ref().map_or("", |notice| &notice.text)
-}
-
-fn crash_time(session: &Session) -> Option<Time> {
-    let recording = session.recording();
-    let (event, _) = recording.acts(0, recording.last()).iter().find(|(_, action)| *action == CRASH)?;
-    Some(recording.row(*event)?.at)
-}
-
 #[test]
-fn a_move_in_a_playground_keeps_its_time_when_the_program_is_edited() {
-    let mut session = ticking("30 ms");
-    session.run_clock(5 * SECOND);
-    session.update(ActMessage::Action(CRASH));
-    assert_eq!(crash_time(&session), Some(Time(50_000)));
-    set_period(&mut session, "7 ms");
-    assert_eq!((crash_time(&session), session.is_live(), notice(&session)), (Some(Time(50_000)), true, ""));
-}
-
-#[test]
-fn an_edit_keeps_the_clock_and_says_that_other_forks_are_gone() {
-    let mut session = ticking("30 ms");
-    session.run_clock(10 * SECOND);
-    play(&mut session, PlayMessage::SeekTime(40_000));
-    session.update(ActMessage::Action(CRASH));
-    play(&mut session, PlayMessage::SeekTime(10_000));
-    session.update(ActMessage::Action(CRASH));
-    session.update(PlaybackMessage::TogglePlay);
-    session.run_clock(SECOND);
-    assert_eq!((session.forks().len(), now(&session)), (3, Time(20_000)));
-    set_period(&mut session, "31 ms");
-    assert_eq!(
-        (now(&session), notice(&session)),
-        (Time(20_000), "Only this fork was kept. Undo brings the others back.")
-    );
-}
-
-#[test]
-fn a_replay_that_gets_too_long_says_so_and_makes_no_event_late() {
-    let mut session = ticking("100 s");
-    session.update(PlaybackMessage::Step(1));
-    set_period(&mut session, "1 ms");
-    assert_eq!(notice(&session), format!("The replay stopped at {} because the run got too long.", now(&session)));
-    assert!(Some(now(&session)) <= session.world().next_event_time());
-}
-
-#[test]
-fn redo_returns_to_the_time_of_the_move_even_if_the_run_has_reached_the_same_step() {
-    let mut session = ticking("30 ms");
-    // With one process left, only one event happens at a time.
-    for process in (2..session.world().plan().processes).chain([0]).map(ProcessId) {
-        session.update(ActMessage::Action(Action::Fault(Fault::Crash { process })));
-    }
-    session.update(ActMessage::Action(CRASH));
-    let event = session.playback.event;
-    session.update(BranchMessage::Undo);
-    session.run_clock(4 * SECOND);
-    assert_eq!((session.playback.event, now(&session)), (event, Time(40_000)));
-    session.update(BranchMessage::Redo);
-    assert_eq!((session.playback.event, now(&session)), (event, Time::ZERO));
-}
-
-#[test]
-fn undoing_a_new_start_does_not_claim_that_settings_changed() {
-    let mut session = ticking("30 ms");
-    session.update(ActMessage::Action(CRASH));
-    session.handle(Input::Play(PlayMessage::StartAgain));
-    session.update(BranchMessage::Undo);
-    assert_eq!((crash_time(&session), notice(&session)), (Some(Time::ZERO), "The previous run was restored."));
+fn an_algorithm_with_charts_runs_fast_enough_to_show_its_load() {
+    let mut session = playground("retry-storm");
+    run_for(&mut session, 10);
+    assert!(now(&session) >= Time(SECOND), "{}", now(&session));
 }

@@ -105,6 +105,8 @@ pub(in crate::session) fn follow(stage: &mut Stage<'_>, tells_step: bool) {
     let (is_live, position) = (stage.is_live(), (stage.run.branch, stage.playback.event));
     let Some(live) = &mut stage.live else { return };
     let (has_moved, has_text) = (live.position != Some(position), !live.text.0.is_empty());
+    // A request that waits belongs to the moment at which the user asked for it.
+    live.awaits_request &= live.position.is_some_and(|(branch, event)| branch == position.0 && event <= position.1);
     if std::mem::replace(&mut live.ends_at_edge, is_live) != is_live && is_live {
         discard_lookahead(stage);
     }
