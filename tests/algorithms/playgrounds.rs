@@ -166,6 +166,13 @@ fn a_new_value_is_above_all_earlier_ones_of_its_kind() {
     assert_eq!((press(&mut run), run.head().fresh_argument(3)), ((process, 9), members));
 }
 
+#[test]
+fn adding_an_element_does_not_change_which_one_is_offered_for_removal() {
+    let mut run = playground(catalog::find("crdt-or-set").unwrap(), |plan| Plan { script: Vec::new(), ..plan });
+    act(&mut run, &Action::Request { process: ProcessId(0), offer: 0, argument: 1 });
+    assert_eq!([0, 1].map(|offer| run.head().counted_argument(offer, 1)), [2, 1]);
+}
+
 fn act(run: &mut Recording, action: &Action) {
     *run = run.fork(run.last(), action).unwrap();
 }

@@ -32,7 +32,11 @@ fn a_fault_is_followed_by_its_consequence() {
             Fault::Crash { process: B },
             &["removes B from its successor list", "“the ring is in order” is now true"],
         ),
-        ("rumor-mongering", isolate(9), &["groups of 9 and 11 processes", " of 20 processes have not heard r1."]),
+        (
+            "rumor-mongering",
+            isolate(9),
+            &["separating 9 processes from the other 11", " of 20 processes have not heard r1."],
+        ),
         ("retry-storm", Fault::Pause { process: A }, &["are waiting for Server, which is paused", "times out"]),
         ("central-server-mutex", isolate(1), &["is still waiting for the server"]),
         ("reliable-broadcast", isolate(2), &["are lost because the links are cut", "has not delivered"]),
@@ -43,6 +47,13 @@ fn a_fault_is_followed_by_its_consequence() {
             assert!(told.iter().any(|line| line.contains(words)), "{id} never says “{words}”: {told:#?}");
         }
     }
+}
+
+#[test]
+fn a_property_that_is_no_longer_judged_is_not_called_untrue() {
+    let lie = Fault::Byzantine { processes: vec![A], to: vec![B], kind: None, strategy: ByzantineStrategy::Forge(0) };
+    let told = told_after("pbft", 2, lie, 700);
+    assert!(!told.iter().any(|line| line.contains("linearizable")), "{told:#?}");
 }
 
 #[test]

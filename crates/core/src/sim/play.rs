@@ -34,7 +34,7 @@ pub struct PlaygroundSpec {
     pub takes_turns: bool,
     /// The requests that start the run, each with its time in milliseconds and its process.
     pub opening: &'static [(u32, ProcessId, &'static str)],
-    /// The process that the buttons for faults aim at, instead of the leader or the last process to act. While it is
+    /// The process that the buttons aim at, instead of the leader or the last process to act. While it is
     /// down, they aim at the next one. If the run has fewer processes, it stands for the last.
     pub target: Option<ProcessId>,
     /// Whether the run starts with automatic requests on.

@@ -202,7 +202,7 @@ fn a_move_of_several_actions_is_undone_at_once() {
 fn cut_links_count_as_a_partition_only_while_they_separate_the_processes() {
     let (mut session, from) = (raft(), ProcessId(0));
     let inject = |session: &mut Session, fault: Fault| {
-        session.update(ActMessage::Do(Action::Fault(fault)));
+        session.update(ActMessage::Action(Action::Fault(fault)));
         chip_labels(session)
     };
     let cut = |to: u16| Fault::Cut { from, to: ProcessId(to), both: true };

@@ -22,15 +22,26 @@ pub fn narration_in(recording: &Recording, event: u32, is_counterexample: bool) 
     if is_counterexample && matches!(row.kind, EventKind::Crash | EventKind::Pause) {
         row.flags &= !flags::USER;
     }
-    with_process_names(recording.process_names(), || narrate_row(recording, event, &row, &recording.replayed(event)))
+    let is_move = row.has(flags::USER) && !is_counterexample;
+    with_process_names(recording.process_names(), || {
+        narrate_row(recording, event, &row, &recording.replayed(event), is_move)
+    })
 }
 
 /// Like [`narration`], for an event that has been replayed already.
 pub(in crate::scene) fn narrate_replayed(recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
-    recording.row(event).map_or_else(Narration::default, |row| narrate_row(recording, event, row, replayed))
+    recording
+        .row(event)
+        .map_or_else(Narration::default, |row| narrate_row(recording, event, row, replayed, row.has(flags::USER)))
 }
 
-fn narrate_row(recording: &Recording, event: u32, row: &EventRow, replayed: &ReplayedEvent) -> Narration {
+fn narrate_row(
+    recording: &Recording,
+    event: u32,
+    row: &EventRow,
+    replayed: &ReplayedEvent,
+    is_move: bool,
+) -> Narration {
     if recorded::event(recording, row).is_some() {
         return logged_event(recording, event, row);
     }
@@ -45,7 +56,7 @@ fn narrate_row(recording: &Recording, event: u32, row: &EventRow, replayed: &Rep
     if row.kind == EventKind::Request && narration.caption.is_empty() {
         narration.caption = request_caption(recording, event);
     }
-    with_violation(narration, recording, event, replayed)
+    with_violation(narration, recording, event, replayed, is_move)
 }
 
 /// A line of a log can be long, so its end goes on the second line.
@@ -61,10 +72,16 @@ fn logged_event(recording: &Recording, event: u32, row: &EventRow) -> Narration 
 }
 
 /// Puts the first violation of this event in the headline, and what the process did on the second line.
-fn with_violation(mut narration: Narration, recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
+fn with_violation(
+    mut narration: Narration,
+    recording: &Recording,
+    event: u32,
+    replayed: &ReplayedEvent,
+    is_move: bool,
+) -> Narration {
     let safety = replayed.after.violations().iter().find(|violated| violated.event == event);
     let safety = safety.map(|first| (first.property, first.violation.sentence.clone()));
-    let is_stuck_after_move = safety.is_none() && replayed.step.row.has(flags::USER);
+    let is_stuck_after_move = safety.is_none() && is_move;
     let Some((index, what)) = safety.or_else(|| unreached_property(&replayed.after)) else { return narration };
     let property = property_label(&replayed.after, index, replayed.step.row.at_process());
     let what = sentence::with_full_stop(sentence::capital(&what));
@@ -76,7 +93,7 @@ fn with_violation(mut narration: Narration, recording: &Recording, event: u32, r
     (narration.headline, narration.reason) = match fits(&what) {
         // The move stays in the headline, and another one may still get the run going again.
         _ if is_stuck_after_move => {
-            let is_sentence = fits(&what) && !recording.algorithm().lists_values_at_violations();
+            let is_sentence = fits(&what) && !is_program(&replayed.after);
             let what = if is_sentence { what + " " } else { String::new() };
             (step, format!("{what}Nothing else will happen by itself, so the property “{property}” stays false."))
         }
@@ -111,6 +128,11 @@ pub fn unreached_property(world: &World) -> Option<(u8, String)> {
         PropertyStatus::Broken { violation, .. } => Some((index, violation.sentence)),
         _ => None,
     })
+}
+
+/// Whether the algorithm is a program. Its properties list values, where those of a Rust algorithm have sentences.
+pub(in crate::scene) fn is_program(world: &World) -> bool {
+    world.plan().program.is_some() || world.algorithm().lists_values_at_violations()
 }
 
 fn fits(headline: &str) -> bool {

@@ -9,9 +9,14 @@ impl Appearance for Dynamo {
     const NEXT: &'static str = "merkle-anti-entropy";
     const VIEW: ViewSpec = ViewSpec::new()
         .tiers(&[&["other node"]])
-        // With seven in a round, every node gets to read, however many are up. Siblings pile up at one that only writes.
+        // A round of 13 lets each of up to 12 nodes read, however many are up. Siblings pile up at one that only writes.
         .playground(
-            PlaygroundSpec::new().requests(&["write", "read", "read", "write", "read", "read", "write"]).in_turn(),
+            PlaygroundSpec::new()
+                .requests(&[
+                    "write", "read", "read", "write", "read", "read", "write", "read", "read", "write", "read",
+                    "write", "read",
+                ])
+                .in_turn(),
         )
         .columns(&[
             StateColumn::new("store").note("value (dot, context)").versions(),

@@ -4,9 +4,9 @@ use orrery_core::internal::typical_delay;
 
 use super::{News, ReadStep, Weight, effects, fits, is_new};
 use crate::model::Time;
-use crate::scene::words::narration::MAX_REASON_CHARS;
+use crate::scene::words::narration::{MAX_REASON_CHARS, is_program};
 use crate::scene::words::sentence::{capital, with_full_stop};
-use crate::sim::{EventKind, LivenessProgress, ProcessStatus, PropertyStatus, World, flags};
+use crate::sim::{EventKind, LivenessProgress, ProcessStatus, PropertyKind, PropertyStatus, World, flags};
 
 /// A lull lasts this many typical message delays. At the usual speed, each of them takes a second.
 const LULL_DELAYS: u64 = 6;
@@ -23,7 +23,7 @@ pub(super) struct Unreached {
 
 impl Unreached {
     pub fn all(world: &World) -> Vec<Unreached> {
-        let has_sentences = !world.algorithm().lists_values_at_violations();
+        let has_sentences = !is_program(world);
         let unreached = |(index, _)| match world.progress(index)? {
             LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why) => Some(Unreached {
                 index,
@@ -31,7 +31,8 @@ impl Unreached {
             }),
             LivenessProgress::Reached => None,
         };
-        (0..=u8::MAX).zip(world.algorithm().properties()).filter_map(unreached).collect()
+        let properties = (0..=u8::MAX).zip(world.algorithm().properties());
+        properties.filter(|(_, property)| property.kind != PropertyKind::Always).filter_map(unreached).collect()
     }
 
     pub fn name<'a>(&self, world: &'a World) -> &'a str {
@@ -75,7 +76,7 @@ impl Lulls {
         let is_first_look = moved == Some(step.event) || moved.is_some() && self.awaited.is_empty();
         let is_idle = is_first_look && world.pending().is_empty();
         if let Some(news) = &mut news {
-            let is_reaction = row.has(flags::ROLE) || row.kind == EventKind::Fire && !step.narration.caption.is_empty();
+            let is_reaction = row.has(flags::ROLE) || row.kind == EventKind::Fire && !step.narration.is_routine;
             if is_reaction || news.weight > Weight::KeyEvent || news.weight == Weight::Obstacle {
                 self.major_at = Some(row.at);
             }
@@ -99,7 +100,7 @@ impl Lulls {
         if news.is_none() && !step.narration.is_routine {
             self.untold_steps += 1;
             // Timers are how a process notices a fault, so each of their effects is told once.
-            let timeout = || format!("{} {}", world.algorithm().timer_name(row.timer), step.narration.caption);
+            let timeout = || format!("{} {:?} {:?}", world.algorithm().timer_name(row.timer), row.role, row.mark);
             let is_reaction = has_fault && row.kind == EventKind::Fire && is_new(&mut self.told, &timeout());
             let is_overdue = self.untold_steps > MAX_UNTOLD_STEPS && is_long_ago(self.told_at);
             news = (is_reaction || is_overdue).then(|| step.own_news(Weight::Passing));

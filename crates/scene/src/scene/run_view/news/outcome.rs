@@ -9,6 +9,7 @@ use crate::scene::input::incident::note_calls;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::words::consequence::consequence;
 use crate::scene::words::generic::{listed, names};
+use crate::scene::words::narration::is_program;
 use crate::scene::words::narration::{MAX_REASON_CHARS, narration};
 use crate::scene::words::sentence::capital;
 use crate::sim::{EventKind, PropertyKind, Step, World, flags};
@@ -160,8 +161,7 @@ fn leader_sentences(recording: &Recording, moved: u32, world: &World) -> (Option
         return (None, None);
     };
     // A program declares which of its states to show as the leader, and the name of that state may not be a noun.
-    let is_program = world.plan().program.is_some() || world.algorithm().lists_values_at_violations();
-    let role = if is_program || role.name.is_empty() { "leader" } else { role.name };
+    let role = if is_program(world) || role.name.is_empty() { "leader" } else { role.name };
     let changed = match (old.as_slice(), new.as_slice()) {
         (_, [one]) if old == new => return (None, Some(format!("{one} is still the {role}."))),
         _ if old == new => return (None, None),
