@@ -17,5 +17,6 @@ pub(in crate::session) fn other_side(world: &World, process: ProcessId) -> Optio
     let others: Vec<ProcessId> =
         ProcessId::all(world.plan().processes).filter(|it| sides[it.index()] != *own).collect();
     // Changing sides heals every link first, so it would undo any further cut.
-    (world.cuts().count() == 2 * others.len() * (sides.len() - others.len())).then_some(others)
+    let has_all_cuts = world.cuts().count() == 2 * others.len() * (sides.len() - others.len());
+    (has_all_cuts && world.cuts().all(|(from, to, _)| sides[from.index()] != sides[to.index()])).then_some(others)
 }

@@ -1,7 +1,8 @@
 //! The lanes of the diagram: hidden and shown again, moved, grouped by who can reach whom.
 
+use orrery_scene::internal::partition_sides;
+
 use crate::model::ProcessId;
-use crate::scene::input::groups::group_numbers;
 use crate::scene::input::lane_order::LaneOrder;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{LaneMessage, SessionMessage, ViewMessage};
@@ -18,8 +19,10 @@ fn lanes_by_partition(shown: &Shown) -> Option<LaneOrder> {
     let past_count = interesting.partition_point(|event| *event <= shown.playback.event);
     let cut = |event: &&u32| recording.row(**event).is_some_and(|row| row.kind == Cut);
     let cut = interesting[..past_count].iter().rev().find(cut).copied();
-    let groups =
-        [Some(shown.playback.event), cut].into_iter().flatten().map(|event| group_numbers(&recording.world_at(event)));
+    let groups = [Some(shown.playback.event), cut]
+        .into_iter()
+        .flatten()
+        .map(|event| partition_sides(&recording.world_at(event)));
     let groups = groups.into_iter().find(|groups| !groups.is_empty())?;
     let group_of = |process: ProcessId| groups.get(process.index()).copied().unwrap_or(0);
     Some(shown.view.looks.lanes.grouped(group_of, recording.plan().processes))

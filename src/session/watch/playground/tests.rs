@@ -217,6 +217,17 @@ fn cut_links_count_as_a_partition_only_while_they_separate_the_processes() {
 }
 
 #[test]
+fn a_crowd_keeps_its_partition_when_another_link_is_cut() {
+    let mut session = playground("rumor-mongering");
+    session.update(RunMessage::Configure(SetupMessage::Processes(50)));
+    play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
+    let world = session.world();
+    let to = (1..50).map(ProcessId).find(|other| !world.is_cut(ProcessId(0), *other)).expect("one on the same side");
+    session.update(ActMessage::Action(Action::Fault(Fault::Cut { from: ProcessId(0), to, both: true })));
+    assert_eq!(chip_labels(&session), ["Partition"]);
+}
+
+#[test]
 fn a_process_can_change_sides() {
     let mut session = raft();
     choose(&mut session, Selection::Process(ProcessId(0)), "Isolate A");

@@ -11,6 +11,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, fit_name};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::groups::MAX_COMPARED;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::sentence;
 use crate::sim::ProcessStatus;
@@ -262,7 +263,8 @@ pub(super) fn abbreviation(process: ProcessId, process_count: u16) -> String {
         [first, second, _, ..] if first.is_uppercase() && name.chars().skip(1).all(char::is_lowercase) => {
             let is_alike =
                 |other: String| other != name && other.starts_with(first) && other.chars().all(char::is_alphabetic);
-            let is_ambiguous = ProcessId::all(process_count).map(|other| other.to_string()).any(is_alike);
+            let is_ambiguous =
+                ProcessId::all(process_count.min(MAX_COMPARED)).map(|other| other.to_string()).any(is_alike);
             [first].into_iter().chain(is_ambiguous.then_some(second)).collect()
         }
         [first, _, _, .., last] => [first, last].iter().collect(),

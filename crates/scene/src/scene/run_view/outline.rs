@@ -295,7 +295,7 @@ fn trial_samples(recording: &Recording, choice: &ColumnChoice) -> Samples {
     trial.record_to(TRIAL_EVENTS);
     let choice = ColumnChoice { is_live: false, follows_moves: false, ..choice.clone() };
     let mut samples = Outline::of(&trial, &choice, trial.last()).samples;
-    samples.live_width = Some(live_width(&samples.wanted()));
+    samples.live_width = Some(live_width(&samples.wanted(), &samples.pairs));
     samples
 }
 

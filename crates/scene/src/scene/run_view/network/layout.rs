@@ -78,7 +78,8 @@ impl Layout {
         let frame =
             Rect::centred(area.centre(), (area.w - 2.0 * margin.x).max(1.0), (area.h - 2.0 * margin.y).max(1.0));
         let no_wider = |ratio: f32| Rect::centred(frame.centre(), frame.w.min(ratio * frame.h), frame.h);
-        let tree = shape.and_then(|_| tree::places(input, no_wider(2.0)));
+        let tree =
+            shape.filter(|shape| matches!(shape, Shape::Tree(_))).and_then(|_| tree::places(input, no_wider(2.0)));
         match (shape, tree) {
             (Some(Shape::Ring(shape)), _) if count <= MAX_ON_RING => {
                 let ring = Ring::new(shape, area, (radius, sizes));

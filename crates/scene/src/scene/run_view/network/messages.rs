@@ -52,15 +52,15 @@ impl Network<'_> {
         let (recording, count) = (self.input.recording, self.input.process_count());
         // How far around the circle each copy of a message goes.
         let distance = |row: &MessageRow| (row.id.to.0 + count - row.id.from.0 - 1) % count;
-        let copies = |row: &MessageRow| -> Vec<u16> {
+        let copies = |row: &MessageRow| -> Vec<&MessageRow> {
             let serials = recording.row(row.sent).map_or(0..0, |it| it.first_sent..it.first_sent + u32::from(it.sent));
             let siblings = serials.filter_map(|serial| recording.message(serial));
-            siblings.filter(|other| other.kind == row.kind && other.id.to != other.id.from).map(distance).collect()
+            siblings.filter(|other| other.kind == row.kind && other.id.to != other.id.from).collect()
         };
         let (own, cause) = (copies(row), recording.row(row.sent).and_then(|sent| recording.message(sent.message)));
         own.len() >= MIN_BROADCAST
             && cause.is_some_and(|cause| copies(cause).len() >= MIN_BROADCAST)
-            && own.iter().any(|other| *other < distance(row))
+            && own.iter().any(|other| other.ended != other.sent && distance(other) < distance(row))
     }
 
     /// The text of a message's capsule, or `None` if it's only a dot.

@@ -6,23 +6,38 @@ use crate::sim::World;
 
 /// A crowd that has fallen into more pieces than this counts as having no sides.
 const MAX_SIDES_OF_CROWD: usize = 8;
+/// A side of a crowd consists of the processes that this many of its members reach.
+const MEMBERS_ASKED: usize = 3;
 
 /// The side of each process in a partition, from 0, in a run of any size. It's empty if there is no partition.
 pub fn partition_sides(world: &World) -> Vec<usize> {
     if world.cuts().next().is_none() || world.plan().processes <= MAX_COMPARED {
         return group_numbers(world);
     }
-    // The sides of a crowd are told apart by who can reach the first process of each.
-    let (mut sides, mut firsts): (Vec<usize>, Vec<ProcessId>) = (Vec::new(), Vec::new());
-    for process in ProcessId::all(world.plan().processes) {
-        let side = firsts.iter().position(|first| !world.is_cut(*first, process) || !world.is_cut(process, *first));
-        sides.push(side.unwrap_or(firsts.len()));
-        firsts.extend(side.is_none().then_some(process));
-        if firsts.len() > MAX_SIDES_OF_CROWD {
+    let mut unplaced: Vec<ProcessId> = ProcessId::all(world.plan().processes).collect();
+    let (mut sides, mut side_count, mut cuts_between) = (vec![0; unplaced.len()], 0, 0);
+    while !unplaced.is_empty() {
+        if side_count == MAX_SIDES_OF_CROWD {
             return Vec::new();
         }
+        let members = take_side(world, &mut unplaced);
+        members.iter().for_each(|member| sides[member.index()] = side_count);
+        side_count += 1;
+        cuts_between += 2 * members.len() * unplaced.len();
     }
-    let sizes = (0..firsts.len()).map(|side| sides.iter().filter(|other| **other == side).count());
-    let cuts_between: usize = sizes.map(|size| size * (sides.len() - size)).sum();
-    if firsts.len() > 1 && world.cuts().size_hint().0 >= cuts_between { sides } else { Vec::new() }
+    if side_count > 1 && world.cuts().size_hint().0 >= cuts_between { sides } else { Vec::new() }
+}
+
+/// Removes the first process and those on its side. Asking every member whom it reaches would take too long in a crowd.
+fn take_side(world: &World, unplaced: &mut Vec<ProcessId>) -> Vec<ProcessId> {
+    let mut members = vec![unplaced.remove(0)];
+    for index in 0..MEMBERS_ASKED {
+        let Some(&member) = members.get(index) else { break };
+        unplaced.retain(|other| {
+            let is_apart = world.is_cut(member, *other) && world.is_cut(*other, member);
+            members.extend((!is_apart).then_some(*other));
+            is_apart
+        });
+    }
+    members
 }

@@ -83,10 +83,11 @@ pub fn column_gap(sizes: &Sizes) -> f32 {
     8.0 * sizes.scale
 }
 
-/// The width of a live table with these columns. It has some to spare for the columns that moves add.
-pub fn live_width(columns: &[&ColumnSamples]) -> f32 {
+/// The width of a live table with these columns and rows of pairs. It has some to spare for the columns that moves add.
+pub fn live_width(columns: &[&ColumnSamples], pairs: &[(ProcessId, Pairs)]) -> f32 {
     let count = columns.len() + columns.iter().filter(|samples| samples.can_grow()).count();
-    130.0 + 95.0 * count.max(2) as f32
+    let most_pairs = pairs.iter().map(|(_, pairs)| pairs.len()).max().unwrap_or(0);
+    130.0 + 95.0 * count.max(most_pairs).max(2) as f32
 }
 
 impl Planner<'_> {
