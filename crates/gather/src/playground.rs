@@ -11,7 +11,7 @@ fn builder_call(clause: &str) -> Option<String> {
     let (word, rest) = clause.split_once(' ').unwrap_or((clause, ""));
     let items = rest.split(',').map(str::trim);
     Some(match word {
-        "manual" if rest.is_empty() => ".manual()".to_owned(),
+        "manual" | "load" if rest.is_empty() => format!(".{word}()"),
         "processes" | "every" => format!(".{word}({})", rest.parse::<u16>().ok()?),
         "target" => format!(".target({})", process(rest)?),
         "requests" => format!(".requests(&{:?})", items.collect::<Vec<_>>()),

@@ -12,7 +12,7 @@ use crate::document::MAX_EVENTS;
 use crate::model::Time;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
-use crate::session::watch::playground::clock::now;
+use crate::session::watch::playground::clock::{now, shows_load};
 use crate::session::{ChartsCommand, Input, PlayMessage, Shown};
 use crate::sim::{DynAlgorithm, Plan};
 use crate::trace::Decision;
@@ -23,7 +23,7 @@ use crate::ui::own_page::Canvases;
 use crate::ui::widgets::icon::icon;
 
 const BOX_ID: &str = "play-charts";
-/// The charts open by themselves in a window that has room for them beside the picture and the table.
+/// The charts of a load open by themselves in a window that has room for them beside the picture and the table.
 const WIDE_WINDOW_QUERY: &str = "(min-width: 1200px)";
 /// Catching up with a long run takes several tasks of this many events, so that the page stays responsive.
 const EVENTS_PER_TASK: u32 = 250;
@@ -32,7 +32,8 @@ const LEAST_GROWTH: u32 = 300;
 
 pub fn are_shown(shown: &Shown) -> bool {
     let chosen = shown.live.as_ref().and_then(|live| live.shows_charts);
-    has_measures(shown) && !shown.view.looks.code && chosen.unwrap_or_else(|| browser::matches_media(WIDE_WINDOW_QUERY))
+    let is_usual = || shows_load(shown) && browser::matches_media(WIDE_WINDOW_QUERY);
+    has_measures(shown) && !shown.view.looks.code && chosen.unwrap_or_else(is_usual)
 }
 
 pub fn charts_pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {

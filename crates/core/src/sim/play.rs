@@ -45,6 +45,9 @@ pub struct PlaygroundSpec {
     pub has_constant_delay: bool,
     /// The delay around which they vary, in milliseconds. It takes a second on screen, so it sets the pace of the timers.
     pub delay_ms: u64,
+    /// Whether the lesson is in the load, which takes hundreds of messages to build up. The run is then faster, and
+    /// it opens with its charts.
+    pub shows_load: bool,
 }
 
 /// How the argument of a request changes from one request to the next.
@@ -74,6 +77,7 @@ impl PlaygroundSpec {
             delays_between_requests: DELAYS_BETWEEN_REQUESTS,
             has_constant_delay: false,
             delay_ms: 10,
+            shows_load: false,
         }
     }
 
@@ -112,6 +116,10 @@ impl PlaygroundSpec {
     /// Starts with automatic requests off, because the algorithm keeps itself busy or decides only once.
     pub const fn manual(self) -> PlaygroundSpec {
         PlaygroundSpec { is_automatic: false, ..self }
+    }
+
+    pub const fn load(self) -> PlaygroundSpec {
+        PlaygroundSpec { shows_load: true, ..self }
     }
 
     pub const fn every(self, delays_between_requests: u32) -> PlaygroundSpec {

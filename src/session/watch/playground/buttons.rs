@@ -56,9 +56,10 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             fault("Heal".to_owned(), GlyphKind::IconRelease, Fault::HealAll)
         }
         PlayButton::PartitionOrHeal => {
-            // A declared target is a server, and its clients don't belong on its side.
-            let is_declared = world.algorithm().view_spec().playground.target.is_some();
-            let group = if is_declared { vec![target(shown)] } else { minority_with(target(shown), process_count) };
+            // Where processes have different jobs, a minority of all of them would be an arbitrary mix.
+            let view = world.algorithm().view_spec();
+            let is_alone = view.playground.target.is_some() || !view.tiers.is_empty();
+            let group = if is_alone { vec![target(shown)] } else { minority_with(target(shown), process_count) };
             fault("Partition".to_owned(), GlyphKind::IconKnife, Fault::Isolate { group })
         }
         PlayButton::CrashOrRestart => {

@@ -36,8 +36,8 @@ pub(crate) const LAST_LIVE_EVENT: u32 = 100_000;
 const MAX_EVENTS_PER_FRAME: u32 = 100;
 /// At the usual speed, a gap in which no message is in flight takes at most this many seconds.
 const MAX_IDLE_SECONDS: u64 = 5;
-/// An algorithm with measures is about load, which takes hundreds of messages to build up.
-const MEASURED_SPEEDUP: u64 = 10;
+/// An algorithm that is about load runs this many times faster.
+const LOAD_SPEEDUP: u64 = 10;
 /// After the last event, the clock runs for this many seconds more, until all ripples and highlights have faded.
 const SETTLE_SECONDS: u64 = 2;
 /// The least time for which a headline stays, in real microseconds.
@@ -45,9 +45,13 @@ const NEWS_MICROS: u64 = 2_500_000;
 /// After a jump, the headline tells the latest key event among this many events.
 const NEWS_LOOKBACK: u32 = 300;
 
-/// The speed at which a typical message takes about a second. An algorithm with measures runs faster.
+pub(crate) fn shows_load(shown: &Shown) -> bool {
+    shown.recording().algorithm().view_spec().playground.shows_load
+}
+
+/// The speed at which a typical message takes about a second, unless the algorithm is about load.
 fn usual_speed(shown: &Shown) -> u64 {
-    let factor = if shown.recording().algorithm().declared_measures().is_empty() { 1 } else { MEASURED_SPEEDUP };
+    let factor = if shows_load(shown) { LOAD_SPEEDUP } else { 1 };
     let delay = typical_delay(shown.recording().plan()).saturating_mul(factor);
     LIVE_SPEEDS.into_iter().min_by_key(|speed| speed.abs_diff(delay)).unwrap_or(SECOND)
 }

@@ -527,7 +527,7 @@ fn the_key_for_restarting_never_crashes_a_process() {
 }
 
 #[test]
-fn an_algorithm_with_charts_runs_fast_enough_to_show_its_load() {
+fn an_algorithm_that_is_about_load_runs_fast_enough_to_show_it() {
     let mut session = playground("retry-storm");
     run_for(&mut session, 10);
     assert!(now(&session) >= Time(SECOND), "{}", now(&session));
