@@ -1,6 +1,7 @@
 // The page around the run view: a picture that stays in place, popovers, parameters, and what a screen reader gets.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 import { firstQuestion, narrates, shippedStory } from "./texts.mjs";
@@ -162,6 +163,29 @@ test("the switch chooses the picture by pointer, keyboard, or search, and the ad
   await page.getByRole("button", { name: "Network", pressed: true }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
+});
+
+test("Network goes into a saved picture, a video, and an embedded page", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 7);
+  const saved = async (name) => {
+    const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
+    return readFile(await download.path());
+  };
+  await page.getByRole("button", { name: "Network", exact: true }).click();
+  await press(page, "Shift+Y");
+  assert.match(String(await saved("Save as SVG")), /election timer/, "only Network explains the arcs of timers");
+  for (const [label, value] of [["width", "640"], ["height", "360"], ["from step", "6"], ["to step", "7"], ["speed", "4"]]) {
+    await page.getByRole("dialog").getByLabel(label).fill(value);
+    await press(page, "Tab");
+  }
+  assert.equal((await saved(/Record a video/)).subarray(0, 4).toString("hex"), "1a45dfa3", "the first bytes of a WebM file");
+  await press(page, "Escape", "y");
+  await page.getByText("Embed in another page").click();
+  const source = /src="([^"]+)"/.exec(await page.getByLabel("HTML to embed").inputValue())[1].replaceAll("&amp;", "&");
+  const frame = await open(site, { path: source.slice(site.origin.length), view: null, width: 900, height: 560 });
+  await frame.page.getByRole("button", { name: "Network", pressed: true }).waitFor();
+  assert.deepEqual([await faults(), await frame.faults()], [[], []]);
+  await Promise.all([context.close(), frame.context.close()]);
 });
 
 test("on a phone, a ring opens in Network, and only the Timeline's lanes scroll sideways", async () => {

@@ -2,12 +2,45 @@
 
 use orrery_scene::internal::{is_wait, unreached_property};
 
+use crate::model::RoleStyle;
 use crate::session::shown::Shown;
 use crate::session::watch::outline::outline_up_to;
+use crate::sim::{EventRow, flags};
 
 /// Whether this event deserves a headline: it is the start, a move, the consequence of one, or a key event.
 pub(crate) fn is_news(shown: &Shown, event: u32) -> bool {
     outline_up_to(shown, event, event).news(event).is_some()
+}
+
+/// Which news may push which out of the queue for the headline, starting with the least important.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Importance {
+    Ordinary,
+    Decision,
+    Loss,
+    NewLeader,
+}
+
+fn importance(shown: &Shown, event: u32) -> Importance {
+    let is_elected = |row: &EventRow| row.has(flags::ROLE) && row.role == RoleStyle::Leader;
+    match outline_up_to(shown, shown.playback.event, shown.playback.event).news(event) {
+        _ if shown.recording().row(event).is_some_and(is_elected) => Importance::NewLeader,
+        Some(news) if news.is_loss() => Importance::Loss,
+        Some(news) if news.is_decision() => Importance::Decision,
+        _ => Importance::Ordinary,
+    }
+}
+
+/// The news that waits for the headline once this event has joined it. Only more important news stays ahead of it.
+pub(super) fn queue_with(shown: &Shown, event: u32) -> Vec<u32> {
+    let Some(live) = &shown.live else { return Vec::new() };
+    let (new, process) = (importance(shown, event), |event| shown.recording().row(event).map(|row| row.process));
+    let stays = |(index, old): &(usize, u32)| {
+        // The first news after a move is most likely its consequence, unless its process has since got further.
+        let is_outdated = new == Importance::Decision && process(*old) == process(event);
+        *index == 0 && live.tells_move && !is_outdated || importance(shown, *old) > new
+    };
+    live.waiting_news.iter().copied().enumerate().filter(stays).map(|(_, old)| old).chain([event]).collect()
 }
 
 /// The latest safety property that has been violated, or else a liveness property that the run has ended without.

@@ -8,14 +8,16 @@ use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::message::PlayButton;
 use crate::session::shown::Shown;
-use crate::session::watch::touch::{MenuChoice, action_choice, request_choices, request_name};
+use crate::session::watch::touch::{MenuChoice, action_choice, request_name};
 use crate::sim::{Action, ProcessStatus};
 
 /// The intervals that are offered for automatic requests, ms.
 pub(crate) const INTERVALS_MS: [u32; 11] = [5, 10, 20, 50, 100, 200, 400, 1_000, 2_000, 5_000, 10_000];
 
-/// The menu of requests lists at most this many processes.
+/// The menu of requests lists at most this many leaders.
 const MAX_RIVALS: usize = 3;
+/// It looks for other requests at this many processes.
+const MAX_ASKED: u16 = 12;
 
 /// The leader, or whichever process matters most now. It stays the same while the pointer is on the buttons.
 pub(crate) fn target(shown: &Shown) -> ProcessId {
@@ -32,18 +34,23 @@ pub(super) fn rivals(shown: &Shown) -> Vec<ProcessId> {
     [target].into_iter().chain(others).take(MAX_RIVALS).collect()
 }
 
-/// The processes whose requests the menu lists. If the target takes none, as a server does, that is one of its clients.
+/// The processes whose requests the menu lists: the leaders, and one for each job that has other requests.
 pub(crate) fn requesters(shown: &Shown) -> Vec<ProcessId> {
     let (world, rivals) = (shown.world(), rivals(shown));
-    let takes_requests = |process: &ProcessId| world.offers_at(*process).next().is_some();
-    let accepts = |process: &ProcessId| request_choices(shown, *process).iter().any(|choice| choice.refusal.is_none());
-    if rivals.iter().any(accepts) {
-        return rivals;
+    let others = ProcessId::all(world.plan().processes.min(MAX_ASKED)).filter(|other| !rivals.contains(other));
+    let (mut listed, mut covered) = (Vec::new(), Vec::new());
+    for process in rivals.iter().copied().chain(others) {
+        let is_accepted = |offer: &u8| {
+            world.refusal(&Action::Request { process, offer: *offer, argument: world.fresh_argument(*offer) }).is_none()
+        };
+        let accepted: Vec<u8> = world.offers_at(process).map(|(offer, _)| offer).filter(is_accepted).collect();
+        if !accepted.is_empty() && (rivals.contains(&process) || accepted.iter().all(|it| !covered.contains(it))) {
+            listed.push(process);
+            covered.extend(accepted);
+        }
     }
-    match main_request(shown.recording(), shown.playback.event) {
-        Some(Action::Request { process, .. }) => vec![process],
-        _ => rivals.into_iter().chain(ProcessId::all(world.plan().processes)).filter(takes_requests).take(1).collect(),
-    }
+    // If nobody accepts a request now, the target's refusal says why.
+    if listed.is_empty() { rivals } else { listed }
 }
 
 /// What the button does now. It is `None` if it can't do anything.

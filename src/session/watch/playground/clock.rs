@@ -9,7 +9,7 @@ use crate::session::lookup::{messages_in_flight, time_of};
 use crate::session::message::PlayButton;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::watch::live::{is_news, live_text};
+use crate::session::watch::live::{is_news, live_text, queue_with};
 use crate::session::watch::view::is_violated_at;
 use crate::sim::flags;
 
@@ -170,14 +170,12 @@ fn play_next_event(stage: &mut Stage<'_>) {
     }
     move_to(stage, event);
     let (is_violated, is_news) = (is_violated_at(stage, event), is_news(stage, event));
-    let Some(live) = &mut stage.live else { return };
-    if is_violated || is_news && live.stops_at_news {
+    if is_violated || is_news && stage.live.as_ref().is_some_and(|live| live.stops_at_news) {
         stage.playback.playing = false;
         tell(stage, event);
     } else if is_news {
-        // The first news after a move is most likely its consequence, so later news doesn't replace it.
-        live.waiting_news.truncate(usize::from(live.tells_move));
-        live.waiting_news.push(event);
+        let queue = queue_with(stage, event);
+        stage.live.iter_mut().for_each(|live| live.waiting_news.clone_from(&queue));
     }
 }
 

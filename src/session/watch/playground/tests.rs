@@ -307,6 +307,13 @@ fn a_server_is_cut_off_alone_and_the_menu_lists_the_requests_of_a_client() {
     let session = playground("chain-replication");
     let [client] = requesters(&session)[..] else { panic!("one process") };
     assert!(client != target(&session) && request_choices(&session, client)[0].refusal.is_none());
+    let mut session = playground("view-synchrony");
+    run_for(&mut session, 3);
+    let choices: Vec<_> = requesters(&session).into_iter().flat_map(|it| request_choices(&session, it)).collect();
+    assert!(
+        ["Multicast", "Remove"].iter().all(|name| choices.iter().any(|it| it.name.starts_with(name))),
+        "{choices:?}"
+    );
 }
 
 #[test]
@@ -323,6 +330,25 @@ fn a_request_that_no_process_accepts_yet_waits_until_one_does() {
     press(&mut session);
     assert!(matches!(session.recording().act(session.playback.event), Some(Action::Request { .. })));
     assert!(!clock::is_request_due(&session));
+}
+
+#[test]
+fn every_new_leader_gets_a_headline_although_other_news_follows_at_once() {
+    let mut session = raft();
+    play(&mut session, PlayMessage::SetSpeed(200_000));
+    play(&mut session, PlayMessage::Press(PlayButton::AutomaticRequests));
+    for _ in 0..3 {
+        play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+        let mut told = Vec::new();
+        for _ in 0..12 {
+            run_for(&mut session, 1);
+            told.push(headline(&session).to_owned());
+        }
+        let leader = leaders(&session)[0].to_string();
+        assert!(told.iter().any(|it| it.starts_with(&leader) && it.contains("becomes the leader")), "{told:#?}");
+        play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+        run_for(&mut session, 3);
+    }
 }
 
 #[test]

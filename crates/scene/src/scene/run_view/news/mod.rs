@@ -50,6 +50,16 @@ pub struct News {
     weight: Weight,
 }
 
+impl News {
+    pub fn is_decision(&self) -> bool {
+        self.weight == Weight::Decision
+    }
+
+    pub fn is_loss(&self) -> bool {
+        self.weight == Weight::Loss
+    }
+}
+
 /// A step with everything that has been read about it.
 pub(super) struct ReadStep<'a> {
     pub recording: &'a Recording,
