@@ -245,7 +245,8 @@ test("you can drag a partition, scrub back, fork, and share a link that replays 
   await clickButton(page, "Back to live");
   assert.deepEqual([await chips(page), await isRunning(page)], [["Partition"], true]);
   await page.getByRole("slider", { name: "Time" }).fill("100");
-  await clickButton(page, /^Crash/);
+  await chooseAt(page, "D", /^Crash D/);
+  assert.match(await page.locator(".notice").textContent(), /^You changed the past/);
   assert.deepEqual([(await where(page)).forks, await isRunning(page)], [2, false]);
 
   await addressed(page);

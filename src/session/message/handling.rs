@@ -3,6 +3,7 @@
 //! The table is exhaustive, so a new message doesn't compile until it has a row.
 
 use crate::question::GivenAnswer;
+use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
     ActMessage, CheckMessage, DiagramMessage, ExploreMessage, Input, LessonMessage, OpenMessage, PanelMessage,
     PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage, SessionMessage,
@@ -158,6 +159,10 @@ fn playground_row(message: &PlayMessage) -> Handling {
 
 fn selection_row(message: &SelectionMessage) -> Handling {
     match message {
+        // A menu closes right after its choice, which may have left a notice.
+        SelectionMessage::Select(Selection::Nothing) => {
+            Handling { keeps_tooltip: true, keeps_notice: true, ..FIRST_VISIT }
+        }
         SelectionMessage::Select(_) | SelectionMessage::ToggleGroup(_) => {
             Handling { keeps_tooltip: true, ..FIRST_VISIT }
         }
