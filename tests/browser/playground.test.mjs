@@ -109,9 +109,9 @@ test("the class adds a Paxos proposer, and a second one right after it", () =>
     }
     await untilHeadline(page, /chosen|learns/);
     await elapse(page, 5);
-    const decisions = Object.values(await stateTable(page)).map((row) => row.chosen);
-    assert.equal(new Set(decisions).size, 1);
-    assert.match(decisions[0], /^\d/);
+    assert.deepEqual(await withRole(page, /^learner/), [..."ABCDE"]);
+    const accepted = Object.values(await stateTable(page)).map((row) => /^\d+/.exec(row.accepted)[0]);
+    assert.equal(new Set(accepted).size, 1);
   }));
 
 test("the class sends a message with a vector clock, and nothing else happens", () =>
