@@ -409,7 +409,7 @@ fn after_a_change_of_settings_a_write_goes_to_the_new_leader() {
 #[test]
 fn a_run_that_ends_short_of_its_goal_counts_as_a_violation() {
     let mut scenarios = catalog::loaded()
-        .into_iter()
+        .iter()
         .flat_map(|entry| (entry.scenarios)().into_iter().map(move |shipped| Session::shipped(entry, shipped)));
     let violates_only_liveness = |session: &Session| {
         let recording = session.recording();
