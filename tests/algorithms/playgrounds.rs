@@ -167,6 +167,13 @@ fn a_new_value_is_above_all_earlier_ones_of_its_kind() {
 }
 
 #[test]
+fn writes_to_different_keys_get_different_values() {
+    let mut run = playground(catalog::find("epaxos").unwrap(), |plan| Plan { script: Vec::new(), ..plan });
+    act(&mut run, &Action::Request { process: ProcessId(0), offer: 0, argument: 4 });
+    assert_eq!([0, 1].map(|offer| run.head().counted_argument(offer, 1)), [5, 5]);
+}
+
+#[test]
 fn adding_an_element_does_not_change_which_one_is_offered_for_removal() {
     let mut run = playground(catalog::find("crdt-or-set").unwrap(), |plan| Plan { script: Vec::new(), ..plan });
     act(&mut run, &Action::Request { process: ProcessId(0), offer: 0, argument: 1 });

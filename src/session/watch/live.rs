@@ -17,12 +17,13 @@ pub(crate) fn is_news(shown: &Shown, event: u32) -> bool {
 enum Importance {
     Ordinary,
     Decision,
-    Loss,
     NewLeader,
+    Loss,
 }
 
 fn importance(shown: &Shown, event: u32) -> Importance {
-    let is_elected = |row: &EventRow| row.has(flags::ROLE) && row.role == RoleStyle::Leader;
+    let is_elected =
+        |row: &EventRow| row.has(flags::ROLE) && matches!(row.role, RoleStyle::Leader | RoleStyle::Coordinator);
     match outline_up_to(shown, shown.playback.event, shown.playback.event).news(event) {
         _ if shown.recording().row(event).is_some_and(is_elected) => Importance::NewLeader,
         Some(news) if news.is_loss() => Importance::Loss,
@@ -31,14 +32,17 @@ fn importance(shown: &Shown, event: u32) -> Importance {
     }
 }
 
-/// The news that waits for the headline once this event has joined it. Only more important news stays ahead of it.
+/// The news that waits for the headline once this event has joined it.
 pub(super) fn queue_with(shown: &Shown, event: u32) -> Vec<u32> {
     let Some(live) = &shown.live else { return Vec::new() };
     let (new, process) = (importance(shown, event), |event| shown.recording().row(event).map(|row| row.process));
     let stays = |(index, old): &(usize, u32)| {
         // The first news after a move is most likely its consequence, unless its process has since got further.
-        let is_outdated = new == Importance::Decision && process(*old) == process(event);
-        *index == 0 && live.tells_move && !is_outdated || importance(shown, *old) > new
+        let earlier = importance(shown, *old);
+        let is_outdated =
+            (earlier, new) == (Importance::Ordinary, Importance::Decision) && process(*old) == process(event);
+        let is_of_other_kind = earlier >= Importance::NewLeader && earlier != new;
+        *index == 0 && live.tells_move && !is_outdated || earlier > new || is_of_other_kind
     };
     live.waiting_news.iter().copied().enumerate().filter(stays).map(|(_, old)| old).chain([event]).collect()
 }

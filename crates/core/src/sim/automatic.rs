@@ -15,7 +15,6 @@ use super::erased::DynAlgorithm;
 use super::play::{RequestValues, main_offer, offer_named};
 use super::step::{Cause, Step};
 use super::world::World;
-use crate::history::OperationKind;
 use crate::model::argument::Argument;
 use crate::model::{MILLISECOND, ProcessId, RoleStyle, Time, splitmix64};
 
@@ -213,13 +212,12 @@ impl World {
 }
 
 /// The number that varies in this kind of request, which is its last one, and the index of that number's counter.
-/// Writes that declare the same argument, such as "write x" and "write y," share a counter.
+/// Kinds with the same argument whose ids start with the same word, such as "write x" and "write y," share one.
 fn counter(algorithm: &dyn DynAlgorithm, offer: u8) -> Option<(usize, Argument)> {
-    let declared = algorithm.offers().get(usize::from(offer))?.argument?;
-    let is_write = |offer: u8| matches!(algorithm.call(offer, declared.default), Some((OperationKind::Write, _)));
-    let mut kinds = (0..=offer).zip(algorithm.offers());
-    let first = kinds.find(|(other, kind)| kind.argument == Some(declared) && is_write(offer) && is_write(*other));
-    let index = usize::from(first.map_or(offer, |(other, _)| other));
+    let own = algorithm.offers().get(usize::from(offer)).filter(|kind| kind.argument.is_some())?;
+    let verb = own.name.split(' ').next();
+    let mut kinds = algorithm.offers().iter();
+    let index = kinds.position(|kind| kind.argument == own.argument && kind.name.split(' ').next() == verb)?;
     Some((index, arguments_of(algorithm, offer).into_iter().rfind(|it| it.first_process.is_none())?))
 }
 

@@ -34,7 +34,7 @@ pub(super) fn rivals(shown: &Shown) -> Vec<ProcessId> {
     [target].into_iter().chain(others).take(MAX_RIVALS).collect()
 }
 
-/// The processes whose requests the menu lists: the leaders, and one for each job that has other requests.
+/// The processes whose requests the menu lists: the leaders, and as many others as it takes to offer every kind.
 pub(crate) fn requesters(shown: &Shown) -> Vec<ProcessId> {
     let (world, rivals) = (shown.world(), rivals(shown));
     let others = ProcessId::all(world.plan().processes.min(MAX_ASKED)).filter(|other| !rivals.contains(other));
@@ -44,7 +44,7 @@ pub(crate) fn requesters(shown: &Shown) -> Vec<ProcessId> {
             world.refusal(&Action::Request { process, offer: *offer, argument: world.fresh_argument(*offer) }).is_none()
         };
         let accepted: Vec<u8> = world.offers_at(process).map(|(offer, _)| offer).filter(is_accepted).collect();
-        if !accepted.is_empty() && (rivals.contains(&process) || accepted.iter().all(|it| !covered.contains(it))) {
+        if !accepted.is_empty() && (rivals.contains(&process) || accepted.iter().any(|it| !covered.contains(it))) {
             listed.push(process);
             covered.extend(accepted);
         }
