@@ -76,6 +76,19 @@ impl Shown {
     }
 }
 
+/// Draws the Timeline with everything that the user has chosen in the tools. The page calls this through a table,
+/// because a link's download doesn't have it.
+#[allow(dead_code)]
+pub(crate) fn timeline_with_tools(
+    _shown: &Shown,
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    size: (f32, f32),
+) -> RunPicture {
+    run_view(input, outline, options, size)
+}
+
 /// The options for the picture of [`Session::calm_run`].
 pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
     let (shown, pins) = (session.calm_run(), &session.pins);

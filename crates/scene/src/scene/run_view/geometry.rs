@@ -115,19 +115,20 @@ impl Geometry {
             shape: None,
             axis: TimeAxis::default(),
         };
-        let columns = if screen == Screen::Card { Vec::new() } else { wanted_columns(input, outline) };
+        let columns =
+            if screen == Screen::Card || options.hides_table { Vec::new() } else { wanted_columns(input, outline) };
         let planner = Planner {
             columns: &columns,
             pairs: outline
                 .samples
                 .pairs
                 .iter()
-                .filter(|(process, _)| !input.is_hidden(*process))
+                .filter(|(process, _)| !input.is_hidden(*process) && !options.hides_table)
                 .take(MAX_LANES)
                 .collect(),
             mentioned: options.question.as_ref().map_or("", |question| &question.text),
             max_columns: if has_shape { MAX_COLUMNS_BESIDE_SHAPE } else { usize::MAX },
-            is_live: outline.samples.live_width.is_some(),
+            is_live: outline.samples.live_width.is_some() && !options.hides_table,
             pitch,
             sizes,
         };
@@ -151,7 +152,11 @@ impl Geometry {
         let min_diagram = if has_shape { 0.88 * sizes.min_diagram } else { sizes.min_diagram }.min(0.48 * self.width);
         let overhang = self.disc_radius() + 18.0 * sizes.scale;
         let room = (self.width - side - min_diagram - overhang).max(80.0);
-        let fixed = outline.samples.live_width.map(|width| (width * sizes.scale).min(MAX_LIVE_SHARE * self.width));
+        let fixed = outline
+            .samples
+            .live_width
+            .filter(|_| planner.is_live)
+            .map(|width| (width * sizes.scale).min(MAX_LIVE_SHARE * self.width));
         let plan = planner.beside(fixed.unwrap_or(room));
         self.now = (self.width - side - fixed.unwrap_or(plan.extent.min(room)) - overhang).round();
         self.table = Rect::new(self.now, 0.0, self.width - side - self.now, bottom);

@@ -111,7 +111,12 @@ fn draw_table(
     geometry: &Geometry,
     plan: &TablePlan,
 ) -> (StateTable, bool) {
-    let table = live_table(input, outline, options, geometry, plan);
+    let mut table = live_table(input, outline, options, geometry, plan);
+    if options.hides_table {
+        // The lanes still take their roles from the rows.
+        table.rows.iter_mut().for_each(|row| row.pairs.clear());
+        return (table, false);
+    }
     let is_cut = if geometry.is_vertical() {
         table::below::draw(list, &table, plan, geometry)
     } else {

@@ -68,6 +68,8 @@ pub struct RunOptions {
     pub is_to_scale: bool,
     /// In a playground, the clock that runs on between events.
     pub clock: Option<LiveClock>,
+    /// Whether the picture takes the room of the state table.
+    pub hides_table: bool,
 }
 
 /// The playhead of a playground, in simulated time.
