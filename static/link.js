@@ -25,7 +25,7 @@
     const bytes = Uint8Array.from(packed, (letter) => letter.charCodeAt(0));
     const body = new Blob([bytes.subarray(4)]).stream();
     const link = await new Response(bytes[1] & 1 ? body.pipeThrough(new DecompressionStream("deflate-raw")) : body).json();
-    // A program or a recorded run needs all tools.
+    // A program or a recorded run needs every part.
     return link.p || link.d ? [] : [link.a, link.s?.[0]];
   }
 
@@ -39,8 +39,8 @@
     const { digest, algorithms, programs } = list;
     const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
     if (!algorithms.includes(algorithm)) return void start(["watch", "shared", "parser", "interpreter", "tools", "everything"]);
-    const isQuestion = location.hash.startsWith("#question=") && query.get("embed") !== "1";
-    const isWatched = isQuestion || isPlayground || ["watch", "simple"].includes(query.get("view") ?? "");
+    const view = query.get("view") ?? "";
+    const isWatched = query.get("embed") === "1" ? view === "watch" : !query.has("tool") && view !== "tools";
     // An algorithm that is a program needs the interpreter, and it has its questions in its own text.
     const isProgram = programs.includes(algorithm);
     start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${algorithm}`, ...(isWatched ? [] : ["shared", "parser", "tools"])])]);

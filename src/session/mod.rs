@@ -142,9 +142,9 @@ pub(crate) use lecture::place::Bookmark;
 pub(crate) use lesson::homework::homework_of;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{ChartsCommand, PlayButton, SideBySideCommand};
-pub(crate) use message::{Input, Picture, PlayMessage, address};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{ItemKind, Pane, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
+pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, SpeakerMessage, Tool, WorkMessage};
+pub(crate) use message::{Input, Picture, PlayMessage, address};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]

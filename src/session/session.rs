@@ -22,7 +22,6 @@ use crate::session::run::branches::UndoStack;
 use crate::session::run::stage::{Feedback, RunChanges, Stage};
 use crate::session::shown::Shown;
 use crate::session::state::lens::LensView;
-use crate::session::view::panes::Panes;
 use crate::session::work::autosave::SavedWork;
 use crate::session::write::act::WritingPanel;
 use crate::sim::{BuiltinScenario, Plan};
@@ -39,7 +38,6 @@ pub struct Session {
     /// Undo and redo history.
     pub(super) undo_stack: UndoStack,
     run_changes: RunChanges,
-    pub(crate) panes: Panes,
     /// A command that the side-by-side page hasn't taken yet.
     pub(crate) side_by_side_command: Cell<Option<SideBySideCommand>>,
     /// A command that the page of the charts hasn't taken yet.
@@ -70,7 +68,6 @@ impl From<Shown> for Session {
             visible_past: None,
             undo_stack: UndoStack::default(),
             run_changes: RunChanges::default(),
-            panes: Panes::default(),
             side_by_side_command: Cell::new(None),
             charts_command: Cell::new(None),
             workspace: Workspace::new(shown),

@@ -16,7 +16,7 @@ use crate::session::events::causality::{CausalityState, EvidenceCache, StatesCac
 use crate::session::events::timestamps::DiagramCache;
 use crate::session::interfere::selection::SelectionState;
 use crate::session::lecture::presentation::Presentation;
-use crate::session::message::Panel;
+use crate::session::message::{Drawer, Panel};
 use crate::session::questions::asked::QuestionState;
 use crate::session::run::incident::IncidentCache;
 use crate::session::run::other_fork::{ComparisonCache, ComparisonState};
@@ -55,6 +55,8 @@ pub struct Shown {
     pub questions: QuestionState,
     pub view: View,
     pub(crate) pins: Pins,
+    /// It is there if the run is shown on the page, as opposed to being used by the command or by a program.
+    pub(crate) drawer: Option<Drawer>,
     /// It is there if the run is a playground.
     pub(crate) live: Option<Live>,
     /// In a shorter copy, which has no scenario because that would reveal the future, the id of the original's.
@@ -82,7 +84,7 @@ pub struct View {
     pub presenting: Option<Presentation>,
     /// Whether an answer first counts as a vote, which reveals nothing.
     pub is_voting: bool,
-    /// Calm view or all tools.
+    /// On the page, whether the drawer of tools is open. Elsewhere, `Density::Tools` turns the narration off.
     pub density: Density,
     /// Whether the future after the playhead is hidden in every run.
     pub hides_future: bool,
@@ -170,6 +172,7 @@ impl Shown {
             questions: QuestionState::default(),
             view: View::default(),
             pins: Pins::default(),
+            drawer: None,
             live: None,
             original_scenario: None,
             guide: Guide::Nobody,

@@ -12,7 +12,7 @@ use crate::session::interfere::split::update_split;
 use crate::session::lecture::edit::StepSources;
 use crate::session::message::{
     CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, Picture, PinMessage, PlayMessage, PresentMessage,
-    RunMessage, SessionMessage,
+    QuestionMessage, RunMessage, SessionMessage, Tool,
 };
 use crate::session::opening::replay::{begin_reading_link, replay_slice, stop_opening};
 use crate::session::questions::draft::set_draft_ending;
@@ -25,6 +25,7 @@ use crate::session::setup::script::edit_script;
 use crate::session::shown::Shown;
 use crate::session::update::storage::update_work;
 use crate::session::view::arena::update_arena;
+use crate::session::view::drawer::{follow_with_drawer, open_tool, refuse_tools};
 use crate::session::view::lens::update_lens;
 use crate::session::view::options::update_view;
 use crate::session::view::pins::update_pins;
@@ -151,6 +152,7 @@ fn refresh_tools(session: &mut Session, message: &SessionMessage) {
     ask(session, |features, shown| features.learning.regrade_lesson(message, shown));
     ask(session, |features, shown| features.challenges.rejudge_challenge(message, shown));
     let (stage, features) = &mut session.parts();
+    follow_with_drawer(stage, message);
     features.labs.refresh_too_late(stage);
     features.explore.drop_stale_lab_moves(stage);
     session.pass_on_run_changes();
@@ -172,13 +174,20 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Charts(command) => return session.charts_command.set(Some(command)),
         Input::Play(message) => return update_playground(stage, message),
         Input::ShowWhy(property) => {
+            stage.causality.explained = None;
             toggle_explanation(stage, property);
             update_pins(stage, PinMessage::Picture(Picture::Timeline));
+            open_tool(stage, Tool::Check);
             return playground::update::follow(stage, true);
+        }
+        Input::Tool(_) if stage.withholds_tools() => return refuse_tools(stage),
+        Input::Tool(tool) => {
+            open_tool(stage, tool);
+            // The page may be drawing a shorter copy of the run, which has to learn of this too.
+            return session.update(QuestionMessage::SetDensity(session.view.density));
         }
         Input::ShowLessonIdea => features.learning.show_idea(),
         Input::Pin(message) => return update_pins(stage, message),
-        Input::TogglePane(pane) => return session.panes.toggle(pane),
         Input::SideBySide(command) => return session.side_by_side_command.set(Some(command)),
         Input::PlayOnTo(text) => {
             set_draft_ending(stage, text);

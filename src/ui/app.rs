@@ -13,56 +13,46 @@ use super::browser::preferences::PreferenceChanges;
 use super::browser::{address, browser, crash_page};
 use super::calm::{self, CalmPicture, QuestionFocus, home};
 use super::canvas::animation::AnimationLoop;
-use super::canvas::canvases::Canvases;
 use super::canvas::colours::CanvasColours;
 use super::canvas::film::Film;
-use super::input::drag_handle::HandleDrag;
-use super::input::drag_process::ProcessDrag;
-use super::input::gesture::Gesture;
+use super::embed::Embed;
 use super::input::listeners;
 use super::input::listeners::Listener;
 use super::input::pull::TimeDrag;
-use super::layout::embed::Embed;
-use super::layout::header;
 pub use super::message::AppMessage;
-use super::widgets::memo;
+use super::widgets::notice::notice;
 use super::workers::jobs::BackgroundJobs;
 use super::{audience, learn, parts, tools};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
-use crate::session::view::panes::Panes;
+use crate::session::watch::playground::clock::shows_load;
 use crate::session::{
-    Density, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PinMessage, PlayMessage, PlaybackMessage,
-    PresentMessage, QuestionMessage, RunMessage, Session, SessionMessage, ViewMessage,
+    Density, Drawer, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PinMessage, PlayMessage,
+    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, SessionMessage, Tool,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
 pub type SharedSession = Rc<RefCell<Session>>;
 
-/// Canvases of the workbench, while it is on the page.
-pub type SharedCanvases = Rc<RefCell<Option<Canvases>>>;
+/// The picture of the run, while it is on the page.
+pub type SharedPicture = Rc<RefCell<Option<CalmPicture>>>;
+
+/// Above this speed in events per second, the text beside the picture is updated only at intervals of this many ms.
+const MAX_LEGIBLE_SPEED: f32 = 50.0;
+const TEXT_UPDATE_MS: f64 = 120.0;
+/// A window that has room for the drawer beside the picture and the table. `static/calm.css` has the same width.
+const WIDE_WINDOW_QUERY: &str = "(min-width: 1200px)";
 
 /// Root component: the session, and the state of the page that is no part of it.
 pub struct App {
     pub(super) session: SharedSession,
-    pub(super) canvases: SharedCanvases,
     /// The picture of the calm view, and its canvas.
-    pub(super) calm_picture: Rc<RefCell<Option<CalmPicture>>>,
+    pub(super) calm_picture: SharedPicture,
     pub(super) calm_canvas: NodeRef,
     pub(super) animation: Option<AnimationLoop>,
-    pub(super) arena: NodeRef,
-    pub(super) diagram: NodeRef,
-    pub(super) scrubber: NodeRef,
     pub(super) tooltip: NodeRef,
-    /// Whether the playhead is being dragged along the time axis.
-    pub(super) is_scrubbing: bool,
-    /// The process that was pressed in the arena.
-    pub(super) process_drag: Option<ProcessDrag>,
-    /// Start of the line that is being dragged through the arena to partition the processes.
+    /// Start of the line that is being dragged through the Network picture to partition the processes.
     pub(super) split_start: Option<Point>,
-    /// Drag along a lane that is under way.
-    pub(super) handle_drag: Option<HandleDrag>,
-    pub(super) gesture: Gesture,
     /// Drag on the picture of a watched run, which moves the playhead.
     pub(super) time_drag: Option<TimeDrag>,
     /// Distance that the wheel has turned over the calm view since its last whole step, px.
@@ -80,13 +70,11 @@ pub struct App {
     focus: FocusTracker,
     question_focus: QuestionFocus,
     lesson_focus: learn::LessonFocus,
-    /// `(is_calm, is_loading)` when the canvases were last attached; `None` before the first render.
-    attached_for: Option<(bool, bool)>,
+    /// Whether the loading screen was shown at the last render; `None` before the first one.
+    was_loading: Option<bool>,
     address: Address,
     /// Time of the last render, in the browser's milliseconds.
     pub(super) rendered_at: f64,
-    /// Counter that goes up whenever the text beside the pictures may have changed.
-    pub(super) text_version: u32,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
     pub(super) waiting_for_tools: Vec<Input>,
     is_store_connected: bool,
@@ -109,6 +97,13 @@ pub fn render() {
     }
 }
 
+/// Opens Charts beside a playground that is about load, if the window has room for them.
+fn open_usual_tool(session: &mut Session) {
+    if session.is_live() && shows_load(session) && browser::matches_media(WIDE_WINDOW_QUERY) {
+        (session.drawer, session.view.density) = (Some(Drawer { tool: Some(Tool::Charts) }), Density::Tools);
+    }
+}
+
 impl Component for App {
     type Message = AppMessage;
     type Properties = ();
@@ -120,33 +115,30 @@ impl Component for App {
         }
         session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
         let run = browser::run_in_address();
-        let is_question = address::parse_question(&run).is_some();
-        if is_question || browser::opens_in_calm_view(!run.is_empty() && address::needs_view_parameter(&run)) {
-            session.update(QuestionMessage::SetDensity(Density::Simple));
-        }
+        (session.drawer, session.view.density) = (Some(Drawer::default()), Density::Simple);
+        let (embed, tool) = (Embed::from_address(), address::named_tool());
         if !run.is_empty() {
             session.run.is_placeholder = true;
             session.update(address::open_message(run));
         } else if let Some(algorithm) = address::named_algorithm() {
             address::open_algorithm(&mut session, algorithm);
-        } else if calm::is_calm(&session) {
+        } else if tool.is_none() && embed.is_none_or(|embed| embed.is_calm) {
             session.update(calm::first_question_message());
         }
-        if let Some(picture) = address::named_picture().filter(|_| calm::is_calm(&session)) {
+        match tool {
+            Some(tool) => session.handle(Input::Tool(tool)),
+            None => open_usual_tool(&mut session),
+        }
+        if let Some(picture) = address::named_picture() {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
         }
         let address = Address::new(&session);
-        (session.view.looks.code, session.view.looks.theme) = (browser::is_code_docked(), browser::theme());
+        session.view.looks.theme = browser::theme();
         session.view.looks.touched = browser::matches_media("(pointer: coarse), (max-width: 500px)");
         session.view.keymap = Keymap::read(&browser::stored_keymap());
-        session.panes = Panes::read(&browser::stored_panes());
-        session.panes.is_window_short = browser::is_window_short();
-        let embed = Embed::from_address();
-        match embed {
-            Some(embed) if embed.is_calm => session.update(QuestionMessage::SetDensity(Density::Simple)),
-            // An embedded page with all tools has no space for answers.
-            Some(_) => session.update(QuestionMessage::Leave),
-            None => {}
+        if embed.is_some_and(|embed| !embed.is_calm) {
+            // A frame that has only the pictures has no room for answers.
+            session.update(QuestionMessage::Leave);
         }
         if let Some(error) = embed.and_then(|embed| embed.view_error) {
             session.update(PanelMessage::Say(error.to_owned()));
@@ -157,23 +149,15 @@ impl Component for App {
         let session: SharedSession = Rc::new(RefCell::new(session));
         let link = ctx.link().clone();
         let listeners = listeners::add_listeners(&link, &session);
-        let canvases = SharedCanvases::default();
-        api::expose(session.clone(), canvases.clone(), link.callback(|()| AppMessage::ChangedByScript));
+        let calm_picture = SharedPicture::default();
+        api::expose(session.clone(), calm_picture.clone(), link.callback(|()| AppMessage::ChangedByScript));
         App {
             session,
-            canvases,
-            calm_picture: Rc::default(),
+            calm_picture,
             calm_canvas: NodeRef::default(),
             animation: None,
-            arena: NodeRef::default(),
-            diagram: NodeRef::default(),
-            scrubber: NodeRef::default(),
             tooltip: NodeRef::default(),
-            is_scrubbing: false,
-            process_drag: None,
             split_start: None,
-            handle_drag: None,
-            gesture: Gesture::default(),
             time_drag: None,
             wheel_remainder: 0.0,
             uses_single_keys: browser::uses_single_keys(),
@@ -185,10 +169,9 @@ impl Component for App {
             focus: FocusTracker::default(),
             question_focus: QuestionFocus::default(),
             lesson_focus: learn::LessonFocus::default(),
-            attached_for: None,
+            was_loading: None,
             address,
             rendered_at: 0.0,
-            text_version: 0,
             waiting_for_tools: Vec::new(),
             is_store_connected: parts::is_complete(),
             jobs: BackgroundJobs::default(),
@@ -201,9 +184,9 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.rendered_at = browser::now_ms();
-        let page_mode = (self.is_calm(), self.session.borrow().shows_loading() || self.lacks_workbench());
-        if self.attached_for.replace(page_mode) != Some(page_mode) {
-            self.attach_canvases(ctx);
+        let is_loading = self.session.borrow().shows_loading();
+        if self.was_loading.replace(is_loading) != Some(is_loading) {
+            self.attach_canvas(ctx);
         }
         if is_first_render {
             self.load_tools(ctx);
@@ -216,13 +199,12 @@ impl Component for App {
             crash_page::set_recovery_fragment(&self.session.borrow().fragment());
             self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
         }
-        let panel = self.session.borrow().view.panel;
-        if panel != Panel::None {
+        if self.session.borrow().view.panel != Panel::None || self.session.borrow().open_tool().is_some() {
             browser::sync_selects();
         }
         self.focus.follow(&self.session.borrow());
         browser::scroll_to_active_code();
-        self.refresh_canvases();
+        self.refresh_picture();
         if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
             let session = self.session.borrow();
             picture.paint_after_render(&session);
@@ -239,13 +221,10 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: AppMessage) -> bool {
-        if message.may_change_text() {
-            self.text_version = self.text_version.wrapping_add(1);
-        }
         match message {
             AppMessage::Session(message) => self.receive(ctx, message),
             AppMessage::ChangedByScript => {
-                self.set_hover(None, None);
+                self.clear_hover();
                 self.follow_session(ctx, true);
                 true
             }
@@ -256,7 +235,7 @@ impl Component for App {
             }
             AppMessage::Key(event) => self.handle_key(ctx, &event),
             AppMessage::PointerLeave => {
-                self.set_hover(None, None);
+                self.clear_hover();
                 false
             }
             AppMessage::CalmMove(event) => {
@@ -282,17 +261,13 @@ impl Component for App {
                 true
             }
             AppMessage::Resize => {
-                self.refresh_canvases();
-                let is_short = browser::is_window_short();
-                let was_short = std::mem::replace(&mut self.session.borrow_mut().panes.is_window_short, is_short);
+                self.refresh_picture();
                 // Canvases in panels are painted on a render, so render if the pixel ratio has changed.
                 std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
-                    || was_short != is_short
             }
             AppMessage::RepaintAll => {
-                self.canvases.borrow_mut().iter_mut().for_each(Canvases::invalidate);
                 self.calm_picture.borrow_mut().iter_mut().for_each(CalmPicture::invalidate);
-                self.refresh_canvases();
+                self.refresh_picture();
                 false
             }
             AppMessage::ColourSchemeChanged => {
@@ -312,7 +287,7 @@ impl Component for App {
             }
             AppMessage::LeavePage => {
                 if self.session.borrow().is_live() {
-                    self.address.write_scheduled(&self.session.borrow(), self.is_calm());
+                    self.address.write_scheduled(&self.session.borrow());
                 }
                 if let Some(tools) = tools::loaded() {
                     (tools.store_before_unload)(&mut self.address, &self.session.borrow());
@@ -324,7 +299,7 @@ impl Component for App {
                 true
             }
             AppMessage::WriteAddress => {
-                let Some(fragment) = self.address.write_scheduled(&self.session.borrow(), self.is_calm()) else {
+                let Some(fragment) = self.address.write_scheduled(&self.session.borrow()) else {
                     return false;
                 };
                 crash_page::set_recovery_fragment(&fragment);
@@ -352,68 +327,54 @@ impl Component for App {
         let link = ctx.link();
         let is_presenting = session.view.presenting.is_some();
         let is_loading = full_session.shows_loading();
-        let is_calm = self.is_calm() && !is_loading;
+        let is_covered = session.view.panel.is_modal();
         let (tools, watching) = (tools::loaded(), tools::watching());
-        let program_editor = tools.filter(|_| is_calm).and_then(|tools| (tools.program_editor)(self, &dispatch));
-        let is_home = is_calm && self.embed.is_none() && home::is_home(&full_session);
+        let program_editor = tools.filter(|_| !is_loading).and_then(|tools| (tools.program_editor)(self, &dispatch));
+        let is_home = !is_loading && self.embed.is_none() && home::is_home(&full_session);
         let class = match self.embed {
-            Some(embed) => classes!(embed.class(), is_calm.then_some("is-simple")),
+            Some(embed) => embed.class(),
             None => classes!(
                 is_presenting.then_some("is-presenting"),
                 is_home.then_some("is-home"),
-                (is_calm || is_loading).then_some("is-simple"),
-                (!is_calm && !is_loading && !is_presenting).then_some("is-tools"),
                 program_editor.is_some().then_some("is-writing"),
                 audience::page_classes(&full_session)
             ),
         };
-        let (calm_page, announcement) = match is_calm {
-            true => calm::page(&full_session, (&self.calm_canvas, &self.tooltip), link, &dispatch),
-            false => (html! {}, full_session.feedback.spoken.clone()),
+        let (calm_page, announcement) = match is_loading {
+            false => calm::page(self, link, &dispatch),
+            true => (html! {}, full_session.feedback.spoken.clone()),
         };
         html! {
             <>
             if let Some(tools) = tools {
                 { (tools.top_strip)(self, &dispatch) }
             }
-            if !self.waiting_for_tools.is_empty() || self.lacks_workbench() {
+            if !self.waiting_for_tools.is_empty() {
                 <p class="arriving" role="status">{ "Loading …" }</p>
             }
-            <div class={classes!("main", class)}>
+            <div class={classes!("main", "is-simple", class, (!is_loading && full_session.open_tool().is_some()).then_some("has-drawer"))}>
                 // While a panel is open, neither the keyboard nor a screen reader reaches the page under it.
-                <div key={if is_loading { "coming" } else if is_calm { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
-                    if is_calm {
+                <div key={if is_loading { "coming" } else { "run" }} class="under" inert={is_covered}>
+                    if !is_loading {
                         if is_home { { home::tagline() } }
                         { program_editor }
                         { calm_page }
-                    } else if let Some(tools) = tools {
-                        { (tools.workbench)(self, ctx, &dispatch) }
                     } else if let Some((watching, view)) = watching.zip(full_session.loading_view()) {
                         { (watching.loading_page)(&full_session, &view, self.embed.is_none(), &dispatch) }
                     }
                 </div>
                 if let Some(tools) = tools { { (tools.presenter_overlay)(self, &dispatch) } }
                 <div class="unseen" role="status" aria-live="polite">{ announcement }</div>
-                { header::notice(&full_session, &dispatch) }
+                { notice(&full_session, &dispatch) }
                 if let Some(tools) = tools { { (tools.overlays)(self, ctx, &dispatch) } }
             </div>
-            if is_home { <div inert={session.view.panel != Panel::None}><home::Contents /></div> }
+            if is_home { <div inert={is_covered}><home::Contents /></div> }
             </>
         }
     }
 }
 
 impl App {
-    /// Whether the calm view is shown. An embedded page shows it only if its address asks for it.
-    pub(super) fn is_calm(&self) -> bool {
-        self.embed.is_none_or(|embed| embed.is_calm) && calm::is_calm(&self.session.borrow())
-    }
-
-    /// Whether the view with all tools is wanted before it has arrived. A link can ask for that view from the inside.
-    fn lacks_workbench(&self) -> bool {
-        !self.is_calm() && tools::loaded().is_none()
-    }
-
     /// Performs a message for the session. Returns whether the page has to be rendered again.
     fn receive(&mut self, ctx: &Context<Self>, message: Input) -> bool {
         let is_tick = matches!(message.released(), Some(SessionMessage::Playback(PlaybackMessage::Tick(_))));
@@ -422,9 +383,11 @@ impl App {
             return false;
         }
         self.perform(ctx, message);
-        if is_tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
-            // Repaint only the canvases: the text changes too fast to be read.
-            self.refresh_canvases();
+        let is_fast =
+            self.session.borrow().playback.playing && SPEEDS[self.session.borrow().view.speed] > MAX_LEGIBLE_SPEED;
+        if is_tick && is_fast && browser::now_ms() - self.rendered_at < TEXT_UPDATE_MS {
+            // Repaint only the picture: the text changes too fast to be read.
+            self.refresh_picture();
             return false;
         }
         true
@@ -451,32 +414,19 @@ impl App {
             other => other,
         };
         let message = input.released();
-        self.text_version = self.text_version.wrapping_add(u32::from(!handling.is_diagram_only));
         let preferences = PreferenceChanges::before(message, &self.session.borrow());
-        // Beside a question there is no space for the pseudocode.
-        let wants_code = matches!(message, Some(SessionMessage::View(ViewMessage::ToggleCode)));
-        let needs_workbench = handling.needs_workbench || wants_code && !self.session.borrow().is_watched();
-        if self.is_calm() && needs_workbench {
-            self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
-        }
-        let was_code_docked = self.session.borrow().view.looks.code;
         self.focus.remember_focused();
-        let toggles_pane = matches!(input, Input::TogglePane(_));
         let opens_playground = matches!(input, Input::Play(PlayMessage::Open(_) | PlayMessage::Continue));
         self.session.borrow_mut().handle(input);
-        if opens_playground && browser::prefers_reduced_motion() {
-            self.session.borrow_mut().playback.playing = false;
-        }
-        if toggles_pane {
-            browser::store_panes(&self.session.borrow().panes.write());
+        if opens_playground {
+            let mut session = self.session.borrow_mut();
+            session.playback.playing &= !browser::prefers_reduced_motion();
+            open_usual_tool(&mut session);
         }
         preferences.store_changed(&self.session.borrow());
-        if self.session.borrow().view.looks.code != was_code_docked {
-            browser::set_code_docked(!was_code_docked);
-        }
         if !handling.keeps_tooltip {
             // The hovered mark may have moved or be hidden now.
-            self.set_hover(None, None);
+            self.clear_hover();
         }
         self.follow_session(ctx, handling.changes_address);
         if handling.edits_program {
@@ -487,7 +437,7 @@ impl App {
 
     /// Brings the address and the background jobs in step with a session that has changed.
     fn follow_session(&mut self, ctx: &Context<Self>, changes_address: bool) {
-        if self.address.push_if_new_run(&self.session.borrow(), self.is_calm()) {
+        if self.address.push_if_new_run(&self.session.borrow()) {
             // A film shows one run.
             self.film = None;
         }
@@ -552,21 +502,13 @@ impl App {
         }
     }
 
-    /// Tells the canvases what changed and asks for a frame.
-    pub(super) fn refresh_canvases(&mut self) {
+    /// Tells the picture what changed and asks for a frame.
+    pub(super) fn refresh_picture(&mut self) {
         let theme = self.session.borrow().view.looks.theme;
         if theme != browser::theme() {
             browser::set_theme(theme);
         }
         self.palette.set_theme(theme);
-        if let Some(canvases) = self.canvases.borrow_mut().as_mut() {
-            canvases.set_appearance(
-                self.palette.colours.clone(),
-                theme.enlargement(),
-                browser::prefers_reduced_motion(),
-            );
-            canvases.follow(&self.session.borrow());
-        }
         if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
             picture.set_appearance(self.palette.colours.clone(), browser::prefers_reduced_motion());
             picture.follow(&self.session.borrow());

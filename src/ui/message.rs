@@ -2,7 +2,6 @@
 
 use web_sys::{KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
 
-use super::canvas::canvases::CanvasId;
 use super::canvas::export::ExportCommand;
 use crate::session::Input;
 
@@ -14,7 +13,6 @@ pub enum AppMessage {
     /// The clock of a playground has run far enough for the page to be rendered again.
     ClockRan,
     Key(KeyboardEvent),
-    PointerMove(CanvasId, PointerEvent),
     PointerLeave,
     /// The pointer moves over the picture of the calm view.
     CalmMove(PointerEvent),
@@ -23,10 +21,6 @@ pub enum AppMessage {
     CalmWheel(WheelEvent),
     /// The focus has entered or left a message or a process in the picture of the Simple view.
     CalmFocus,
-    PointerDown(CanvasId, PointerEvent),
-    PointerUp(PointerEvent),
-    DoubleClick(CanvasId, MouseEvent),
-    Wheel(WheelEvent),
     Resize,
     /// A canvas has lost its contents, or the fonts have arrived.
     RepaintAll,
@@ -52,21 +46,4 @@ pub enum AppMessage {
     WriteAddress,
     /// The separately downloaded part of the program has loaded, or failed to.
     ToolsLoaded(Result<(), String>),
-}
-
-impl AppMessage {
-    /// Whether it can change the text beside the pictures other than by a message to the session.
-    pub fn may_change_text(&self) -> bool {
-        !matches!(
-            self,
-            AppMessage::Session(_)
-                | AppMessage::Key(_)
-                | AppMessage::Wheel(_)
-                | AppMessage::PointerMove(..)
-                | AppMessage::CalmMove(_)
-                | AppMessage::CalmFocus
-                | AppMessage::PointerLeave
-                | AppMessage::Export(ExportCommand::NextFrame)
-        )
-    }
 }

@@ -5,7 +5,7 @@
 //!   keep in step.
 //! * After every step the address holds the run. Opening another run adds an entry to the browser's history, so that
 //!   Back leads to where the last one was left.
-//! * The calm view, a presentation and a frame in another page (`?embed=1`) are the same component with other parts.
+//! * A run, a presentation and a frame in another page (`?embed=1`) are the same component with other parts.
 //! * Sweeps and searches run in workers (`static/worker.js`), which load the page's own script and its compiled module.
 //!   Where there are none, the page does the work itself in slices.
 //! * The published program arrives in parts (`parts.rs`), so it calls most of its own code through tables (`tools.rs`).
@@ -17,7 +17,6 @@ mod widgets;
 mod canvas;
 mod input;
 mod workers;
-mod layout;
 mod panels;
 mod api;
 mod app;
@@ -25,6 +24,9 @@ mod challenge;
 mod charts;
 mod draw;
 mod calm;
+mod drawer;
+mod embed;
+mod overlays;
 mod explore;
 mod lab;
 mod learn;
@@ -38,7 +40,6 @@ mod single_file;
 mod tools;
 mod watch;
 mod work;
-mod workbench;
 mod write;
 
 use wasm_bindgen::prelude::*;
@@ -58,9 +59,7 @@ pub async fn open(algorithm: Option<String>, texts: Option<String>) -> Result<()
     }
     let is_loaded = match algorithm.zip(texts).filter(|_| !browser::browser::is_presenting()) {
         _ if parts::is_first_visit() && !browser::browser::has_own_page() => true,
-        Some((algorithm, texts)) => {
-            parts::load_for_link(algorithm, texts, parts::link_needs_workbench()).await.is_some()
-        }
+        Some((algorithm, texts)) => parts::load_for_link(algorithm, texts, parts::link_opens_drawer()).await.is_some(),
         None => false,
     };
     if !is_loaded {

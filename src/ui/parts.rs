@@ -11,6 +11,7 @@ use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 
 use super::browser::{address, browser};
+use super::embed::Embed;
 use super::tools;
 use crate::explore;
 use crate::question::QuestionRef;
@@ -33,13 +34,12 @@ pub fn is_first_visit() -> bool {
     let is_loaded = |question: QuestionRef| question.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
     let opens_question =
         run.is_empty() && address::named_algorithm().is_none() || address::parse_question(&run).is_some_and(is_loaded);
-    opens_question && browser::opens_in_calm_view(false) && !browser::is_embedded() && !browser::is_presenting()
+    opens_question && address::named_tool().is_none() && !browser::is_embedded() && !browser::is_presenting()
 }
 
-/// Whether the run in the address opens with all tools rather than in the calm view.
-pub fn link_needs_workbench() -> bool {
-    let is_question = address::parse_question(&browser::run_in_address()).is_some();
-    !(browser::opens_in_calm_view(true) || address::names_playground() || is_question && !browser::is_embedded())
+/// Whether the run in the address opens with the drawer, or in a frame that has only the pictures.
+pub fn link_opens_drawer() -> bool {
+    address::named_tool().is_some() || Embed::from_address().is_some_and(|embed| !embed.is_calm)
 }
 
 /// Whether this message has to wait for parts that haven't arrived.
@@ -54,7 +54,7 @@ pub fn must_wait(input: &Input) -> bool {
 
 /// Loads what it takes to step through the run in the address. `texts` has the idea and the stories of its algorithm.
 /// Returns `None` if that fails or isn't enough.
-pub async fn load_for_link(algorithm: String, texts: String, needs_workbench: bool) -> Option<()> {
+pub async fn load_for_link(algorithm: String, texts: String, needs_tools: bool) -> Option<()> {
     let load_algorithm = split::watch().await.ok()?;
     load_algorithm(algorithm).await.ok()?;
     explore::provide_texts(texts.leak());
@@ -63,7 +63,7 @@ pub async fn load_for_link(algorithm: String, texts: String, needs_workbench: bo
     if !is_named && !(tools::watching()?.is_plain_link)(&fragment) {
         return None;
     }
-    if needs_workbench {
+    if needs_tools {
         split::tools().await.ok()?;
     }
     Some(())

@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 use super::app::SharedSession;
 use super::browser::{address, browser, texts};
-use super::calm::is_calm;
 use super::input::listeners::open_files;
 use super::panels::share;
 use super::widgets::icon::icon;
@@ -57,8 +56,6 @@ impl Opens {
     fn shared(session: &Session) -> Result<Opens, String> {
         let address = share::share_url(session).split_off(share::base_url().len());
         let run = if address.contains('#') { None } else { Some(session.file()?.1) };
-        // Without a fragment, the page would open in the view that its reader used last.
-        let address = if run.is_some() && !is_calm(session) { "?view=tools".to_owned() } else { address };
         Ok(Opens { address, files: Vec::new(), run })
     }
 }

@@ -1,7 +1,7 @@
 //! The tables through which the first download calls the rest of the program.
 //!
-//! [`Watching`] has what it takes to watch a run, and [`Tools`] has everything else: panels, searches, and the workbench
-//! with its pictures. `parts.rs` downloads their code. Whatever the page calls directly stays in the first download,
+//! [`Watching`] has what it takes to watch a run, and [`Tools`] has everything else: the drawer, panels, and
+//! searches. `parts.rs` downloads their code. Whatever the page calls directly stays in the first download,
 //! and whatever [`install_watching`] reaches has to arrive before a link opens. `cargo xtask build` prints the sizes.
 
 use std::cell::Cell;
@@ -12,21 +12,20 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use super::api::api;
-use super::app::{App, AppMessage, SharedCanvases, SharedSession};
+use super::app::{App, AppMessage, SharedPicture, SharedSession};
 use super::browser::address::{Address, HistoryEntry};
 use super::browser::sheets;
 use super::calm::{Terms, WatchParts};
-use super::canvas::canvases::Canvases;
 use super::canvas::export;
 use super::challenge;
 use super::charts;
-use super::layout::coming;
+use super::drawer;
 use super::learn::LessonFocus;
+use super::overlays;
 use super::playground::{self, LiveFrames};
 use super::side_by_side;
 use super::watch;
 use super::work;
-use super::workbench;
 use super::workers::jobs::ToolJobs;
 use super::workers::{check_runner, jobs, sweep_runner};
 use super::write;
@@ -38,7 +37,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
 use crate::session::watch::playground::clock::live_clock;
-use crate::session::{ExportOptions, Input, LoadingView, Session, Shown};
+use crate::session::{ExportOptions, Input, LoadingView, Session, Shown, Tool};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
 type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<String, String>;
@@ -61,7 +60,7 @@ pub struct Watching {
     pub glossary_terms: fn(&Shown, &str, &Callback<Input>) -> Terms,
     /// Placeholder while the files of a run are fetched.
     pub loading_page: fn(&Shown, &LoadingView, bool, &Callback<Input>) -> Html,
-    pub write_address: fn(&mut Address, &Session, bool, HistoryEntry) -> String,
+    pub write_address: fn(&mut Address, &Session, HistoryEntry) -> String,
     /// Whether this fragment is a share link that opens without the tools.
     pub is_plain_link: fn(&str) -> bool,
 }
@@ -70,7 +69,10 @@ pub struct Watching {
 pub struct Tools {
     /// Strip above the page.
     pub top_strip: fn(&App, &Callback<Input>) -> Html,
-    pub workbench: fn(&App, &Context<App>, &Callback<Input>) -> Html,
+    /// The contents of the drawer.
+    pub drawer: fn(&Session, Tool, &Callback<Input>) -> Html,
+    /// A result that takes the place of the picture.
+    pub result: fn(&App, &Callback<Input>) -> Html,
     /// Presenter's controls over the pictures.
     pub presenter_overlay: fn(&App, &Callback<Input>) -> Html,
     /// Panels over everything.
@@ -79,10 +81,6 @@ pub struct Tools {
     pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
     /// The popover of the selected message or process.
     pub popover: fn(&Session, &Callback<Input>) -> Html,
-    /// The steps that led to a violation in a playground.
-    pub explanation_pane: fn(&Shown, &Callback<Input>) -> Html,
-    /// The charts beside a playground.
-    pub charts_pane: fn(&Shown, &Callback<Input>) -> Html,
     /// The button that compares the run with another one.
     pub compare_button: fn(&Callback<Input>) -> Html,
     /// The button that opens the charts, with these classes. It is empty if the run has no measures.
@@ -92,9 +90,6 @@ pub struct Tools {
     /// Moves the focus along with the open lesson.
     pub follow_lesson: fn(&mut LessonFocus, &Session),
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
-    /// Draws a frame of the workbench's pictures. Returns the number of events by which playback must advance, and
-    /// whether another frame is needed.
-    pub tick: fn(&mut Canvases, &Session, f64) -> (u32, bool),
     /// Loads the user's saved work, and saves it from now on.
     pub connect_store: fn(&mut Session),
     /// The name and the text of the run's file.
@@ -107,7 +102,7 @@ pub struct Tools {
     pub fill_print_sheet: fn(&Session) -> Option<()>,
     /// Pictures for scripts.
     pub svg: SvgFn,
-    pub marks: fn(&SharedCanvases, &Session, &str) -> Result<JsValue, String>,
+    pub marks: fn(&SharedPicture, &Session, &str) -> Result<JsValue, String>,
     pub png: fn(&Shown, &ExportOptions) -> Result<Promise, String>,
     /// The calm view for scripts.
     pub calm_svg: fn(&mut Session, &ExportOptions) -> String,
@@ -156,7 +151,7 @@ const PLAIN_WATCHING: Watching = Watching {
     advance_playground: playground::advance,
     live_clock,
     glossary_terms: watch::glossary_terms,
-    loading_page: coming::loading_page,
+    loading_page: super::calm::loading_page,
     write_address: Address::write,
     is_plain_link: |fragment| read_plain_link(fragment).is_ok(),
 };
@@ -172,26 +167,24 @@ pub fn install_watching() {
 pub fn install_tools() {
     session::enable_tools();
     install_watching();
-    sheets::adopt_styles(embedded_text!("static/all-tools.css"));
+    sheets::adopt_styles(embedded_text!("static/drawer.css"));
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
     sheets::adopt_styles(embedded_text!("static/guide-links.css"));
     WATCHING.set(Some(Watching { watch_parts: challenge::watch_parts, ..PLAIN_WATCHING }));
     TOOLS.set(Some(&Tools {
-        top_strip: workbench::top_strip,
-        workbench: workbench::page,
-        presenter_overlay: workbench::presenter_overlay,
-        overlays: workbench::overlays,
+        top_strip: overlays::top_strip,
+        drawer: drawer::contents,
+        result: super::panels::panels::result,
+        presenter_overlay: overlays::presenter_overlay,
+        overlays: overlays::overlays,
         program_editor: write::program_editor,
         popover: watch::popover,
-        explanation_pane: playground::explanation_pane,
-        charts_pane: playground::charts_pane,
         compare_button: side_by_side::compare_button,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,
         follow_lesson: LessonFocus::follow,
-        update: workbench::update,
-        tick: Canvases::tick,
+        update: overlays::update,
         connect_store: work::connect,
         file: Session::file,
         store_if_changed: Address::store_if_changed,

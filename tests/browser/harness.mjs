@@ -164,8 +164,8 @@ export function onDisk(browser, file = SINGLE_FILE) {
 
 /**
  * Opens the page in a context of its own and waits until the program runs. `prepare` may change what the page will meet; `path` may
- * be a whole address. `view` is what the browser remembers of an earlier visit: all tools, unless a test says "simple", or null for a
- * first visit. A page normally stores itself for offline use after a few seconds, which would make it depend on the test's speed
+ * be a whole address. A run opens with the drawer on Steps, unless the address chooses a view itself or `view` is "simple" or null.
+ * A page normally stores itself for offline use after a few seconds, which would make it depend on the test's speed
  * whether a later request reaches the server. So it only does that if `keepsOffline` is set.
  *
  * Returns the page and `faults`, a function that resolves to what went wrong up to now, each as a sentence: console errors,
@@ -195,9 +195,9 @@ export async function open({ browser, origin, base = `${origin}/` }, options = {
       globalThis.orreryRefused(`${effectiveDirective} ${blockedURI} ${sample} (${sourceFile}:${lineNumber})`);
     });
   });
-  if (view !== null) await remember(page, view);
   await prepare?.(page);
-  await page.goto(new URL(path.replace(/^\/(?=[?#]|$)/, ""), base).href);
+  const address = new URL(path.replace(/^\/(?=[?#]|$)/, ""), base);
+  await page.goto((view === "tools" ? withSteps(address, base) : address).href);
   if (wait) await ready(page);
   const faults = async () => {
     // Reports travel through the browser's queues; what happened before this question must be in the answer.
@@ -257,18 +257,20 @@ export async function backTo(page, address) {
   await page.waitForURL(address);
 }
 
-/** Lets a page find in its browser that the last visit ended in this view: "tools" or "simple". */
-export function remember(page, view) {
-  return page.addInitScript(async (view) => {
-    try {
-      // `static/theme.js` says why a page from the disk must wait. This question is asked before the page's own.
-      if (location.protocol === "file:") await navigator.storage.persisted();
-      // What the page itself has written since then stays.
-      if (localStorage.getItem("orrery.view") === null) localStorage.setItem("orrery.view", view);
-    } catch {
-      // A document without an address has no storage, and needs none.
-    }
-  }, view);
+/** The same address with the drawer open on Steps, if it is that of a plain run. */
+function withSteps(address, base) {
+  const choosesView = ["view", "tool", "embed", "algorithm", "compare", "charts", "vote"].some((name) => address.searchParams.has(name));
+  const isRun = address.pathname === new URL(base).pathname && (address.hash === "" || address.hash.startsWith("#s="));
+  if (isRun && !choosesView) address.search += `${address.search ? "&" : ""}tool=steps`;
+  return address;
+}
+
+/** Opens a tool of the drawer by its name, as a click on its tab does, and returns its region. */
+export async function openTool(page, name) {
+  if ((await page.locator("#drawer").count()) === 0) await page.getByRole("button", { name: "Tools", exact: true }).click();
+  await page.getByRole("group", { name: "Tool", exact: true }).getByRole("button", { name, exact: true }).click();
+  await painted(page);
+  return page.getByRole("region", { name, exact: true });
 }
 
 /** Gives a page's links and QR codes an address that other devices could reach, as `orrery serve --host` does. For `prepare`. */
@@ -412,8 +414,9 @@ export function where(page) {
   });
 }
 
-/** The properties as a person reads them. */
-export function propertyStatuses(page) {
+/** The properties as a person reads them. It opens Check, which lists them. */
+export async function propertyStatuses(page) {
+  if ((await page.locator(".tool.is-check").count()) === 0) await openTool(page, "Check");
   return page.$$eval(".property-list li", (items) => items.map((status) => `${status.className}: ${status.textContent}`));
 }
 
@@ -433,8 +436,10 @@ export function tooltip(page) {
   return page.$eval(".tooltip", (tip) => (getComputedStyle(tip).visibility === "visible" ? tip.textContent : ""));
 }
 
-/** The marks of a picture, "space-time" or "arena": each with its sentence and a point of the window where the pointer is on it. */
+/** The marks of a picture, "space-time" or "arena": each with its sentence and a point of the window where the pointer is on it. It switches to that picture. */
 export async function marks(page, view) {
+  const button = page.getByRole("button", { name: view === "arena" ? "Network" : "Timeline", exact: true, pressed: false });
+  if ((await button.count()) > 0) await button.evaluate((element) => element.click());
   await painted(page);
   return orrery(page, "marks", { view });
 }

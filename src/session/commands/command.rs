@@ -56,8 +56,8 @@ fn time_commands() -> Vec<Command> {
     vec![
         time_command("Next step", &["ArrowRight", "PageDown", "j"], PlaybackMessage::Step(1)),
         time_command("Previous step", &["ArrowLeft", "PageUp", "k"], PlaybackMessage::Step(-1)),
-        time_command("Next interesting event", &["Shift+ArrowRight"], PlaybackMessage::NextInteresting),
-        time_command("Previous interesting event", &["Shift+ArrowLeft"], PlaybackMessage::PreviousInteresting),
+        time_command("Next key event", &["Shift+ArrowRight"], PlaybackMessage::NextInteresting),
+        time_command("Previous key event", &["Shift+ArrowLeft"], PlaybackMessage::PreviousInteresting),
         time_command("Jump to the start", &["Home"], PlaybackMessage::Start),
         time_command("Jump to the latest step", &["End"], PlaybackMessage::Newest),
         time_command("Play or pause", &[" "], PlaybackMessage::TogglePlay),
@@ -80,7 +80,7 @@ fn fault_commands() -> Vec<Command> {
         fault_command("Heal every link", &["Shift+|", "\\"], QuickAction::HealAll),
         command(
             "Faults and requests",
-            "Deliver the message, or run the first event under “Next up”",
+            "Deliver the message, or run the first event under “Choose what happens next”",
             &["Enter"],
             ActMessage::Primary,
         ),
@@ -102,13 +102,11 @@ fn view_commands() -> Vec<Command> {
         view_command("Zoom to fit the whole run, or back to the current step", &["0"], DiagramMessage::Fit),
         view_command("Scroll the diagram to later events", &["Shift+j"], DiagramMessage::Page(1)),
         view_command("Scroll the diagram to earlier events", &["Shift+k"], DiagramMessage::Page(-1)),
-        view_command("View options", &["Shift+v"], ViewMessage::ToggleOptions),
         view_command(
-            "Change the network layout: ring, columns, grid, tree, line, free",
+            "Change the network layout: ring, columns, grid, tree, line",
             &["Shift+l"],
             ArenaMessage::NextLayout,
         ),
-        view_command("Move the selected process in the network layout", &["Shift+m"], ArenaMessage::ToggleMoving),
         view_command("Rotate the diagram", &["o"], ViewMessage::Turn),
         view_command(
             "Change the time axis: steps, simulated time, depth, local clocks",
@@ -120,12 +118,8 @@ fn view_commands() -> Vec<Command> {
             &["Shift+s"],
             ViewMessage::NextTimestamps,
         ),
-        view_command("Collapse or expand quiet periods", &["Shift+z"], ViewMessage::ToggleQuiet),
         view_command("Hide the selected process's lane", &["Shift+h"], ViewMessage::Lane(LaneMessage::Hide)),
         view_command("Show all lanes", &["Shift+u"], ViewMessage::Lane(LaneMessage::ShowAll)),
-        view_command("Move the selected process's lane up", &["Shift+{"], ViewMessage::Lane(LaneMessage::Move(-1))),
-        view_command("Move the selected process's lane down", &["Shift+}"], ViewMessage::Lane(LaneMessage::Move(1))),
-        view_command("Group lanes by partition", &["Shift+b"], ViewMessage::Lane(LaneMessage::Group)),
         view_command("Show or hide the pseudocode", &["Shift+c"], ViewMessage::ToggleCode),
         view_command("Show or hide the Rust source", &["Shift+r"], ViewMessage::ToggleSource),
         view_command(
@@ -133,28 +127,25 @@ fn view_commands() -> Vec<Command> {
             &["Shift+e"],
             LensMessage::Toggle,
         ),
-        view_command("Hide or show upcoming events", &[";"], QuestionMessage::HideFuture),
-        view_command("Switch between All tools and the Simple view", &[":"], QuestionMessage::ToggleDensity),
+        view_command("Open or close the tools", &[":"], QuestionMessage::ToggleDensity),
         view_command("Hide or show the layers below the algorithm", &["z"], ViewMessage::ToggleLayers),
         view_command("Show or hide the charts", &["Shift+d"], ViewMessage::ToggleCharts),
-        view_command("Fault script", &["f"], ViewMessage::ToggleTracks),
+        view_command("Schedule faults", &["f"], ViewMessage::ToggleTracks),
         view_command("Show the causal past, causal future, and concurrent events", &[","], CausalityMessage::Cone),
         view_command("Pin this event to compare it with others", &["p"], CausalityMessage::Pin),
         view_command("Cut the run here", &["c"], CausalityMessage::CutHere),
-        view_command("Widen the cut until it is consistent", &["v"], CausalityMessage::Widen),
-        view_command("Narrow the cut until it is consistent", &["b"], CausalityMessage::Narrow),
+        view_command("Fix the cut by including the send", &["v"], CausalityMessage::Widen),
+        view_command("Fix the cut by omitting the receive", &["b"], CausalityMessage::Narrow),
         view_command("Remove the cut", &["n"], CausalityMessage::NoCut),
         view_command("Move the cut earlier at this process", &["<"], CausalityMessage::Handle(-1)),
         view_command("Move the cut later at this process", &[">"], CausalityMessage::Handle(1)),
-        view_command("Slide the event earlier along its lane", &["("], CausalityMessage::Slide(-1)),
-        view_command("Slide the event later along its lane", &[")"], CausalityMessage::Slide(1)),
         view_command(
             "Show the global states that the run could have passed through",
             &["m"],
             PanelMessage::Show(Panel::States),
         ),
         view_command("Explain why a property is violated", &["q"], CausalityMessage::ExplainNext),
-        view_command("List of events", &["e"], PanelMessage::Show(Panel::Events)),
+        view_command("Show the list of steps", &["e"], PanelMessage::Show(Panel::Events)),
         view_command("Go to the next matching event", &["#"], EventFilterMessage::Go(true)),
         view_command("Go to the previous matching event", &["~"], EventFilterMessage::Go(false)),
         view_command("About this algorithm", &["a"], PanelMessage::Show(Panel::Card)),
@@ -172,9 +163,9 @@ fn run_commands() -> Vec<Command> {
         run_command("Run many seeds and compare the outcomes", &["d"], PanelMessage::Show(Panel::Sweep)),
         run_command("Find a bug (model checking)", &["Shift+w"], PanelMessage::Show(Panel::Check)),
         run_command("Client history: is it linearizable?", &["Shift+x"], HistoryMessage::Show),
-        run_command("Forks: rename, star, remove", &["Shift+n"], PanelMessage::Show(Panel::Forks)),
-        run_command("Compare two forks side by side", &["Shift+f"], CompareMessage::Toggle),
-        run_command("Compare two forks on the same lanes", &["Shift+o"], CompareMessage::Overlay),
+        run_command("Forks: switch, rename, remove", &["Shift+n"], PanelMessage::Show(Panel::Forks)),
+        run_command("Compare two forks, stacked", &["Shift+f"], CompareMessage::Toggle),
+        run_command("Compare two forks, overlaid", &["Shift+o"], CompareMessage::Overlay),
         run_command("Show the future that your last change replaced", &["Shift+g"], CompareMessage::Ghost),
         run_command("Undo the last change", &["Ctrl+z"], BranchMessage::Undo),
         run_command("Redo the last change", &["Shift+Ctrl+z"], BranchMessage::Redo),
@@ -201,8 +192,9 @@ fn run_commands() -> Vec<Command> {
 
 /// Commands of several groups that are found by name only.
 fn keyless_commands() -> Vec<Command> {
-    let mut all =
-        Vec::from(ArenaLayout::ALL.map(|layout| view_command(layout.command(), &[], ArenaMessage::SetLayout(layout))));
+    let layouts = ArenaLayout::ALL.into_iter().filter(|layout| *layout != ArenaLayout::Free);
+    let mut all: Vec<Command> =
+        layouts.map(|layout| view_command(layout.command(), &[], ArenaMessage::SetLayout(layout))).collect();
     all.push(run_command("Rerun with the algorithm's current rules", &[], RunMessage::CurrentRules));
     all.push(run_command("Change this algorithm by editing its program", &[], WriteMessage::ChangeAlgorithm));
     all.push(run_command(

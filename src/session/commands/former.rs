@@ -1,36 +1,33 @@
 //! Names that commands had in earlier releases: people still search for them, and browsers have kept keys under them.
 
 /// Pairs of a command's current name and a former name.
-const FORMER_NAMES: [(&str, &str); 100] = [
+const FORMER_NAMES: &[(&str, &str)] = &[
     ("Search for runs, concepts, and commands", "Find a command"),
     ("Send a request", "Hand in a request"),
     ("Split the network, with the checked processes on one side", "Isolate the chosen processes"),
     (
-        "Deliver the message, or run the first event under “Next up”",
+        "Deliver the message, or run the first event under “Choose what happens next”",
         "Deliver the message, or do what is first in the next-up list",
     ),
     (
         "More faults: omission, Byzantine behavior, clocks, crash points, partitions",
         "More: omission, lies, clocks, crash points, cuts, partitions",
     ),
-    ("View options", "What the pictures show"),
     (
-        "Change the network layout: ring, columns, grid, tree, line, free",
+        "Change the network layout: ring, columns, grid, tree, line",
         "Lay the arena out: ring, columns, grid, tree, line, free",
     ),
-    ("Move the selected process in the network layout", "Move the selected process in the arena"),
     (
         "Change the timestamps: none, Lamport, vector, hybrid, physical",
         "Change the clock stamps: none, Lamport, vector, hybrid, physical",
     ),
-    ("Group lanes by partition", "Group lanes by who can reach whom"),
     ("Hide or show the layers below the algorithm", "Hide or show what the algorithm stands on"),
-    ("Fault script", "Fault script as tracks"),
+    ("Schedule faults", "Fault script as tracks"),
     ("Show the causal past, causal future, and concurrent events", "Tell past, future and concurrent events apart"),
     ("Run many seeds and compare the outcomes", "Run many seeds, and see how often it ends how"),
     ("Find a bug (model checking)", "Search all that could happen for a broken property"),
     ("Client history: is it linearizable?", "What clients were told, and which consistency it has"),
-    ("Forks: rename, star, remove", "Forks: names, stars, taking out"),
+    ("Forks: switch, rename, remove", "Forks: names, stars, taking out"),
     ("Show the future that your last change replaced", "Show what was abandoned as a ghost"),
     ("Undo the last change", "Go back to before the last act"),
     ("Redo the last change", "Go forward again to after it"),
@@ -69,7 +66,7 @@ const FORMER_NAMES: [(&str, &str); 100] = [
         "Split the network: the ticked processes on one side",
     ),
     (
-        "Deliver the message, or run the first event under “Next up”",
+        "Deliver the message, or run the first event under “Choose what happens next”",
         "Deliver the message, or let the first event under “Next up” happen",
     ),
     (
@@ -83,18 +80,14 @@ const FORMER_NAMES: [(&str, &str); 100] = [
     ("Scroll the diagram to later events", "Shift the diagram to later events"),
     ("Scroll the diagram to earlier events", "Shift the diagram to earlier events"),
     ("Rotate the diagram", "Turn the diagram"),
-    ("Collapse or expand quiet periods", "Fold or unfold quiet stretches"),
     ("Hide the selected process's lane", "Hide the lane of the process"),
-    ("Move the selected process's lane up", "Move the lane of the process back"),
-    ("Move the selected process's lane down", "Move the lane of the process on"),
     ("Show or hide the pseudocode", "Pseudocode beside the pictures"),
     ("Show or hide the Rust source", "Rust source beside the pictures"),
     (
         "Show only what the selected process knows, or show everything",
         "See only what the selected process can know, or everything again",
     ),
-    ("Hide or show upcoming events", "Hide what comes next, or show it again"),
-    ("Switch between All tools and the Simple view", "All tools, or the simple view"),
+    ("Open or close the tools", "All tools, or the simple view"),
     ("Show or hide the charts", "Charts under the diagram"),
     (
         "Show the causal past, causal future, and concurrent events",
@@ -137,6 +130,24 @@ const FORMER_NAMES: [(&str, &str); 100] = [
     ("Make the Byzantine process follow the algorithm again", "Let the Byzantine process follow the algorithm again"),
     ("Set the process's clock forward", "Step the process's clock forward"),
     ("Set the process's clock back", "Step the process's clock back"),
+    (
+        "Deliver the message, or run the first event under “Choose what happens next”",
+        "Deliver the message, or run the first event under “Next up”",
+    ),
+    ("Next key event", "Next interesting event"),
+    ("Previous key event", "Previous interesting event"),
+    ("Open or close the tools", "Switch between All tools and the Simple view"),
+    ("Show the list of steps", "List of events"),
+    ("Schedule faults", "Fault script"),
+    ("Forks: switch, rename, remove", "Forks: rename, star, remove"),
+    ("Compare two forks, stacked", "Compare two forks side by side"),
+    ("Compare two forks, overlaid", "Compare two forks on the same lanes"),
+    ("Fix the cut by including the send", "Widen the cut until it is consistent"),
+    ("Fix the cut by omitting the receive", "Narrow the cut until it is consistent"),
+    (
+        "Change the network layout: ring, columns, grid, tree, line",
+        "Change the network layout: ring, columns, grid, tree, line, free",
+    ),
     // Technical terms that no command name contains.
     (
         "Split the network, with the checked processes on one side",
@@ -167,7 +178,7 @@ mod tests {
     fn every_former_name_finds_its_command() {
         let (all, mut session) = (commands(), Session::landing());
         let mut misses = Vec::new();
-        for (current, former) in FORMER_NAMES {
+        for &(current, former) in FORMER_NAMES {
             assert!(all.iter().any(|command| command.name == current), "unknown command “{current}”");
             session.update(ExploreMessage::Search(former.to_owned()));
             let found = session.workspace.explore.found_groups(&session).into_iter().flat_map(|group| group.answers);

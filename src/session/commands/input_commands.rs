@@ -3,7 +3,7 @@
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
 use crate::session::message::{
-    Input, Pane, Panel, PanelMessage, Picture, PinMessage, ScenarioMessage, SideBySideCommand, SpeakerMessage,
+    Input, Panel, PanelMessage, Picture, PinMessage, ScenarioMessage, SideBySideCommand, SpeakerMessage, Tool,
     WorkMessage,
 };
 
@@ -32,6 +32,16 @@ pub fn input_commands() -> Vec<InputCommand> {
             name: "Switch to the Timeline picture",
             synonyms: &["space-time diagram", "lanes"],
             input: Input::Pin(PinMessage::Picture(Picture::Timeline)),
+        },
+        InputCommand {
+            name: "Open the Causality tool",
+            synonyms: &["vector timestamps of an event", "consistent cut", "happened before"],
+            input: Input::Tool(Tool::Causality),
+        },
+        InputCommand {
+            name: "Open the Check tool",
+            synonyms: &["status of the properties", "assumptions"],
+            input: Input::Tool(Tool::Check),
         },
         InputCommand {
             name: "Show this lesson's idea",
@@ -79,29 +89,9 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: PanelMessage::Show(Panel::Learn).into(),
         },
         InputCommand {
-            name: "Show or hide the network view",
-            synonyms: &["fold the network", "collapse panel"],
-            input: Input::TogglePane(Pane::Network),
-        },
-        InputCommand {
             name: "Continue the lecture at its next step",
             synonyms: &["next slide", "stop improvising"],
             input: Input::Speaker(SpeakerMessage::NextStep),
-        },
-        InputCommand {
-            name: "Show or hide the details",
-            synonyms: &["fold the inspector", "collapse side panel"],
-            input: Input::TogglePane(Pane::Details),
-        },
-        InputCommand {
-            name: "Show or hide Next up",
-            synonyms: &["fold the next steps", "collapse side panel"],
-            input: Input::TogglePane(Pane::NextUp),
-        },
-        InputCommand {
-            name: "Show or hide the timeline",
-            synonyms: &["fold the dock", "minimap", "collapse panel"],
-            input: Input::TogglePane(Pane::Timeline),
         },
     ]
     .into_iter()
@@ -111,7 +101,7 @@ pub fn input_commands() -> Vec<InputCommand> {
     .collect()
 }
 
-fn playground_commands() -> [InputCommand; 8] {
+fn playground_commands() -> [InputCommand; 7] {
     use crate::session::message::{PlayButton, PlayMessage};
     let command = |name, synonyms, message| InputCommand { name, synonyms, input: Input::Play(message) };
     let press = PlayMessage::Press;
@@ -122,7 +112,6 @@ fn playground_commands() -> [InputCommand; 8] {
         command("Partition or heal the playground's network", &[], press(PlayButton::PartitionOrHeal)),
         command("Crash or restart the playground's leader", &["kill the leader"], press(PlayButton::CrashOrRestart)),
         command("Send the playground's main request", &[], press(PlayButton::MainRequest)),
-        command("Show the playground's charts", &["live charts"], PlayMessage::ShowCharts(true)),
         command(
             "Turn automatic requests on or off",
             &["workload", "load generator"],

@@ -1,6 +1,6 @@
 //! The events of a run: their causal order, their timestamps, their place on the time axis, and the search for them.
 
-pub(in crate::session) mod causality;
+pub(crate) mod causality;
 pub(in crate::session) mod cut;
 pub(crate) mod event_filter;
 pub(in crate::session) mod slide;

@@ -58,7 +58,7 @@ impl Explore {
                     Density::Simple => {
                         QuestionMessage::Open(QuestionRef { algorithm: Some(algorithm), scenario, index: 0 }).into()
                     }
-                    // The view *All tools* opens a run without its question; a command asks that.
+                    // A question would close the drawer.
                     Density::Tools => RunMessage::Load { algorithm, scenario: Some(scenario) }.into(),
                 }]
             }

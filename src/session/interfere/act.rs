@@ -28,6 +28,11 @@ pub(in crate::session) fn update_act(stage: &mut Stage<'_>, message: ActMessage)
         return;
     }
     match message {
+        ActMessage::Quick(QuickAction::Isolate)
+            if stage.drawer.is_some() && stage.action_for(QuickAction::Isolate).is_err() =>
+        {
+            stage.refuse("First choose one side of the partition. Click a process, or Shift-click several.".to_owned())
+        }
         // No process is chosen yet, so show the controls for choosing the sides.
         ActMessage::Quick(QuickAction::Isolate) if stage.action_for(QuickAction::Isolate).is_err() => {
             update_split(stage, SplitMessage::Toggle)

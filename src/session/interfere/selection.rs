@@ -1,6 +1,5 @@
 //! Selection, and the fault that is prepared for it.
 
-use crate::document::Density;
 use crate::faults::Fault;
 use crate::model::{ProcessId, Set};
 use crate::scene::input::scene_input::Selection;
@@ -64,7 +63,7 @@ fn select_next(stage: &mut Stage<'_>, by: i32) {
     let in_flight = messages_in_flight(&world).rev().map(|message| Selection::Message(message.serial));
     let (in_flight, selected) = (in_flight.collect::<Vec<_>>(), stage.selection.selection);
     let mut cycle: Vec<Selection> = ProcessId::all(world.plan().processes).map(Selection::Process).collect();
-    if stage.view.density == Density::Simple {
+    if stage.is_narrated() {
         cycle.extend(in_flight);
     } else if in_flight.contains(&selected) {
         cycle = in_flight;

@@ -6,7 +6,7 @@ use crate::scene::words::{consequence, sentence};
 use crate::session::Phase;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{Panel, PresentMessage, SessionMessage};
+use crate::session::message::{Panel, PresentMessage, SessionMessage, Tool};
 use crate::session::questions::exercise::all_notes;
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
@@ -131,8 +131,11 @@ pub(in crate::session) fn begin_presentation(shown: &Shown, shows_notes: bool) -
     let previous_view = (shown.view.looks.theme, shown.view.density);
     let (curtain, spot, code, framed, counts_votes) = (false, false, false, false, false);
     let presentation = Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view };
-    // Only the view *All tools* can show two forks at once.
-    let is_simple = shown.questions.active.is_some() || shown.comparison.compare.is_none();
+    // The audience gets the whole screen, unless the charts are what a playground is about.
+    let is_simple = match shown.drawer {
+        Some(_) => shown.open_tool() != Some(Tool::Charts),
+        None => shown.questions.active.is_some() || shown.comparison.compare.is_none(),
+    };
     Response::of(ViewChange::SetPresentation(Some(presentation)))
         .and(is_simple.then_some(SessionChange::SetDensity(Density::Simple)))
         .and(ViewChange::SetTheme(Theme::Projector))

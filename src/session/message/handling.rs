@@ -13,20 +13,17 @@ use crate::session::message::{
 /// The row of most messages, from which the others differ.
 const TOOL: Handling = Handling {
     needs_tools: true,
-    needs_workbench: false,
     is_ignored_when_embedded: false,
     is_ignored_while_blank: false,
     answer: None,
     changes_run: false,
     is_act: false,
     moves_diagram: false,
-    is_diagram_only: false,
     changes_address: true,
     edits_program: false,
     keeps_notice: false,
     keeps_tooltip: false,
 };
-const WORKBENCH: Handling = Handling { needs_workbench: true, ..TOOL };
 const FULL_PAGE: Handling = Handling { is_ignored_when_embedded: true, ..TOOL };
 const SEARCH: Handling = Handling { keeps_tooltip: true, ..TOOL };
 const FIRST_VISIT: Handling = Handling { needs_tools: false, ..TOOL };
@@ -38,8 +35,6 @@ const ACT: Handling = Handling { changes_run: true, is_act: true, ..MOVE };
 pub struct Handling {
     /// The page must have its tools before it can do this, or show what came of it.
     pub needs_tools: bool,
-    /// Its effect shows only in the view *All tools*.
-    pub needs_workbench: bool,
     /// An embedded page drops it, because a panel would cover all of a small frame.
     pub is_ignored_when_embedded: bool,
     /// It would move the run while the audience sees a blank screen.
@@ -52,8 +47,6 @@ pub struct Handling {
     pub is_act: bool,
     /// It zooms or pans the diagram that is drawn, which may be that of a shorter run.
     pub moves_diagram: bool,
-    /// No text on the page depends on it.
-    pub is_diagram_only: bool,
     /// It may change the address of the page. Progress of searches, and files that have loaded, do not.
     pub changes_address: bool,
     /// It changes the text of the program in the editor.
@@ -74,9 +67,8 @@ impl Input {
             Input::Pin(_) => FIRST_VISIT,
             Input::GuidesArrived(_) => Handling { keeps_notice: true, changes_address: false, ..TOOL },
             Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },
-            Input::ShowLessonIdea | Input::ShowWhy(_) => TOOL,
+            Input::ShowLessonIdea | Input::ShowWhy(_) | Input::Tool(_) => TOOL,
             Input::Play(message) => playground_row(message),
-            Input::TogglePane(_) => Handling { is_ignored_when_embedded: true, changes_address: false, ..WORKBENCH },
         }
     }
 }
@@ -90,15 +82,13 @@ impl SessionMessage {
                 Handling { answer: u16::from(*number).checked_sub(1), ..ACT }
             }
             SessionMessage::Act(_) | SessionMessage::Branch(_) => ACT,
-            SessionMessage::Script(_) => Handling { changes_run: true, is_act: true, ..WORKBENCH },
+            SessionMessage::Script(_) => Handling { changes_run: true, is_act: true, ..TOOL },
             SessionMessage::Run(message) => run_row(message),
-            SessionMessage::Diagram(message) => Handling {
-                is_diagram_only: true,
-                moves_diagram: !matches!(message, DiagramMessage::Follow),
-                ..WORKBENCH
-            },
+            SessionMessage::Diagram(message) => {
+                Handling { moves_diagram: !matches!(message, DiagramMessage::Follow), ..TOOL }
+            }
             SessionMessage::View(message) => view_row(message),
-            SessionMessage::Arena(_) | SessionMessage::Causality(_) | SessionMessage::Compare(_) => WORKBENCH,
+            SessionMessage::Arena(_) | SessionMessage::Causality(_) | SessionMessage::Compare(_) => TOOL,
             SessionMessage::Question(message) => question_row(message),
             SessionMessage::Present(message) => presentation_row(message),
             SessionMessage::Panel(message) => panel_row(message),
@@ -151,7 +141,7 @@ fn playground_row(message: &PlayMessage) -> Handling {
         PlayMessage::Open(_) | PlayMessage::Continue => TOOL,
         PlayMessage::StartAgain | PlayMessage::Press(_) => ACT,
         PlayMessage::SeekTime(_) | PlayMessage::GoLive | PlayMessage::NextNews | PlayMessage::PreviousNews => MOVE,
-        PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) | PlayMessage::ShowCharts(_) => {
+        PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) => {
             Handling { keeps_notice: true, changes_address: false, ..FIRST_VISIT }
         }
     }
@@ -184,11 +174,11 @@ fn run_row(message: &RunMessage) -> Handling {
 
 fn view_row(message: &ViewMessage) -> Handling {
     match message {
-        ViewMessage::SetTheme(_) | ViewMessage::NextTheme | ViewMessage::ToggleCode => TOOL,
-        ViewMessage::ToggleTracks | ViewMessage::ToggleOptions => {
-            Handling { is_ignored_when_embedded: true, ..WORKBENCH }
-        }
-        ViewMessage::ToggleCharts
+        ViewMessage::ToggleTracks | ViewMessage::ToggleOptions => FULL_PAGE,
+        ViewMessage::SetTheme(_)
+        | ViewMessage::NextTheme
+        | ViewMessage::ToggleCode
+        | ViewMessage::ToggleCharts
         | ViewMessage::ToggleLayers
         | ViewMessage::SetAxis(..)
         | ViewMessage::NextAxis
@@ -198,7 +188,7 @@ fn view_row(message: &ViewMessage) -> Handling {
         | ViewMessage::Unfold(..)
         | ViewMessage::Lane(..)
         | ViewMessage::Turn
-        | ViewMessage::ToggleSource => WORKBENCH,
+        | ViewMessage::ToggleSource => TOOL,
     }
 }
 

@@ -5,7 +5,7 @@
 
 use crate::explore::GuideFiles;
 use crate::session::message::{
-    Pane, PinMessage, ScenarioMessage, SessionMessage, SideBySideCommand, SpeakerMessage, WorkMessage,
+    PinMessage, ScenarioMessage, SessionMessage, SideBySideCommand, SpeakerMessage, Tool, WorkMessage,
 };
 
 /// A message to the session, released or not.
@@ -16,12 +16,12 @@ pub enum Input {
     Speaker(SpeakerMessage),
     Pin(PinMessage),
     Play(super::PlayMessage),
-    /// In a playground, shows the steps that violated the property with this index, or hides them again.
+    /// Shows the steps that violated the property with this index, in the Timeline and under Check.
     ShowWhy(u8),
     Scenario(ScenarioMessage),
     SideBySide(SideBySideCommand),
-    /// Folds a pane of *All tools* away, or unfolds it.
-    TogglePane(Pane),
+    /// Opens the drawer with this tool.
+    Tool(Tool),
     /// Sets the step up to which the run plays after the question that is being written. Empty text means automatic.
     PlayOnTo(String),
     /// A file has been fetched or has failed to load, so whatever was waiting for it can go on.

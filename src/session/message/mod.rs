@@ -7,6 +7,7 @@ mod charts;
 mod analysis;
 mod challenge;
 mod continuation;
+mod drawer;
 mod drawing;
 mod events;
 mod explore;
@@ -48,6 +49,7 @@ pub use charts::ChartsCommand;
 pub(super) use continuation::{
     ChallengeContinuation, Continuation, LectureContinuation, LessonContinuation, WriteContinuation,
 };
+pub use drawer::{Drawer, Tool};
 pub use drawing::DrawMessage;
 pub use events::{CausalityMessage, EventFilterMessage};
 pub use explore::{ExploreMessage, ExplorePage};
@@ -65,8 +67,8 @@ pub use scenario::ScenarioMessage;
 pub use setup::{ExportField, FieldId, LinkField, NewEntryForm, ScriptMessage};
 pub use side_by_side::SideBySideCommand;
 pub use view::{
-    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Pane, Panel, PanelMessage, Picture,
-    PinMessage, ViewMessage,
+    ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Panel, PanelMessage, Picture, PinMessage,
+    ViewMessage,
 };
 pub use work::{ItemKind, WorkMessage};
 pub use write::WriteMessage;

@@ -17,8 +17,6 @@ pub enum PlayMessage {
     PreviousNews,
     /// Sets the speed to this many simulated microseconds in a second.
     SetSpeed(u64),
-    /// Opens or closes the charts beside the picture.
-    ShowCharts(bool),
     /// The pointer has entered the buttons, or left them.
     HoldTarget(bool),
     Press(PlayButton),

@@ -52,17 +52,6 @@ pub enum PinMessage {
     Picture(Picture),
 }
 
-/// A part of the view *All tools* that can be folded away.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pane {
-    Network,
-    /// The inspector.
-    Details,
-    NextUp,
-    /// The line of the whole run, with the minimap and the legend.
-    Timeline,
-}
-
 /// Messages to the lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneMessage {
@@ -175,6 +164,19 @@ pub enum Panel {
     Open,
     /// The laboratory that is open.
     Lab,
+}
+
+impl Panel {
+    /// Whether the page shows it in place of the picture, so that the drawer and the playback controls stay usable.
+    pub(crate) fn is_result(self) -> bool {
+        matches!(self, Panel::States | Panel::Sweep | Panel::Check | Panel::History)
+    }
+
+    /// Whether it covers the page and takes all keys.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn is_modal(self) -> bool {
+        self != Panel::None && !self.is_result()
+    }
 }
 
 /// Messages that change keys.

@@ -82,7 +82,7 @@ fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise, p
     let is_first_program = stage.recording().plan().program.is_none() && next.recording().plan().program.is_some();
     stage.open_run(next);
     stage.run_changes.has_opened_document = true;
-    if is_first_program && stage.view.presenting.is_none() {
+    if is_first_program && stage.view.presenting.is_none() && stage.drawer.is_none() {
         // A program is shown beside its run.
         stage.view.density = Density::Simple;
     }

@@ -6,7 +6,7 @@ use crate::session::page::parameters::parameters_text;
 use crate::session::questions::view::question_progress;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::watch::view::{context_line, step_text, watched_text, watched_text_at};
+use crate::session::watch::view::{step_text, watched_text};
 use crate::session::{BeatView, ChallengeView, ExerciseView, QuestionView, WatchView};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -74,11 +74,6 @@ impl Heading {
         // A lecture can put its own question in place of the step.
         let detail = if headline == view.sentence { detail } else { String::new() };
         Heading::under_context(shown, &view.context_line, (view.sentence.clone(), detail))
-    }
-
-    /// The same heading in *All tools*, which narrates routine steps during playback too.
-    pub fn of_step(shown: &Shown) -> Heading {
-        Heading::under_context(shown, &context_line(shown), watched_text_at(shown, shown.playback.event))
     }
 
     fn under_context(shown: &Shown, context: &str, text: (String, String)) -> Heading {

@@ -53,11 +53,11 @@ impl Shown {
         self.is_watched() && !self.is_in_challenge() && self.lens.process.is_none()
     }
 
-    /// The partition that the line which is being dragged would make.
+    /// The partition that the line which is being dragged would make, or the processes that were clicked with Shift.
     pub(crate) fn dragged_partition(&self) -> Option<Fault> {
         let group: Vec<_> = self.selection.group.iter().copied().collect();
         let has_two_sides = (1..usize::from(self.recording().plan().processes)).contains(&group.len());
-        (self.selection.split.line.is_some() && has_two_sides).then_some(Fault::Isolate { group })
+        has_two_sides.then_some(Fault::Isolate { group })
     }
 
     /// Draws the picture in effect. The page calls this through a table, because Network isn't in its first download.

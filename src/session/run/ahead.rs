@@ -5,8 +5,12 @@ use orrery_core::internal::{Limit, RunVerdict};
 use crate::session::lookup::first_interesting_event;
 use crate::session::run::playback::NextStop;
 use crate::session::run::stage::Stage;
+use crate::session::shown::SPEEDS;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
 use crate::trace::{MAX_EVENTS, Recording};
+
+/// Above this speed, playback doesn't pause at key events.
+const MAX_NARRATED_SPEED: f32 = 4.0;
 
 /// Most events that are recorded in search of the next one of some kind.
 const MAX_LOOKAHEAD_EVENTS: u32 = 10_000;
@@ -92,7 +96,8 @@ impl Stage<'_> {
 
     /// Plays `events` further events. Playing ends with the run, and where the run only repeats itself.
     pub(in crate::session) fn play_events(&mut self, events: u32) {
-        let play_range = self.playback.play_range.filter(|_| self.is_watched());
+        let stops_at_key_events = self.is_watched() && SPEEDS.get(self.view.speed) <= Some(&MAX_NARRATED_SPEED);
+        let play_range = self.playback.play_range.filter(|_| stops_at_key_events);
         let events = play_range.map_or(events, |(_, stop)| events.min(stop.saturating_sub(self.playback.event)));
         let (target_event, last) = (self.playback.event.saturating_add(events), self.recording().last());
         if target_event > last

@@ -2,6 +2,8 @@
 
 use crate::document::Density;
 use crate::model::Set;
+use crate::scene::input::timestamps::TimestampKind;
+use crate::session::message::Tool;
 use crate::session::shown::Shown;
 use crate::session::state::live::Live;
 use crate::session::state::question::Phase;
@@ -39,12 +41,36 @@ impl Shown {
         self.guide == Guide::Challenge
     }
 
-    /// Whether the run is shown in the calm view, without a question or a lesson.
-    pub(in crate::session) fn is_watched(&self) -> bool {
-        self.view.density == Density::Simple && self.questions.active.is_none() && !self.is_in_lesson()
+    /// The tool in the drawer, if that is open.
+    pub(crate) fn open_tool(&self) -> Option<Tool> {
+        let first = if self.live.is_some() { Tool::Settings } else { Tool::Steps };
+        self.drawer.filter(|_| self.view.density == Density::Tools).map(|drawer| drawer.tool.unwrap_or(first))
     }
 
-    /// Whether the run is shown as a playground. In *All tools* or in one process's view, it plays like any other run.
+    /// Whether the drawer has to stay closed, because its tools could give the answer to a question away.
+    pub(crate) fn withholds_tools(&self) -> bool {
+        self.drawer.is_some() && self.open_tool().is_none() && self.reveal_limit().is_some()
+    }
+
+    /// The timestamps that the Timeline writes at its events. The clock that an algorithm is about is in its table
+    /// anyway, so that one appears only with the Causality tool.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn drawn_timestamps(&self) -> TimestampKind {
+        let is_chosen = self.view.looks.stamp != self.default_stamp_kind() || self.open_tool() == Some(Tool::Causality);
+        if is_chosen && !self.withholds_tools() { self.view.looks.stamp } else { TimestampKind::None }
+    }
+
+    /// Whether the run has a headline and key events, as it always does on the page.
+    pub(crate) fn is_narrated(&self) -> bool {
+        self.drawer.is_some() || self.view.density == Density::Simple
+    }
+
+    /// Whether the run is narrated, without a question or a lesson.
+    pub(in crate::session) fn is_watched(&self) -> bool {
+        self.is_narrated() && self.questions.active.is_none() && !self.is_in_lesson()
+    }
+
+    /// Whether the run is shown as a playground. In one process's view, it plays like any other run.
     pub(crate) fn is_live(&self) -> bool {
         self.live.is_some() && self.is_watched() && self.lens.process.is_none() && !self.hides_future()
     }
@@ -55,10 +81,10 @@ impl Shown {
         self.live.as_ref().filter(is_current).map_or(0, |live| live.waited)
     }
 
-    /// Whether the Simple view lets the user change the run: it has no question, or the answer has been shown.
+    /// Whether the picture lets the user change the run: it has no question, or the answer has been shown.
     pub(crate) fn offers_moves(&self) -> bool {
         let is_settled = self.questions.active.as_ref().is_none_or(|active| active.phase == Phase::Told);
-        self.view.density == Density::Simple && is_settled && !self.is_in_lesson()
+        self.is_narrated() && is_settled && !self.is_in_lesson()
     }
 
     /// The last event that the question allows to be shown.
@@ -68,9 +94,9 @@ impl Shown {
 
     /// Is what comes after the playhead hidden?
     pub fn hides_future(&self) -> bool {
-        // The calm view never draws the future anyway, and a comparison of forks needs it.
+        // A narrated run never shows its future anyway, and a comparison of forks needs it.
         let is_presenting_tools =
-            self.view.presenting.is_some() && self.view.density == Density::Tools && self.comparison.compare.is_none();
+            self.view.presenting.is_some() && !self.is_narrated() && self.comparison.compare.is_none();
         is_presenting_tools
             || self.questions.is_past_only
             || self.view.hides_future

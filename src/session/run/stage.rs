@@ -85,7 +85,7 @@ impl Stage<'_> {
     pub(in crate::session) fn replace_run(&mut self, mut next: Shown) -> Shown {
         self.run_changes.has_other_algorithm |= self.run.entry.card.id != next.run.entry.card.id;
         let (looks, panel) = (self.view.looks.clone().carried_over_to(&next.view.looks), next.view.panel);
-        next.view = View { looks, panel, ..self.view.clone() };
+        (next.view, next.drawer) = (View { looks, panel, ..self.view.clone() }, self.drawer);
         if self.run.is_placeholder || self.run.entry.card.id == next.run.entry.card.id {
             next.pins.picture = next.pins.picture.or(self.pins.picture);
         }

@@ -10,8 +10,6 @@ pub(crate) struct Live {
     pub waited: u64,
     /// Simulated microseconds in a second, once the user has chosen a speed.
     pub chosen_speed: Option<u64>,
-    /// Whether the charts are open, once the user has opened or closed them.
-    pub shows_charts: Option<bool>,
     /// The headline and the second line.
     pub text: (String, String),
     /// Whether that text is about the start or a move of the user's.
@@ -33,7 +31,6 @@ pub(crate) struct Live {
 impl Live {
     /// The state for the same playground under other settings. It has the clock of `next`, and the user's choices.
     pub fn carried_over_to(&self, next: Live) -> Live {
-        let (chosen_speed, shows_charts) = (self.chosen_speed, self.shows_charts);
-        Live { position: next.position, waited: next.waited, chosen_speed, shows_charts, ..Live::default() }
+        Live { position: next.position, waited: next.waited, chosen_speed: self.chosen_speed, ..Live::default() }
     }
 }

@@ -281,6 +281,7 @@ impl Shown {
             questions: questions_so_far(self),
             view: self.view.clone(),
             pins: self.pins.clone(),
+            drawer: self.drawer,
             live: None,
             original_scenario: self.run.shipped.as_ref().map(|shipped| shipped.id),
             guide: self.guide,

@@ -33,11 +33,11 @@ impl Session {
         }
         let is_inspected =
             matches!(stage.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
-        let has_popover = is_inspected && stage.view.density == Density::Simple;
+        let has_popover = is_inspected && stage.is_narrated();
         if stage.view.panel != Panel::None {
             stage.view.panel = Panel::None;
             stage.view.keymap.awaits = None;
-        } else if stage.selection.split.open {
+        } else if stage.selection.split.open || stage.drawer.is_some() && !stage.selection.group.is_empty() {
             end_split(stage);
         } else if stage.view.looks.moving {
             stage.view.looks.moving = false;
@@ -48,8 +48,10 @@ impl Session {
             && stage.causality.explained.take().is_none()
             && stage.comparison.compare.take().is_none()
             && (stage.selection.selection != Selection::Nothing || features.labs.too_late.take().is_none())
+            && std::mem::take(&mut stage.selection.selection) == Selection::Nothing
+            && stage.open_tool().is_some()
         {
-            stage.selection.selection = Selection::Nothing;
+            stage.view.density = Density::Simple;
         }
     }
 }

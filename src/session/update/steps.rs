@@ -1,5 +1,6 @@
 //! The steps that every message goes through.
 
+use crate::document::Density;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::message::{Handling, Input, PlaybackMessage, SessionMessage};
 use crate::session::questions::asked::{interpret_as_answer, refresh_question};
@@ -126,6 +127,29 @@ impl Session {
             }
             input => tools::handle(self, input),
         }
+    }
+
+    /// Lets a script change the run as a program that uses the library would: nothing is recorded for the narration's
+    /// sake, so its results don't depend on the page. The drawer stays as it is, unless the script opens a question.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn without_narration<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
+        if self.is_live() {
+            return change(self);
+        }
+        let (drawer, density) = (self.drawer.take(), std::mem::replace(&mut self.view.density, Density::Tools));
+        let result = change(self);
+        self.drawer = drawer;
+        if self.view.density == Density::Tools {
+            self.view.density = density;
+        }
+        if let Some(playground) = tools::playground().filter(|_| self.live.is_some()) {
+            (playground.follow)(&mut self.stage(), false);
+        }
+        match self.lens.process {
+            Some(process) => self.refresh_lens(process, true),
+            None => self.refresh_past(),
+        }
+        result
     }
 
     /// Lets this much real time pass in a playground. Returns whether its headline has changed or it has paused.

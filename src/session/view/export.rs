@@ -10,7 +10,6 @@ use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::overview::legend::LegendMark;
 use crate::scene::overview::page_frame;
 use crate::scene::words::sentence;
-use crate::session::Density;
 use crate::session::field::{FieldView, TWO_DECIMALS, choice_field, number_field, parse_decimal, to_strings};
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::{ExportField, FieldId};
@@ -241,7 +240,7 @@ pub(crate) fn figure_fields(shown: &Shown) -> Vec<FieldView> {
         ExportColours::Greys => 3,
     };
     let no_yes = ["no", "yes"];
-    let is_calm = shown.view.density == Density::Simple;
+    let is_calm = shown.is_narrated();
     let views: Vec<&str> = is_calm.then_some(AS_SHOWN_LABEL).into_iter().chain(VIEW_LABELS).collect();
     let view = if exports_calm_view(shown) { 0 } else { options.views as usize + usize::from(is_calm) };
     let mut fields = vec![
@@ -317,7 +316,7 @@ pub(crate) fn film_fields(shown: &Shown) -> Vec<FieldView> {
 
 /// Whether exports show the calm view.
 pub(crate) fn exports_calm_view(shown: &Shown) -> bool {
-    shown.view.density == Density::Simple && !shown.view.exports_tools_view
+    shown.is_narrated() && !shown.view.exports_tools_view
 }
 
 /// Sets an option of the exported picture. An invalid value is refused, and nothing changes.
@@ -326,7 +325,7 @@ pub(in crate::session) fn set_export_field(stage: &mut Stage<'_>, field_id: Expo
     let Some(mut value) = parse_decimal(text, decimals).and_then(|value| u32::try_from(value).ok()) else {
         return stage.refuse(format!("“{text}” isn't a valid number for this field."));
     };
-    if field_id == ExportField::Views && stage.view.density == Density::Simple {
+    if field_id == ExportField::Views && stage.is_narrated() {
         stage.view.exports_tools_view = value > 0;
         let Some(index) = value.checked_sub(1) else { return };
         value = index;

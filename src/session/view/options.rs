@@ -5,12 +5,13 @@ use crate::scene::input::arrangement::ArenaLayout;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::session::events::timestamps::{set_stamp_kind, toggle_quiet_folding, unfold};
-use crate::session::message::{CausalityMessage, CompareMessage, SessionMessage, ViewMessage};
+use crate::session::message::{CausalityMessage, CompareMessage, SessionMessage, Tool, ViewMessage};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::view::arena::{layout_option, move_options};
 use crate::session::view::charts::toggle_charts;
 use crate::session::view::code::toggle_code;
+use crate::session::view::drawer::{toggle_code_tool, toggle_tool};
 use crate::session::view::lanes::{lane_options, update_lanes};
 use crate::session::view::lens::lenses;
 
@@ -156,6 +157,9 @@ pub(in crate::session) fn toggle_group(
 
 pub(in crate::session) fn update_view(stage: &mut Stage<'_>, message: ViewMessage) {
     match message {
+        ViewMessage::ToggleCharts if stage.drawer.is_some() => toggle_tool(stage, Tool::Charts),
+        ViewMessage::ToggleCode if stage.drawer.is_some() => toggle_code_tool(stage, false),
+        ViewMessage::ToggleSource if stage.drawer.is_some() => toggle_code_tool(stage, true),
         ViewMessage::ToggleOptions => stage.view.looks.shown = !stage.view.looks.shown,
         ViewMessage::ToggleCharts => toggle_charts(stage),
         ViewMessage::ToggleTracks => stage.view.looks.tracks = !stage.view.looks.tracks,

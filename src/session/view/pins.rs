@@ -1,6 +1,5 @@
-//! Pins and unpins the columns and lanes of the Simple view, and chooses its picture.
+//! Pins and unpins the columns and lanes of a run, and chooses its picture.
 
-use crate::document::Density;
 use crate::session::message::PinMessage;
 use crate::session::run::stage::Stage;
 
@@ -9,7 +8,7 @@ pub(in crate::session) fn update_pins(stage: &mut Stage<'_>, message: PinMessage
     match message {
         PinMessage::Column(variable) => pins.toggle_column(variable),
         PinMessage::Lane(process) => pins.toggle_lane(process),
-        PinMessage::Picture(picture) => (pins.picture, stage.shown.view.density) = (Some(picture), Density::Simple),
+        PinMessage::Picture(picture) => pins.picture = Some(picture),
     }
     // The page may be drawing a shorter copy of the run.
     let through_lens = stage.lens_view.iter_mut().map(|lens_view| &mut lens_view.shown.pins);

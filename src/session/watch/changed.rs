@@ -2,7 +2,6 @@
 
 use orrery_scene::internal::moves_up_to;
 
-use crate::document::Density;
 use crate::scene::words::telling;
 use crate::session::message::SessionMessage;
 use crate::session::run::other_fork::PAST_CHANGED_NOTICE;
@@ -65,7 +64,7 @@ pub(in crate::session) fn original_view(shown: &Shown, milestones: &[u32]) -> Op
 
 /// Puts the outcome of a change of the past into the notice, if both futures are drawn anyway.
 pub(in crate::session) fn notify_change_outcome(stage: &mut Stage<'_>, message: &SessionMessage) {
-    let is_drawn = stage.view.density == Density::Tools && !stage.hides_future() && stage.lens.process.is_none();
+    let is_drawn = !stage.is_narrated() && !stage.hides_future() && stage.lens.process.is_none();
     if is_drawn
         && matches!(message, SessionMessage::Act(_))
         && is_at_fork_start(stage)

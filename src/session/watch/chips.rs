@@ -5,9 +5,15 @@ use orrery_core::internal::{Directive, LinkChange};
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::input::lane_order::LaneOrder;
+use crate::scene::input::time_scale::TimeAxis;
+use crate::scene::input::timestamps::TimestampKind;
+use crate::scene::words::sentence::capital;
 use crate::session::interfere::sides::has_partition;
 use crate::session::lookup::messages_in_flight;
-use crate::session::message::{ActMessage, SessionMessage};
+use crate::session::message::{
+    ActMessage, CausalityMessage, CompareMessage, LaneMessage, LensMessage, Picture, SessionMessage, ViewMessage,
+};
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus, World};
 
@@ -72,6 +78,50 @@ pub(crate) fn setting_chips(shown: &Shown) -> Vec<Chip> {
         chip("Automatic requests".to_owned(), "Stop them".to_owned(), (GlyphKind::Invoke, ChipKind::Setting), stop)
     });
     rules.chain(requests).collect()
+}
+
+/// The view options that change the picture. Clicking one turns it off.
+pub(crate) fn view_chips(shown: &Shown, picture: Picture) -> Vec<Chip> {
+    let looks = &shown.view.looks;
+    let mut chips = Vec::new();
+    let mut add = |label: String, remedy: &str, icon, message: SessionMessage| {
+        chips.push(Chip { label, remedy: remedy.to_owned(), icon, kind: ChipKind::Setting, message });
+    };
+    if let Some(process) = shown.lens.process {
+        add(format!("{process}'s view"), "See everything", GlyphKind::IconEye, LensMessage::SeeAs(None).into());
+    }
+    if let Some(compare) = shown.comparison.compare {
+        let label = if compare.overlaid { "Forks overlaid" } else { "Forks stacked" };
+        add(label.to_owned(), "Stop comparing", GlyphKind::IconFork, CompareMessage::Toggle.into());
+    }
+    if picture != Picture::Timeline {
+        return chips;
+    }
+    if shown.causality.cut.is_some() {
+        add("Cut".to_owned(), "Remove it", GlyphKind::IconKnife, CausalityMessage::NoCut.into());
+    }
+    if shown.drawn_timestamps() != TimestampKind::None {
+        let (label, hide) = (capital(looks.stamp.name()), ViewMessage::SetTimestamps(TimestampKind::None));
+        add(format!("{label} timestamps"), "Hide them", GlyphKind::IconDelay, hide.into());
+    }
+    if looks.axis != TimeAxis::Step {
+        let usual = ViewMessage::SetAxis(TimeAxis::Step);
+        add(format!("Axis: {}", axis_name(looks.axis)), "Use the usual axis", GlyphKind::IconDelay, usual.into());
+    }
+    if looks.lanes != LaneOrder::default() {
+        let show_all = ViewMessage::Lane(LaneMessage::ShowAll);
+        add("Lanes hidden".to_owned(), "Show all lanes", GlyphKind::IconEye, show_all.into());
+    }
+    chips
+}
+
+pub(crate) fn axis_name(axis: TimeAxis) -> &'static str {
+    match axis {
+        TimeAxis::Step => "steps",
+        TimeAxis::Real => "simulated time",
+        TimeAxis::Logical => "causal depth",
+        TimeAxis::Local => "local clocks",
+    }
 }
 
 /// More cuts than this share a chip. Each direction of a link counts.

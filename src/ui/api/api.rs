@@ -14,17 +14,16 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::session::address::part_message;
 use crate::session::outside;
 use crate::session::{
-    ActMessage, BranchMessage, Density, ExportColours, ExportOptions, ExportViews, PlaybackMessage, QuestionMessage,
-    RunMessage, Session, SessionMessage, Shown,
+    ActMessage, BranchMessage, ExportColours, ExportOptions, ExportViews, Picture, PlaybackMessage, RunMessage,
+    Session, SessionMessage, Shown,
 };
-use crate::ui::app::{SharedCanvases, SharedSession};
+use crate::ui::app::{SharedPicture, SharedSession};
 use crate::ui::browser::browser;
-use crate::ui::canvas::canvases::CanvasId;
 use crate::ui::tools;
 
 thread_local! {
-    /// The page's session, its canvases, and the callback that tells it of a change by a script.
-    static PAGE: RefCell<Option<(SharedSession, SharedCanvases, Callback<()>)>> = const { RefCell::new(None) };
+    /// The page's session, its picture, and the callback that tells it of a change by a script.
+    static PAGE: RefCell<Option<(SharedSession, SharedPicture, Callback<()>)>> = const { RefCell::new(None) };
     /// Whether the page was opened with `view=watch`.
     static STAYS_CALM: Cell<bool> = const { Cell::new(false) };
 }
@@ -36,8 +35,8 @@ pub struct Orrery;
 
 /// Adds the methods to the object `orrery`, which `static/boot.js` has put on the window: a script may hold that object
 /// since before the program was loaded. `on_change` is called after a script has changed the session.
-pub fn expose(session: SharedSession, canvases: SharedCanvases, on_change: Callback<()>) {
-    PAGE.set(Some((session, canvases, on_change)));
+pub fn expose(session: SharedSession, picture: SharedPicture, on_change: Callback<()>) {
+    PAGE.set(Some((session, picture, on_change)));
     STAYS_CALM.set(browser::query_parameter("view").as_deref() == Some("watch"));
     let api_object = JsValue::from(Orrery);
     bind_methods(&api_object);
@@ -99,11 +98,10 @@ fn open(text: String) -> Result<(), JsValue> {
 /// Changes the session synchronously, then tells the page to redraw.
 pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     with_session(|session, on_change| {
-        // A script switches the page to the view with all tools, unless the address names the calm view.
-        if !STAYS_CALM.get() {
-            session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
-        }
-        let result = mutate(&mut session.borrow_mut());
+        let result = match STAYS_CALM.get() {
+            true => mutate(&mut session.borrow_mut()),
+            false => session.borrow_mut().without_narration(mutate),
+        };
         on_change.emit(());
         result
     })
@@ -276,9 +274,9 @@ impl Orrery {
     /// The marks of a picture on the page, each with its sentence and a point of the window where the pointer is on it.
     pub fn marks(&self, options: JsValue) -> Result<JsValue, JsValue> {
         let view = CallOptions::new("marks", options, &["view"]).text("view");
-        let canvases = PAGE.with_borrow(|page| page.as_ref().map(|page| page.1.clone())).unwrap_or_default();
+        let picture = PAGE.with_borrow(|page| page.as_ref().map(|page| page.1.clone())).unwrap_or_default();
         with_session(|session, _| {
-            (tools::require()?.marks)(&canvases, &session.borrow(), view.as_deref().unwrap_or("space-time"))
+            (tools::require()?.marks)(&picture, &session.borrow(), view.as_deref().unwrap_or("space-time"))
         })
     }
 
@@ -336,12 +334,13 @@ pub(in crate::ui) fn picture_svg(
 }
 
 /// The marks of the canvas with this view, for [`Orrery::marks`]; none where the page does not show it.
-pub(in crate::ui) fn canvas_marks(canvases: &SharedCanvases, session: &Session, view: &str) -> Result<JsValue, String> {
-    let canvas_id = match view {
-        "space-time" => CanvasId::Diagram,
-        "arena" => CanvasId::Arena,
+pub(in crate::ui) fn canvas_marks(picture: &SharedPicture, session: &Session, view: &str) -> Result<JsValue, String> {
+    let wanted = match view {
+        "space-time" => Picture::Timeline,
+        "arena" => Picture::Network,
         other => return Err(format!("unknown view “{other}”; expected space-time or arena")),
     };
-    let canvases = canvases.borrow();
-    to_js_value(&canvases.as_ref().map_or(Vec::new(), |canvases| canvases.marks(session, canvas_id)))
+    let picture = picture.borrow();
+    let shown = picture.as_ref().filter(|_| session.calm_run().picture() == wanted);
+    to_js_value(&shown.map_or(Vec::new(), |picture| picture.marks(session)))
 }

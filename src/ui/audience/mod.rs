@@ -4,6 +4,7 @@
 pub mod bookmark;
 mod drawing;
 pub mod notes;
+pub mod screen;
 
 use yew::prelude::*;
 
@@ -15,8 +16,8 @@ use crate::session::{
 };
 use crate::ui::browser::reach;
 use crate::ui::calm::{card_class, card_name};
-use crate::ui::layout::header::{button, on_click_send};
 use crate::ui::panels::share;
+use crate::ui::widgets::buttons::{button, on_click_send};
 use crate::ui::widgets::icon::icon;
 
 /// Greatest side of a QR code, in modules, that the back of a lecture hall can scan when it takes only the space of the
@@ -47,15 +48,6 @@ pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
                 if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{progress_noun} {number} of {count}")}></progress> }
             </div>
         </>
-    }
-}
-
-/// The QR code alone, over the workbench, which has its own buttons.
-pub fn workbench_overlay(session: &Session) -> Html {
-    if session.view.presenting.is_some_and(|presenting| presenting.code) {
-        qr_figure(session)
-    } else {
-        html! {}
     }
 }
 

@@ -10,7 +10,7 @@ use crate::question::QuestionRef;
 use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
 pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
-use crate::session::{Density, DrawingPanel, Input, Panel, Picture, PlayMessage, QuestionMessage, RunMessage, Session};
+use crate::session::{DrawingPanel, Input, Panel, Picture, PlayMessage, RunMessage, Session, Tool};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
 use crate::{explore, lab};
@@ -33,9 +33,8 @@ pub fn task_fragment(session: &Session) -> Option<String> {
     lesson_fragment(session).or_else(|| session.workspace.challenges.challenge_link(session).map(str::to_owned))
 }
 
-/// Whether an address needs `view=watch` for this fragment to open in the calm view. Questions, lessons and
-/// laboratories do not.
-pub fn needs_view_parameter(fragment: &str) -> bool {
+/// Whether this fragment holds a run, as opposed to naming a question, a lesson, or a lab.
+fn holds_run(fragment: &str) -> bool {
     ![QUESTION_PREFIX, LESSON_PREFIX, HOMEWORK_LINK_PREFIX, lab::LAB_LINK_PREFIX]
         .iter()
         .any(|prefix| fragment.starts_with(prefix))
@@ -70,9 +69,6 @@ pub fn open_algorithm(session: &mut Session, algorithm: String) {
         session.playback.playing &= !browser::prefers_reduced_motion();
         return;
     }
-    if browser::query_parameter("view").as_deref() != Some("tools") {
-        session.update(QuestionMessage::SetDensity(Density::Simple));
-    }
     let starter = || explore::starter_scenario(&algorithm).map(str::to_owned);
     let scenario = browser::query_parameter("scenario").or_else(starter);
     session.update(RunMessage::Load { algorithm, scenario });
@@ -84,13 +80,22 @@ pub fn named_picture() -> Option<Picture> {
     Picture::ALL.into_iter().find(|picture| picture.id() == named)
 }
 
-/// The same address, but it names the picture exactly if the user has chosen one.
-pub fn with_picture(address: &str, picture: Option<Picture>) -> String {
+/// The tool in `tool=steps` and the like. Earlier releases wrote `view=tools`.
+pub fn named_tool() -> Option<Tool> {
+    let named = browser::query_parameter("tool");
+    let tool = Tool::ALL.into_iter().find(|tool| Some(tool.id()) == named.as_deref());
+    tool.or((browser::query_parameter("view").as_deref() == Some("tools")).then_some(Tool::Steps))
+}
+
+/// The same address, but it names the picture that the user has chosen and the tool that is open.
+pub fn with_view(address: &str, picture: Option<Picture>, tool: Option<Tool>) -> String {
     let (before_fragment, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
     let (path, query) = before_fragment.split_once('?').unwrap_or((before_fragment, ""));
-    let named = picture.map(|picture| format!("picture={}", picture.id()));
-    let others = query.split('&').filter(|pair| !pair.is_empty() && !pair.starts_with("picture="));
-    let query = others.chain(named.as_deref()).collect::<Vec<_>>().join("&");
+    let picture = picture.map(|picture| format!("picture={}", picture.id()));
+    let tool = tool.map(|tool| format!("tool={}", tool.id()));
+    let is_kept = |pair: &&str| !pair.is_empty() && !pair.starts_with("picture=") && !pair.starts_with("tool=");
+    let pairs = query.split('&').filter(is_kept).chain(picture.as_deref()).chain(tool.as_deref());
+    let query = pairs.collect::<Vec<_>>().join("&");
     format!("{path}{}{query}{fragment}", if query.is_empty() { "" } else { "?" })
 }
 
@@ -127,7 +132,7 @@ impl Address {
     }
 
     /// Adds an entry to the browser's history if another run was opened, and returns whether one was.
-    pub fn push_if_new_run(&mut self, session: &Session, is_calm: bool) -> bool {
+    pub fn push_if_new_run(&mut self, session: &Session) -> bool {
         let is_new_run = std::mem::replace(&mut self.runs_opened, session.run.opened) != session.run.opened;
         if is_new_run {
             browser::scroll_to_top();
@@ -136,11 +141,11 @@ impl Address {
             // Back leads to the step at which the last run was left. A question, a lesson or a laboratory keeps its
             // name.
             let old_fragment = browser::fragment();
-            if !session.run.left.is_empty() && needs_view_parameter(&old_fragment) && !Attempt::is_link(&old_fragment) {
+            if !session.run.left.is_empty() && holds_run(&old_fragment) && !Attempt::is_link(&old_fragment) {
                 write_entry(HistoryEntry::Current, &session.run.left, None);
             }
             if let Some(watching) = tools::watching() {
-                (watching.write_address)(self, session, is_calm, HistoryEntry::New);
+                (watching.write_address)(self, session, HistoryEntry::New);
             }
         }
         // It may take a while until that run is open.
@@ -158,10 +163,10 @@ impl Address {
 
     /// Does the scheduled write and returns the fragment. It does nothing while a run is being opened, because the
     /// address names that run, or before the code that writes links has arrived.
-    pub fn write_scheduled(&mut self, session: &Session, is_calm: bool) -> Option<String> {
+    pub fn write_scheduled(&mut self, session: &Session) -> Option<String> {
         self.write_timer = None;
         let watching = tools::watching().filter(|_| session.run.opening.is_none())?;
-        Some((watching.write_address)(self, session, is_calm, HistoryEntry::Current))
+        Some((watching.write_address)(self, session, HistoryEntry::Current))
     }
 
     /// Stores a large run's file with the changes of the view that `write` skipped, before the page is closed or
@@ -173,23 +178,23 @@ impl Address {
     }
 
     /// Writes the address of what is shown. Returns its fragment, which is empty for a run too large for a link.
-    pub fn write(&mut self, session: &Session, is_calm: bool, entry: HistoryEntry) -> String {
+    pub fn write(&mut self, session: &Session, entry: HistoryEntry) -> String {
         if names_playground() && entry == HistoryEntry::Current && session.is_live() && is_untouched(session) {
-            // The address already says all there is to say, and a reload should start the playground again.
+            // The address already names the run, and a reload should start the playground again.
+            write_entry(entry, &with_view(&browser::address(), None, session.open_tool()), None);
             return String::new();
         }
         // The picture of a long log comes first; its link or its file follows with the scheduled write.
         let recorded = session.recording().plan().recorded.as_ref();
         let is_deferred =
             entry == HistoryEntry::New && recorded.is_some_and(|recorded| recorded.0.events.len() > LONG_RUN_EVENTS);
-        let fragment = if is_deferred { String::new() } else { fragment_of(session, is_calm) };
+        let fragment = if is_deferred { String::new() } else { fragment_of(session) };
         if !fragment.is_empty() || self.is_embedded {
             // After a reload the same thing is opened again, and Back must not lead to it.
             let entry = if fragment == browser::fragment() { HistoryEntry::Current } else { entry };
             // Whoever copies the address gives others the view that they see.
-            let is_watched = is_calm && (self.is_embedded || needs_view_parameter(&fragment));
-            let address = browser::address_with_view(&fragment, is_watched);
-            write_entry(entry, &with_picture(&address, session.pins.picture.filter(|_| is_calm)), None);
+            let address = with_view(&browser::address_with(&fragment), session.pins.picture, session.open_tool());
+            write_entry(entry, &address, None);
             return fragment;
         }
         if entry == HistoryEntry::New {
@@ -224,8 +229,8 @@ fn is_untouched(session: &Session) -> bool {
 }
 
 /// Fragment for what is shown: its name if it has one, else the link of the run.
-fn fragment_of(session: &Session, is_calm: bool) -> String {
-    let question = session.linkable_question().filter(|_| is_calm);
+fn fragment_of(session: &Session) -> String {
+    let question = session.linkable_question();
     let question = question.as_ref().or(session.awaited_question());
     let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
     let write_page = session.workspace.writing.is_choosing_program(session).then(|| WRITE_FRAGMENT.to_owned());

@@ -12,15 +12,6 @@ const THEME_KEY: &str = "orrery.theme";
 const SINGLE_KEYS_KEY: &str = "orrery.single-keys";
 const KEYMAP_KEY: &str = "orrery.keys";
 const PRESENT_KEY: &str = "orrery.presenting";
-const CODE_DOCKED_KEY: &str = "orrery.code";
-const PANES_KEY: &str = "orrery.panes";
-const VIEW_KEY: &str = "orrery.view";
-/// Name of the calm view, in the storage and in the address.
-const SIMPLE_VIEW: &str = "simple";
-/// View of a run that is watched, as links name it.
-const WATCH_VIEW: &str = "watch";
-const WATCH_PARAMETER: &str = "view=watch";
-const TOOLS_VIEW: &str = "tools";
 
 pub fn document() -> Option<web_sys::Document> {
     web_sys::window()?.document()
@@ -92,32 +83,6 @@ pub fn store_presenting(on: bool) {
     }
 }
 
-/// Whether the page opens in the calm view. `?view=watch` or `?view=tools` decides. Otherwise a page without a run
-/// opens in the view used last, on a first visit the calm one; a page with a run opens with all tools, unless this tab
-/// showed the calm view before a reload.
-pub fn opens_in_calm_view(has_run: bool) -> bool {
-    match query_parameter("view").as_deref() {
-        Some(WATCH_VIEW) => return true,
-        Some(SIMPLE_VIEW) if !is_embedded() => return true,
-        Some(TOOLS_VIEW) => return false,
-        _ => {}
-    }
-    let tab_view = tab_storage().and_then(|storage| storage.get_item(VIEW_KEY).ok().flatten());
-    let stored =
-        if has_run { tab_view } else { Some(read_storage(VIEW_KEY).unwrap_or_else(|| SIMPLE_VIEW.to_owned())) };
-    !is_embedded() && stored.as_deref() == Some(SIMPLE_VIEW)
-}
-
-/// The view of the next visit, and of this tab after a reload.
-pub fn store_view(is_calm: bool) {
-    let name = if is_calm { SIMPLE_VIEW } else { TOOLS_VIEW };
-    write_storage(VIEW_KEY, name);
-    if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
-        // Without it a reload merely opens all tools.
-        let _ = storage.set_item(VIEW_KEY, name);
-    }
-}
-
 /// Does the page fill the whole screen?
 pub fn is_full_screen() -> bool {
     let document = document();
@@ -138,28 +103,6 @@ pub fn uses_single_keys() -> bool {
 
 pub fn set_single_keys(on: bool) {
     write_storage(SINGLE_KEYS_KEY, if on { "on" } else { "off" });
-}
-
-pub fn is_code_docked() -> bool {
-    read_storage(CODE_DOCKED_KEY).as_deref() == Some("docked")
-}
-
-pub fn set_code_docked(docked: bool) {
-    write_storage(CODE_DOCKED_KEY, if docked { "docked" } else { "folded" });
-}
-
-/// The panes of *All tools* that the user has opened or folded.
-pub fn stored_panes() -> String {
-    read_storage(PANES_KEY).unwrap_or_default()
-}
-
-pub fn store_panes(text: &str) {
-    write_storage(PANES_KEY, text);
-}
-
-/// Whether *All tools* must fit into a window that is too short for all of its panes. A narrow page scrolls instead.
-pub fn is_window_short() -> bool {
-    matches_media("(max-height: 740px) and (min-width: 901px)")
 }
 
 /// Scrolls the first highlighted line of the docked pseudocode into sight, and moves nothing else.
@@ -256,16 +199,16 @@ pub fn share_address() -> String {
     }
 }
 
-/// Relative address with this fragment, whose query has `view=watch` exactly if `is_watched`.
-pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
+/// Relative address with this fragment, and without the parameters that the fragment makes unnecessary.
+pub fn address_with(fragment: &str) -> String {
     let search = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();
-    // Of two views in an address the first would count.
-    let is_view = |pair: &str| pair == WATCH_PARAMETER || is_watched && pair.starts_with("view=");
-    // The fragment names the run from now on.
-    let is_replaced =
-        |pair: &str| is_view(pair) || ["algorithm=", "scenario=", "page="].iter().any(|name| pair.starts_with(name));
-    let others = search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair));
-    let parameters: Vec<&str> = others.chain(is_watched.then_some(WATCH_PARAMETER)).collect();
+    // The fragment names the run from now on. Only a frame has views to choose from.
+    let is_replaced = |pair: &str| {
+        ["algorithm=", "scenario=", "page="].iter().any(|name| pair.starts_with(name))
+            || pair.starts_with("view=") && !is_embedded()
+    };
+    let parameters: Vec<&str> =
+        search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair)).collect();
     // Without a query the address needs its path: an empty one would keep the query that it has.
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
     if parameters.is_empty() {

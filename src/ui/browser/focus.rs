@@ -1,28 +1,21 @@
-//! Keyboard focus: it moves into a part of the page that opens, and returns when that part closes.
+//! Keyboard focus: it moves into a panel that opens, and returns when that panel or the drawer closes.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 
 use super::browser;
-use crate::session::{Panel, SessionMessage, Shown, ViewMessage};
-
-/// Number of regions that take the focus when they open: one for all panels, and those in `INLINE_REGIONS`.
-const REGION_COUNT: usize = 3;
-/// Regions that open inside the page: the class of each, and the message that closes it.
-const INLINE_REGIONS: [(&str, SessionMessage); REGION_COUNT - 1] = [
-    ("looks", SessionMessage::View(ViewMessage::ToggleOptions)),
-    ("tracks", SessionMessage::View(ViewMessage::ToggleTracks)),
-];
+use crate::session::{Panel, Shown, Tool};
+use crate::ui::calm::{DRAWER_ID, TOOLS_BUTTON_ID};
 
 #[derive(Default)]
 pub struct FocusTracker {
     panel: Panel,
-    is_region_open: [bool; REGION_COUNT],
+    tool: Option<Tool>,
     /// Element that had the focus before the last message. An element under a panel has lost the focus by the time that
     /// the page is drawn.
     last_focused: Option<HtmlElement>,
-    /// Element that had the focus before each region was opened.
-    return_to: [Option<HtmlElement>; REGION_COUNT],
+    /// Element that had the focus before the panel was opened.
+    return_to: Option<HtmlElement>,
 }
 
 impl FocusTracker {
@@ -33,39 +26,28 @@ impl FocusTracker {
 
     /// Moves the focus into what has opened, or back from what has closed, after the page was drawn.
     pub fn follow(&mut self, shown: &Shown) {
-        let is_open = [shown.view.panel != Panel::None, shown.view.looks.shown, shown.view.looks.tracks];
-        let panel_changed = std::mem::replace(&mut self.panel, shown.view.panel) != shown.view.panel;
-        let was_open = std::mem::replace(&mut self.is_region_open, is_open);
-        for region in 0..REGION_COUNT {
-            if is_open[region] && !was_open[region] {
-                self.return_to[region] = self.last_focused.clone();
+        let (panel, tool) = (shown.view.panel, shown.open_tool());
+        let (old_panel, old_tool) =
+            (std::mem::replace(&mut self.panel, panel), std::mem::replace(&mut self.tool, tool));
+        if panel != Panel::None && panel != old_panel {
+            if old_panel == Panel::None {
+                self.return_to = self.last_focused.clone();
             }
-            match region {
-                // Where there is something to type, typing is why the panel was opened.
-                0 if is_open[0] && panel_changed => _ = browser::focus("panel-field") || browser::focus("panel-first"),
-                0 => {}
-                _ if is_open[region] && !was_open[region] => _ = browser::focus(INLINE_REGIONS[region - 1].0),
-                _ => {}
+            // Where there is something to type, typing is why the panel was opened.
+            _ = browser::focus("panel-field") || browser::focus("panel-first");
+        }
+        if let Some(previous) = self.return_to.take_if(|_| panel == Panel::None).filter(|_| browser::has_lost_focus()) {
+            // It may be gone; then the focus stays where the browser puts it.
+            let _ = previous.focus();
+        }
+        let was_removed = self.last_focused.as_ref().is_some_and(|element| !element.is_connected());
+        match (old_tool, tool) {
+            (Some(_), None) if was_removed && browser::has_lost_focus() => _ = browser::focus(TOOLS_BUTTON_ID),
+            // In a narrow window, the drawer is under the picture.
+            (None, Some(_)) if browser::can_scroll() && panel == Panel::None && self.last_focused.is_some() => {
+                browser::element(DRAWER_ID).iter().for_each(|drawer| drawer.scroll_into_view_with_bool(false));
             }
-            // Restore the focus only if it was inside the region that closed.
-            if let Some(previous_element) =
-                self.return_to[region].take_if(|_| !is_open[region]).filter(|_| browser::has_lost_focus())
-            {
-                // It may be gone; then the focus stays where the browser puts it.
-                let _ = previous_element.focus();
-            }
+            _ => {}
         }
     }
-}
-
-/// Handles Escape in the region around `target`. `Some(None)`: a drop-down list was closed here. `Some(Some(_))`: the
-/// message that closes the region. `None`: `target` is in no such region.
-pub fn handle_escape(target: &Element) -> Option<Option<SessionMessage>> {
-    let ancestor_with_class = |class: &str| target.closest(&format!(".{class}")).ok().flatten();
-    if let Some(list) = ancestor_with_class("lacks").filter(|list| list.has_attribute("open")) {
-        // Fails only for a name that no attribute can have.
-        let _ = list.remove_attribute("open");
-        return Some(None);
-    }
-    INLINE_REGIONS.into_iter().find(|(class, _)| ancestor_with_class(class).is_some()).map(|(_, message)| Some(message))
 }

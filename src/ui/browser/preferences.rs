@@ -1,10 +1,8 @@
-//! Preferences that outlive the page: theme, keys, the chosen view, presentation mode.
+//! Preferences that outlive the page: theme, keys, presentation mode.
 
 use super::browser;
-use crate::session::write::act::is_writing;
 use crate::session::{PresentMessage, Session, SessionMessage, ViewMessage};
-use crate::ui::calm;
-use crate::ui::layout::presentation;
+use crate::ui::audience::screen;
 
 /// Preferences before a message, to find out afterwards which of them it changed.
 pub struct PreferenceChanges {
@@ -13,7 +11,6 @@ pub struct PreferenceChanges {
     was_presenting: bool,
     /// Whether the message moves the presentation forward.
     advances_presentation: bool,
-    was_calm: bool,
 }
 
 impl PreferenceChanges {
@@ -26,7 +23,6 @@ impl PreferenceChanges {
             sets_keys: matches!(message, Some(SessionMessage::Keymap(_))),
             was_presenting: session.view.presenting.is_some(),
             advances_presentation: matches!(message, Some(SessionMessage::Present(PresentMessage::On))),
-            was_calm: calm::is_calm(session),
         }
     }
 
@@ -39,17 +35,13 @@ impl PreferenceChanges {
         if self.sets_keys {
             browser::store_keymap(&session.view.keymap.write());
         }
-        // A view chosen for a presentation or for writing a program is not stored.
-        if calm::is_calm(session) != self.was_calm && !is_presenting && !self.was_presenting && !is_writing(session) {
-            browser::store_view(!self.was_calm);
-        }
         if is_presenting != self.was_presenting {
-            presentation::set_full_screen(is_presenting);
+            screen::set_full_screen(is_presenting);
             browser::store_presenting(is_presenting);
         } else if is_presenting && self.advances_presentation && !browser::is_full_screen() {
             // Escape, a reload and the window of the notes each take the full screen away, and only a press can ask for
             // it again.
-            presentation::set_full_screen(true);
+            screen::set_full_screen(true);
         }
     }
 }

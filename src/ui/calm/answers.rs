@@ -10,7 +10,7 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{AnswerView, DrawnCut, Input, Phase, QuestionMessage, QuestionView, Shown};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// Id of the button that gives the drawn cut as the answer.

@@ -8,7 +8,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     AnswerView, Input, LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, Shown,
 };
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 

@@ -9,8 +9,8 @@ use yew::prelude::*;
 use crate::model::ProcessId;
 use crate::session::page::heading::Heading;
 use crate::session::{Input, Panel, PanelMessage, Shown};
-use crate::ui::layout::header::on_click_send;
 use crate::ui::tools;
+use crate::ui::widgets::buttons::on_click_send;
 
 pub const HEADING_ID: &str = "heading";
 

@@ -1,10 +1,11 @@
-//! The Simple view: a heading, one picture, and the actions that make sense now. A first visit opens it.
+//! The page of a run: a heading, one picture, the actions that make sense now, and the frame of the drawer.
 
 mod answers;
 mod fit;
 pub mod foot;
 mod heading;
 pub mod home;
+mod loading;
 mod marks;
 mod sheet;
 mod state;
@@ -12,15 +13,15 @@ mod switch;
 mod top;
 mod vote;
 
-pub use answers::answer_list;
-pub use fit::{BESIDE_ID, TIMELINE_ID, fit_text};
+pub use fit::{TIMELINE_ID, fit_text};
 pub use foot::playback_button;
 pub use heading::{Terms, heading, heading_under, with_names};
 pub use home::first_question_message;
+pub use loading::loading_page;
 pub use marks::{POPOVER_ID, VARIABLES_ID};
 pub use sheet::{CalmPicture, NARROW_WINDOW_QUERY};
 pub use switch::picture_switch;
-pub use top::top_bar;
+pub use top::{TOOLS_BUTTON_ID, tools_button, top_bar};
 pub use vote::{card_class, card_name};
 
 use yew::html::Scope;
@@ -35,12 +36,14 @@ use crate::session::page::spoken_state::spoken_state;
 use crate::session::view::arena;
 use crate::session::write::act::is_writing;
 use crate::session::{
-    ActMessage, BranchMessage, Density, Input, Panel, PanelMessage, Phase, PlaybackMessage, QuestionView,
-    SelectionMessage, Session, SessionMessage, Shown, ViewMessage,
+    ActMessage, Input, Panel, PanelMessage, Phase, PlaybackMessage, QuestionView, SelectionMessage, Session,
+    SessionMessage, Tool, ViewMessage,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::tools;
+
+pub const DRAWER_ID: &str = "drawer";
 
 /// The parts of the page that differ between a run, a question, a lesson, and a challenge.
 #[derive(Default)]
@@ -56,12 +59,8 @@ pub struct WatchParts {
 }
 
 /// The page, and what a screen reader announces about it.
-pub fn page(
-    session: &Session,
-    (canvas, tooltip): (&NodeRef, &NodeRef),
-    link: &Scope<App>,
-    dispatch: &Callback<Input>,
-) -> (Html, String) {
+pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, String) {
+    let (session, canvas, tooltip) = (&*app.session.borrow(), &app.calm_canvas, &app.tooltip);
     // While a question is open, this holds nothing that comes later.
     let shown = session.visible();
     let (question, tools) = (shown.question_view(), tools::loaded());
@@ -80,7 +79,7 @@ pub fn page(
         text => state.changes().iter().fold(text, |text, change| format!("{text} {change}.")),
     };
     // The canvas must survive every render, so each optional part around it is an `if`, which keeps its place.
-    // The top bar comes last so that Tab reaches the question first; `static/calm.css` moves it to the top.
+    // The top bar comes late so that Tab reaches the question first; `static/calm.css` moves it to the top.
     let page = html! {
         <>
             <main class="question">
@@ -92,6 +91,7 @@ pub fn page(
                     } else if session.is_live() && session.selection.selection.hit().is_some() {
                         <p id={POPOVER_ID} class="popover is-loading" role="status">{ "Loading the menu…" }</p>
                     }
+                    if let Some(tools) = tools { { (tools.result)(app, dispatch) } }
                     { parts.overlay }
                     <div id={sheet::SCROLLER_ID} class="picture">
                         <canvas ref={canvas.clone()} role="img" aria-label={format!("{} up to the current step", shown.card().name)} aria-describedby={sheet::DESCRIPTION_ID}
@@ -108,7 +108,12 @@ pub fn page(
                 </div>
             </main>
             { parts.footer }
-            { top_bar(shown, dispatch) }
+            { top_bar(session, dispatch) }
+            if let Some(tool) = session.open_tool() {
+                <aside id={DRAWER_ID} class="drawer" aria-label="Tools">
+                    if let Some(tools) = tools { { (tools.drawer)(session, tool, dispatch) } }
+                </aside>
+            }
         </>
     };
     (page, announcement)
@@ -158,12 +163,7 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage
     Some(session.to_whole_run(SelectionMessage::Select(selection).into()))
 }
 
-/// Is this a session that the calm view shows?
-pub fn is_calm(shown: &Shown) -> bool {
-    shown.view.density == Density::Simple
-}
-
-/// Message that a key sends in the calm view. Keys of the workbench's own parts mean nothing.
+/// The message that a key sends on the page of a run.
 pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
     let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
     if key == "ArrowRight"
@@ -180,11 +180,9 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
         return None;
     }
     let is_allowed = match &message {
-        SessionMessage::Act(ActMessage::Choose(_)) => question.is_some(),
-        SessionMessage::Branch(message) => matches!(message, BranchMessage::Undo | BranchMessage::Redo),
-        SessionMessage::Act(_) | SessionMessage::View(ViewMessage::ToggleCode) => session.is_watched(),
-        SessionMessage::Field(..) => false,
-        message => !message.handling().needs_workbench,
+        SessionMessage::Act(ActMessage::Choose(_)) => question.is_some() || session.open_tool() == Some(Tool::Steps),
+        SessionMessage::Act(_) => session.is_watched() || session.open_tool().is_some(),
+        _ => true,
     };
     is_allowed.then_some(message)
 }

@@ -14,6 +14,7 @@ use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
+use crate::session::outside::{self, MarkRecord};
 use crate::session::page::calm_export::calm_timing;
 use crate::session::page::run_picture::run_options;
 use crate::session::watch::outline::outline;
@@ -325,6 +326,13 @@ impl CalmPicture {
             browser::set_text(DESCRIPTION_ID, &description);
             self.description = description;
         }
+    }
+
+    /// Every mark that the pointer can hit, with its position in the window.
+    pub fn marks(&self, session: &Session) -> Vec<MarkRecord> {
+        let (left, top) = self.surface.top_left();
+        let marks = outside::marks(session.calm_run(), &self.surface.list).into_iter();
+        marks.map(|mark| MarkRecord { x: mark.x + left, y: mark.y + top, ..mark }).collect()
     }
 
     /// Mark at this point, with its sentence.

@@ -1,4 +1,4 @@
-//! The top bar of both views: navigation, search, and the switch between the views.
+//! The top bar: navigation, search, and the button that opens the drawer.
 
 use yew::prelude::*;
 
@@ -6,17 +6,20 @@ use super::first_question_message;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Theme;
 use crate::session::{DrawMessage, Input, Panel, PanelMessage, PresentMessage, QuestionMessage, Shown, WriteMessage};
-use crate::ui::layout::header::{next_theme_button, on_click_send};
+use crate::ui::widgets::buttons::{next_theme_button, on_click_send};
 use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
+
+pub const TOOLS_BUTTON_ID: &str = "tools-button";
 
 #[derive(PartialEq)]
 struct TopBar {
     search_key: String,
     theme: Theme,
     has_program: bool,
-    is_simple_view: bool,
+    is_drawer_open: bool,
+    withholds_tools: bool,
 }
 
 pub fn top_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
@@ -24,7 +27,8 @@ pub fn top_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         search_key: shown.view.keymap.key_label("/"),
         theme: shown.view.looks.theme,
         has_program: shown.recording().plan().program.is_some(),
-        is_simple_view: super::is_calm(shown),
+        is_drawer_open: shown.open_tool().is_some(),
+        withholds_tools: shown.withholds_tools(),
     };
     cached(bar, dispatch, draw)
 }
@@ -38,12 +42,13 @@ fn draw(bar: &TopBar, dispatch: &Callback<Input>) -> Html {
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
                 { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ bar.search_key.clone() }</kbd>
             </button>
-            <div class="top-end">{ share_and_present(dispatch) }{ next_theme_button(bar.theme, dispatch) }{ view_switch(bar, dispatch) }</div>
+            <div class="top-end">{ share_and_present(dispatch) }{ next_theme_button(bar.theme, dispatch) }</div>
             // On a phone the rest is behind one button.
             <details class="top-menu">
                 <summary aria-label="Menu">{ sized_icon(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(bar, dispatch) }{ share_and_present(dispatch) }{ next_theme_button(bar.theme, dispatch) }{ view_switch(bar, dispatch) }</div>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(bar, dispatch) }{ share_and_present(dispatch) }{ next_theme_button(bar.theme, dispatch) }</div>
             </details>
+            { tools_button(Some(TOOLS_BUTTON_ID), bar.is_drawer_open, bar.withholds_tools, dispatch) }
         </header>
     }
 }
@@ -71,7 +76,12 @@ fn share_and_present(dispatch: &Callback<Input>) -> Html {
     }
 }
 
-fn view_switch(bar: &TopBar, dispatch: &Callback<Input>) -> Html {
-    let label = if bar.is_simple_view { "All tools" } else { "Simple view" };
-    html! { <button type="button" class="boxed view-switch" onclick={on_click_send(dispatch, QuestionMessage::ToggleDensity)}>{ label }</button> }
+/// The button that opens and closes the drawer. While the tools are withheld, a click says why.
+pub fn tools_button(id: Option<&'static str>, is_open: bool, is_withheld: bool, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <button type="button" {id} class="boxed tools-button" aria-label="Tools" aria-expanded={is_open.to_string()}
+            aria-disabled={is_withheld.then_some("true")} onclick={on_click_send(dispatch, QuestionMessage::ToggleDensity)}>
+            <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M1.5 2.5H14.5V13.5H1.5ZM10 2.5V13.5" /></svg><span>{ "Tools" }</span>
+        </button>
+    }
 }

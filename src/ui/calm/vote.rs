@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::question::{GivenAnswer, MAX_ANSWERS};
 use crate::session::{Input, QuestionMessage, QuestionView};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// Each answer has a color and a shape, because a number or a letter could be mistaken for a value or a process.
 /// `static/calm.css` draws them.

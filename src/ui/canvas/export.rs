@@ -25,8 +25,8 @@ use crate::session::{
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::draw;
-use crate::ui::layout::header::text_button;
 use crate::ui::panels::share;
+use crate::ui::widgets::buttons::text_button;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 

@@ -1,7 +1,6 @@
 //! Canvases: painting, animation and export of pictures.
 
 pub mod animation;
-pub mod canvases;
 pub mod colours;
 pub mod export;
 pub mod film;

@@ -68,19 +68,6 @@ impl Motion {
     pub fn is_animating(&self) -> bool {
         self.step.is_some()
     }
-
-    /// The moment to be shown, between two events while a step is animated.
-    pub fn moment(&self, shown: &Shown) -> f32 {
-        match self.step {
-            Some(step) => {
-                let progress = (step.elapsed_ms / step.duration_ms).clamp(0.0, 1.0);
-                // Ease in and out.
-                let eased = progress * progress * (3.0 - 2.0 * progress);
-                (step.to_event as f32 - 1.0 + eased).min(step.to_event as f32 - 0.001)
-            }
-            None => shown.playback.event as f32,
-        }
-    }
 }
 
 /// Whether the run plays by itself up to a question, or up to the event that decides it. With reduced motion that is

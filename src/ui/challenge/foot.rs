@@ -6,8 +6,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::sentence::capital;
 use crate::session::{BranchMessage, ChallengeMessage, ChallengeView, Input, Phase, Session, WatchView};
 use crate::ui::browser::{browser, clipboard};
-use crate::ui::layout::header::on_click_send;
 use crate::ui::watch;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<Input>) -> Html {

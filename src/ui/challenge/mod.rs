@@ -34,7 +34,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
             dispatch,
         ),
         beside: Some(status::status(&view)),
-        overlay: html! { if session.view.looks.code { { watch::pseudocode_pane(session, dispatch) } } },
+        overlay: html! {},
         footer: foot::footer(session, &view, &watch, dispatch),
         announcement: announcement(&view, &watch.sentence),
     })

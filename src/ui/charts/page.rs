@@ -15,7 +15,7 @@ use crate::charts::words::{self, Heading};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ChartsCommand, Input, Panel, PanelMessage, Shown};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::{on_click_send, theme_button};
+use crate::ui::widgets::buttons::{on_click_send, theme_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// What every part of the page needs.

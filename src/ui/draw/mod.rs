@@ -17,7 +17,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::drawing::Blanks;
 use crate::session::{DrawMessage, DrawingPanel, Input, Panel, PanelMessage, Session, SessionMessage, WriteMessage};
 use crate::ui::app::SharedSession;
-use crate::ui::layout::header::{on_click_send, text_button};
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 use picture::DrawingCanvas;
 

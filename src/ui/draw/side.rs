@@ -12,7 +12,7 @@ use crate::scene::drawing::Blanks;
 use crate::session::{DrawMessage, DrawingForm, DrawingPanel, Input, ItemKind, Session};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::layout::header::text_button;
+use crate::ui::widgets::buttons::text_button;
 use crate::ui::work;
 
 const CLOCKS: [(Option<LogicalClock>, &str); 5] = [

@@ -22,7 +22,7 @@ use super::app::SharedSession;
 use super::draw;
 use crate::explore::chapters;
 use crate::session::{ExploreMessage, ExplorePage, Input, Panel, Session};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// The full-screen Explore page.
 pub struct Explore {

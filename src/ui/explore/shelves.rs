@@ -11,8 +11,8 @@ use crate::question::Questions;
 use crate::session::{CardView, ExploreMessage, ExplorePage, Input, PlayMessage, Session, ShelfView, Shown, commands};
 use crate::ui::app::SharedSession;
 use crate::ui::lab;
-use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::keys;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// The contents, as a separate component so that typing into the search does not diff a hundred unchanged cards.
 pub struct Shelves;

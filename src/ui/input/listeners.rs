@@ -15,7 +15,6 @@ use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
 use crate::ui::calm::CalmPicture;
 use crate::ui::canvas::animation::AnimationLoop;
-use crate::ui::canvas::canvases::Canvases;
 use crate::ui::canvas::motion::is_playing_to_question;
 use crate::ui::canvas::{colours, export};
 use crate::ui::playground::LiveFrames;
@@ -96,8 +95,7 @@ pub type SizeObserver = (web_sys::ResizeObserver, Closure<dyn FnMut(JsValue)>);
 impl App {
     /// Starts the loop of animation frames, which paints the canvases that the page has.
     pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
-        let (canvases, calm_picture, session) =
-            (self.canvases.clone(), self.calm_picture.clone(), self.session.clone());
+        let (calm_picture, session) = (self.calm_picture.clone(), self.session.clone());
         let dispatch = ctx.link().callback(AppMessage::Session);
         let (clock_ran, mut frames) = (ctx.link().callback(|()| AppMessage::ClockRan), LiveFrames::default());
         self.animation = Some(AnimationLoop::new(move |elapsed_ms| {
@@ -116,14 +114,11 @@ impl App {
                 return frames.needs_frame;
             }
             let session = session.borrow();
-            let mut canvases = canvases.borrow_mut();
-            let tools = tools::loaded().zip(canvases.as_mut());
-            let tools = tools.map(|(tools, canvases)| (tools.tick)(canvases, &session, elapsed_ms));
             let calm_tick =
                 calm_picture.borrow_mut().as_mut().map(|calm_picture| calm_picture.tick(&session, elapsed_ms));
             let skips_to_question = browser::prefers_reduced_motion() && is_playing_to_question(&session);
             drop(session);
-            let (events_due, needs_frame) = tools.or(calm_tick).unwrap_or_default();
+            let (events_due, needs_frame) = calm_tick.unwrap_or_default();
             if skips_to_question {
                 dispatch.emit(QuestionMessage::Arrive.into());
             } else if events_due > 0 {
@@ -143,35 +138,26 @@ impl App {
         }
     }
 
-    /// Attaches painters and a size observer to the canvases that the page has: those of the workbench, or that of the
-    /// calm view.
-    pub(in crate::ui) fn attach_canvases(&mut self, ctx: &Context<Self>) {
+    /// Attaches a painter and a size observer to the canvas, if the page has one now.
+    pub(in crate::ui) fn attach_canvas(&mut self, ctx: &Context<Self>) {
         if let Some((observer, _)) = self.size_observer.take() {
             // Its callback is dropped here, so it must not fire again.
             observer.disconnect();
         }
-        let is_calm = self.is_calm();
-        let nodes = if is_calm { vec![&self.calm_canvas] } else { vec![&self.arena, &self.diagram, &self.scrubber] };
-        let canvases: Vec<HtmlCanvasElement> = nodes.into_iter().filter_map(NodeRef::cast).collect();
+        let canvas: Option<HtmlCanvasElement> = self.calm_canvas.cast();
         let link = ctx.link().clone();
         let on_resize = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(AppMessage::Resize));
         if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
             // Observe device pixels: on another screen their number changes while the CSS size does not.
             let options = browser::js_object(&[("box", "device-pixel-content-box".into())]);
-            for element in &canvases {
-                if browser::call_method(&observer, "observe", &[element, &options]).is_err() {
-                    observer.observe(element);
-                }
+            if let Some(element) = &canvas
+                && browser::call_method(&observer, "observe", &[element, &options]).is_err()
+            {
+                observer.observe(element);
             }
             self.size_observer = Some((observer, on_resize));
         }
-        let mut canvases = canvases.into_iter();
-        let mut next = || canvases.next();
-        *self.calm_picture.borrow_mut() = if is_calm { next().and_then(CalmPicture::new) } else { None };
-        *self.canvases.borrow_mut() = match (next(), next(), next()) {
-            (Some(arena), Some(diagram), Some(scrubber)) => Canvases::new(arena, diagram, scrubber),
-            _ => None,
-        };
+        *self.calm_picture.borrow_mut() = canvas.and_then(CalmPicture::new);
     }
 
     /// Reads a file that the person chose, unless it is too large to be one of ours.

@@ -1,8 +1,5 @@
 //! Pointer, touch and keyboard.
 
-pub mod drag_handle;
-pub mod drag_process;
-pub mod gesture;
 pub mod listeners;
 mod partition;
 pub mod pointer;

@@ -4,99 +4,23 @@ use orrery_scene::internal::sign_meaning;
 use web_sys::{HtmlElement, PointerEvent};
 use yew::prelude::*;
 
-use super::drag_handle::HandleDrag;
-use super::drag_process::{self, ProcessDrag};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::draw::path::pt;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{
-    CompareMessage, PlaybackMessage, QuestionMessage, SelectionMessage, SessionMessage, SplitMessage, ViewMessage,
-};
-use crate::ui::app::{App, AppMessage};
+use crate::session::{CausalityMessage, QuestionMessage, SelectionMessage, SessionMessage, Tool};
+use crate::ui::app::App;
+use crate::ui::audience::screen;
 use crate::ui::browser::browser;
 use crate::ui::calm;
-use crate::ui::canvas::canvases::CanvasId;
-use crate::ui::layout::presentation;
 use crate::ui::widgets::tooltip;
 
 /// Least length of a line that splits the network, px; anything shorter is a click.
 pub(super) const MIN_SPLIT_LINE_PX: f32 = 24.0;
 
 impl App {
-    pub(in crate::ui) fn hit_test(
-        &self,
-        canvas_id: CanvasId,
-        x: f64,
-        y: f64,
-        touch: bool,
-    ) -> Option<(HitTarget, String)> {
-        self.canvases.borrow().as_ref()?.hit_test(canvas_id, x as f32, y as f32, touch)
-    }
-
-    /// The event nearest to this point of the diagram.
-    pub(in crate::ui) fn step_at(&self, x: f64, y: f64) -> Option<u32> {
-        let session = self.session.borrow();
-        self.canvases.borrow().as_ref().map(|canvases| canvases.step_at(session.visible(), x as f32, y as f32))
-    }
-
-    pub(in crate::ui) fn on_pointer_move(&mut self, ctx: &Context<Self>, canvas_id: CanvasId, event: &PointerEvent) {
-        presentation::follow_pointer(&self.pointer_marks, event);
-        let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        if let Some(handle_drag) = &mut self.handle_drag {
-            let at = pt(x as f32, y as f32);
-            let position = self
-                .canvases
-                .borrow()
-                .as_ref()
-                .map_or((0.0, 0), |canvases| (canvases.axis_position(at).1, canvases.lane_at(at)));
-            let drag_message = handle_drag.drag_to(&self.session.borrow(), position);
-            return drag_message
-                .into_iter()
-                .for_each(|message| ctx.link().send_message(AppMessage::Session(message.into())));
-        }
-        if self.is_scrubbing && canvas_id == CanvasId::Diagram {
-            let step = self.step_at(x, y);
-            if let Some(step) = step.filter(|step| *step != self.session.borrow().visible().playback.event) {
-                let message = self.session.borrow().to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(step)));
-                ctx.link().send_message(AppMessage::Session(message.into()));
-            }
-            return;
-        }
-        if let (Some(from), CanvasId::Arena) = (self.split_start, canvas_id) {
-            let to = pt(x as f32, y as f32);
-            if event.buttons() == 0 {
-                self.split_start = None;
-            } else if from.distance(to) > MIN_SPLIT_LINE_PX {
-                let (session, canvases) = (self.session.borrow(), self.canvases.borrow());
-                let processes_on_side = canvases
-                    .as_ref()
-                    .map_or(Vec::new(), |canvases| canvases.processes_on_side(session.visible(), [from, to]));
-                let message = SessionMessage::Split(SplitMessage::Line([from, to], processes_on_side));
-                return ctx.link().send_message(AppMessage::Session(message.into()));
-            }
-        }
-        if let (Some(process_drag), CanvasId::Arena) = (&mut self.process_drag, canvas_id) {
-            let message = process_drag.follow_pointer(event, self.canvases.borrow().as_ref(), &self.session.borrow());
-            if let Some(message) = message {
-                return ctx.link().send_message(AppMessage::Session(message.into()));
-            }
-        }
-        if self.gesture.is_active() && canvas_id == CanvasId::Diagram {
-            let axis_position =
-                |at| self.canvases.borrow().as_ref().map_or((0.0, 0.0), |canvases| canvases.axis_position(at));
-            let messages = self.gesture.move_finger(event.pointer_id(), pt(x as f32, y as f32), axis_position);
-            return messages
-                .into_iter()
-                .for_each(|message| ctx.link().send_message(AppMessage::Session(message.into())));
-        }
-        let hit = self.hit_test(canvas_id, x, y, event.pointer_type() == "touch");
-        self.set_hover(hit, Some(event));
-    }
-
     /// Shows the tooltip of the mark under the pointer in the calm view.
     pub(in crate::ui) fn hover_calm_picture(&self, event: &PointerEvent) {
-        presentation::follow_pointer(&self.pointer_marks, event);
+        screen::follow_pointer(&self.pointer_marks, event);
         let mark = self.mark_at(event);
         self.label_hovered_message(mark.as_ref().map(|(id, _)| *id));
         self.show_mark_tooltip(mark, event);
@@ -142,6 +66,14 @@ impl App {
         let hit = mark.as_ref().map(|(id, _)| *id);
         // The lanes and the rows of the table reach up to the now line, so they give way to a link there.
         let hit = hit.filter(|id| !id.is_ground() && !matches!(id, HitTarget::Cell(..))).or_else(link_hit).or(hit);
+        let (tool, may_split) = (self.session.borrow().open_tool(), self.session.borrow().may_split());
+        match hit {
+            Some(HitTarget::Event(picked)) if tool == Some(Tool::Causality) => return self.pick_event(ctx, picked),
+            Some(HitTarget::Process(process)) if event.shift_key() && may_split => {
+                return self.perform(ctx, SelectionMessage::ToggleGroup(ProcessId(process)).into());
+            }
+            _ => {}
+        }
         let message = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
         let message = message.or_else(|| self.move_cut_message(x, y));
         let opens_popover = matches!(hit, Some(HitTarget::Message(_)));
@@ -171,85 +103,26 @@ impl App {
         Some(QuestionMessage::MoveCut(ProcessId(lane), events_before).into())
     }
 
-    /// Highlights the mark under the pointer and shows its sentence as a tooltip.
-    pub(in crate::ui) fn set_hover(&mut self, hit: Option<(HitTarget, String)>, event: Option<&PointerEvent>) {
+    /// Takes the label and the tooltip off the mark that the pointer was on.
+    pub(in crate::ui) fn clear_hover(&self) {
         self.label_hovered_message(None);
-        let id = hit.as_ref().map(|(id, _)| *id).filter(|id| !id.is_ground());
-        let changed = self.canvases.borrow().as_ref().is_some_and(|canvases| canvases.hover != id);
-        if changed {
-            if let Some(canvases) = self.canvases.borrow_mut().as_mut() {
-                canvases.hover = id;
-            }
-            if let Some(animation) = &self.animation {
-                animation.request_frame();
-            }
+        if let Some(tooltip) = self.tooltip.cast::<HtmlElement>() {
+            tooltip::show(&tooltip, "", None);
         }
-        let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
-        let text = hit
-            .filter(|(id, _)| !id.is_ground())
-            .map_or(String::new(), |(id, label)| self.session.borrow().visible().tooltip_of(id, label));
-        tooltip::show(&tooltip, &text, event.map(AsRef::as_ref));
     }
 
-    pub(in crate::ui) fn on_pointer_down(&mut self, ctx: &Context<Self>, canvas_id: CanvasId, event: &PointerEvent) {
-        let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        let hit = self.hit_test(canvas_id, x, y, event.pointer_type() == "touch").map(|(id, _)| id);
-        let move_message =
-            drag_process::click_message(hit, event, self.canvases.borrow().as_ref(), &self.session.borrow());
-        if let (Some(message), CanvasId::Arena) = (move_message, canvas_id) {
-            return self.perform(ctx, message.into());
-        }
-        self.process_drag = ProcessDrag::start(canvas_id, hit, event);
-        // A press between the processes starts a line that partitions the network.
-        let starts_split = canvas_id == CanvasId::Arena && matches!(hit, None | Some(HitTarget::Link(..)));
-        self.split_start = starts_split.then(|| pt(x as f32, y as f32));
-        if canvas_id == CanvasId::Diagram {
-            let on_background = hit.is_none_or(|id| matches!(id, HitTarget::Lane(_)));
-            let is_second_finger = self.gesture.press(event.pointer_id(), pt(x as f32, y as f32), on_background);
-            if on_background || is_second_finger {
-                browser::capture_pointer(&self.diagram, event);
-                return;
-            }
-        }
-        self.handle_drag = HandleDrag::start(canvas_id, hit, event.alt_key());
-        if self.handle_drag.is_some() {
-            browser::capture_pointer(&self.diagram, event);
-        }
-        let message = match hit {
-            // Select what is grabbed, so that keys and buttons act on it too.
-            Some(HitTarget::Handle(process)) => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Process(ProcessId(process as u16))))
-            }
-            Some(HitTarget::Event(event_number)) if event.alt_key() => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Event(event_number)))
-            }
-            Some(HitTarget::Event(event_number)) => SessionMessage::Playback(PlaybackMessage::Seek(event_number)),
-            Some(HitTarget::Stack(from, to)) => {
-                SessionMessage::Select(SelectionMessage::OnLink(ProcessId(from), ProcessId(to)))
-            }
-            Some(HitTarget::Other(event_number)) => SessionMessage::Compare(CompareMessage::Other(event_number)),
-            Some(HitTarget::Message(serial)) => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial)))
-            }
-            Some(HitTarget::Process(process)) if event.shift_key() => {
-                SessionMessage::Split(SplitMessage::Tick(ProcessId(process)))
-            }
-            Some(HitTarget::Process(process)) => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Process(ProcessId(process))))
-            }
-            Some(HitTarget::Link(from, to)) => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Link(ProcessId(from), ProcessId(to))))
-            }
-            Some(HitTarget::Unit) => SessionMessage::View(ViewMessage::NextAxis),
-            Some(HitTarget::Fold(first)) => SessionMessage::View(ViewMessage::Unfold(first)),
-            Some(HitTarget::Axis | HitTarget::Playhead) => {
-                self.is_scrubbing = true;
-                browser::capture_pointer(&self.diagram, event);
-                SessionMessage::Playback(PlaybackMessage::Seek(self.step_at(x, y).unwrap_or(0)))
-            }
-            _ => SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)),
+    /// With Causality open, one click picks an event, and the next click picks the event to compare it with.
+    fn pick_event(&mut self, ctx: &Context<Self>, event: u32) {
+        let (select, starts_pair) = {
+            let session = self.session.borrow();
+            let (pinned, selection) = (session.visible().causality.pinned, session.visible().selection.selection);
+            let has_pair = matches!(selection, Selection::Event(other) if Some(other) != pinned);
+            let select = session.to_whole_run(SelectionMessage::Select(Selection::Event(event)).into());
+            (select, pinned != Some(event) && (pinned.is_none() || has_pair))
         };
-        let message = self.session.borrow().to_whole_run(message);
-        self.perform(ctx, message.into());
+        self.perform(ctx, select.into());
+        if starts_pair {
+            self.perform(ctx, CausalityMessage::Pin.into());
+        }
     }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::lab::{DragHandle, Figure, Move, MoveKind, Shape};
 use crate::session::{Input, LabMessage, SessionMessage};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// Drag in the figure.
 #[derive(Default)]

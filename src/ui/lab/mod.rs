@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
-use super::layout::header::on_click_send;
+use super::widgets::buttons::on_click_send;
 use crate::lab::{Badges, Lab, LabKind, LabTexts, TOO_LATE_BADGE};
 use crate::session::{Input, LabMessage, Panel, PanelMessage, TooLateMessage};
 

@@ -10,11 +10,11 @@ use super::{NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::paint::qr::full_screen_qr_code;
 use crate::session::{HistoryMessage, Input, LabMessage, Panel, PresentMessage, Session, SessionMessage};
+use crate::ui::audience::screen;
 use crate::ui::browser::{address, browser, clipboard};
 use crate::ui::draw;
-use crate::ui::layout::header::{on_click_send, theme_button};
-use crate::ui::layout::presentation;
 use crate::ui::panels::share;
+use crate::ui::widgets::buttons::{on_click_send, theme_button};
 
 /// The open laboratory.
 pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
@@ -68,7 +68,7 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
                     </figcaption>
                 </figure>
             }
-            { presentation::curtain(session, dispatch) }
+            { screen::curtain(session, dispatch) }
         </div>
     }
 }

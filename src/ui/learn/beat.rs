@@ -1,16 +1,12 @@
-//! The open beat (one step of a lesson) above the pictures: one sentence, and what to do.
+//! The controls of the open beat, which is one step of a lesson.
 
 use yew::prelude::*;
 
-use crate::question::GivenAnswer;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::idea::guides_of_lesson;
-use crate::session::{
-    ActGroup, ActMessage, BeatView, BlankView, CutRow, Density, ExerciseView, Input, LessonMessage, Panel, Phase,
-    QuestionMessage, Session,
-};
+use crate::session::{BeatView, BlankView, CutRow, ExerciseView, Input, LessonMessage, Phase, Session};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// Id of the button that leads to the next beat.
@@ -32,103 +28,26 @@ impl LessonFocus {
     }
 }
 
-/// Strip with the current beat of the lesson; empty if no lesson is open.
+/// The way back to the open lesson, above a run that isn't part of it.
 pub fn lesson_strip(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let Some(beat) = session.beat_view() else { return html! {} };
-    if session.view.density == Density::Simple && !beat.is_elsewhere {
-        // The Simple view has the lesson in its heading and its footer.
-        return html! {};
-    }
-    let label = format!("Lesson: {}", beat.title);
+    let Some(beat) = session.beat_view().filter(|beat| beat.is_elsewhere) else { return html! {} };
     html! {
-        <section class="lesson" aria-label={label} inert={session.view.panel != Panel::None}>
-            if beat.is_elsewhere {
-                <div class="lesson-task">
-                    <p>{ "This run isn't part of the lesson." }</p>
-                    <p><button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Back to the lesson" }</button></p>
-                </div>
-            } else {
-                <div class="lesson-task">
-                    { beat_heading(&beat) }
-                    <div class="lesson-work">{ exercise(session, &beat, dispatch) }</div>
-                </div>
-            }
+        <section class="lesson" aria-label={format!("Lesson: {}", beat.title)} inert={session.view.panel.is_modal()}>
+            <div class="lesson-task">
+                <p>{ "This run isn't part of the lesson." }</p>
+                <p><button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Back to the lesson" }</button></p>
+            </div>
             { footer(&beat, dispatch) }
         </section>
     }
 }
 
-fn beat_heading(beat: &BeatView) -> Html {
-    let (lead_in, sentence) = match &beat.told {
-        Some(explanation) => (&beat.ask, explanation),
-        None => (&beat.situation, &beat.ask),
-    };
-    html! {
-        <div class="lesson-words" aria-live="polite">
-            <p>{ lead_in.clone() }</p>
-            <h2>{ sentence.clone() }</h2>
-            if let Some(remark) = &beat.remark { <p class="lesson-remark">{ remark.clone() }</p> }
-            if let Some(Some(hint)) = &beat.hint { <p class="lesson-remark">{ hint.clone() }</p> }
-        </div>
-    }
-}
-
-pub(super) fn exercise(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Html {
+pub(super) fn exercise(beat: &BeatView, dispatch: &Callback<Input>) -> Html {
     match &beat.exercise {
-        ExerciseView::Answer => answer_buttons(session, dispatch),
-        ExerciseView::Act { groups, faults } => html! {
-            <>
-                { action_exercise(groups, *faults, dispatch) }
-                if let Some(progress) = session.task_progress() { <p class="hint">{ progress }</p> }
-            </>
-        },
+        // These are answered beside the heading, or in the picture.
+        ExerciseView::Answer | ExerciseView::Act { .. } => html! {},
         ExerciseView::Cut { rows, sum } => cut_exercise(rows, sum.as_ref(), beat.phase == Phase::Open, dispatch),
         ExerciseView::Fill(blanks) => blanks_exercise(blanks, beat.phase == Phase::Open, dispatch),
-    }
-}
-
-/// The answers of the question that is asked, as buttons.
-fn answer_buttons(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let Some(question) = session.visible().question_view() else { return html! {} };
-    let answer = |(index, answer): (u16, &crate::session::AnswerView)| {
-        let note = match (answer.chosen, answer.happened) {
-            (_, true) => "Correct",
-            (true, false) => "You chose",
-            (false, false) => "",
-        };
-        let message = QuestionMessage::Answer(GivenAnswer::Choice(index));
-        html! {
-            <li>
-                <button type="button" class="boxed" disabled={question.phase != Phase::Open} aria-keyshortcuts={(index + 1).to_string()} onclick={on_click_send(dispatch, message)}>
-                    { answer.text.clone() }
-                    if !note.is_empty() { <small>{ note }</small> }
-                </button>
-            </li>
-        }
-    };
-    html! {
-        <>
-            <ol class="lesson-answers">{ for (0..).zip(&question.answers).map(answer) }</ol>
-            if let Some(why) = &question.why_not { <p class="lesson-remark">{ why.clone() }</p> }
-        </>
-    }
-}
-
-fn action_exercise(groups: &[ActGroup], fault_budget: Option<(usize, u16)>, dispatch: &Callback<Input>) -> Html {
-    let group = |group: &ActGroup| {
-        let action_name = group.verb.word();
-        let button = |target_label: &str, message: ActMessage| {
-            html! { <button type="button" class="boxed" aria-label={format!("{action_name} {target_label}")} onclick={on_click_send(dispatch, message)}>{ target_label.to_owned() }</button> }
-        };
-        let buttons =
-            group.acts.iter().map(|(target_label, action)| button(target_label, ActMessage::Action(action.clone())));
-        html! { <div role="group" aria-label={action_name}><span>{ action_name }</span>{ for buttons }</div> }
-    };
-    html! {
-        <div class="lesson-acts">
-            { for groups.iter().map(group) }
-            if let Some((fault_count, max_faults)) = fault_budget.filter(|(_, max_faults)| *max_faults > 0) { <p class="hint">{ format!("Faults used: {fault_count} of {max_faults}") }</p> }
-        </div>
     }
 }
 

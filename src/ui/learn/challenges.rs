@@ -8,7 +8,7 @@ use crate::session::{
 };
 use crate::ui::browser::sheets;
 use crate::ui::challenge;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// Tabs for lessons, challenges and laboratories.

@@ -7,7 +7,7 @@ use crate::lesson::{FirstTry, Grade, Gradebook, Graded, GradedBeat, Row, RowStat
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, LessonMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 pub fn submissions(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {

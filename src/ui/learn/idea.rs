@@ -7,7 +7,7 @@ use crate::session::lesson::idea::guides_of_lesson;
 use crate::session::{Input, Panel, PanelMessage, Session};
 use crate::ui::browser::browser;
 use crate::ui::explore::NeedsGuides;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// The id of the part that scrolls, which takes the focus so that the arrow keys work.
 const TEXT_ID: &str = "lesson-idea";

@@ -11,9 +11,9 @@ use crate::session::{
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
 use crate::ui::single_file::{self, Opens};
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 use crate::ui::widgets::text_field::{TextField, TextKind};
 

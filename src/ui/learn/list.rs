@@ -8,8 +8,8 @@ use crate::lesson::Homework;
 use crate::session::{Input, LectureId, LectureMessage, LessonMessage, LessonRow, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{address, browser};
-use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
+use crate::ui::widgets::buttons::on_click_send;
 
 pub fn lessons(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let rows = session.workspace.learning.lesson_list();

@@ -23,7 +23,7 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
         _ if session.view.presenting.is_some() => None,
         ExerciseView::Answer => None,
         ExerciseView::Act { faults, .. } => Some(task_status(&beat, *faults, session.task_progress())),
-        _ => Some(html! { <div class="lesson-work">{ exercise(session, &beat, dispatch) }</div> }),
+        _ => Some(html! { <div class="lesson-work">{ exercise(&beat, dispatch) }</div> }),
     };
     let is_stepping = beat.told.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
     Some(WatchParts {

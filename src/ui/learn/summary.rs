@@ -8,8 +8,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, LessonEndView, LessonMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
 use crate::ui::panels::share;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// After the last part of a lesson: what is to be remembered, the link to hand it in, and what was wrong.

@@ -12,7 +12,7 @@ use crate::session::{
     CheckJob, CheckMessage, CheckProgress, CoverageReply, Input, MAY_WAIT, PropertyReply, Session, SessionMessage,
     Shown, budget_words,
 };
-use crate::ui::layout::header::text_button;
+use crate::ui::widgets::buttons::text_button;
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 

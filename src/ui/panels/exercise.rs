@@ -11,7 +11,7 @@ use crate::session::questions::exercise::{self, own_note};
 use crate::session::{
     AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, Input, MAX_DRAFT_ANSWERS, MAX_SENTENCE_CHARS, Shown,
 };
-use crate::ui::layout::header::{on_click_send, text_button};
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::icon;
 use crate::ui::widgets::text_field::{TextField, TextKind};

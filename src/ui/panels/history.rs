@@ -21,7 +21,7 @@ use crate::session::{
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::canvas::scrolled::ScrolledCanvas;
-use crate::ui::layout::header::{on_click_send, text_button};
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 

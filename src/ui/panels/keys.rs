@@ -13,8 +13,8 @@ use crate::session::{
     key_name,
 };
 use crate::ui::app::{App, AppMessage};
-use crate::ui::browser::{browser, focus};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::browser::browser;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 use crate::ui::{calm, explore};
 
@@ -41,10 +41,6 @@ impl App {
             return Some(message);
         }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let may_close_region = key == "Escape" && session.view.panel == Panel::None;
-        if let Some(close_message) = target.as_ref().filter(|_| may_close_region).and_then(focus::handle_escape) {
-            return close_message;
-        }
         if key != "Escape" && browser::consumes_key(target, &key) {
             return None;
         }
@@ -58,7 +54,7 @@ impl App {
         if is_character && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
             return Some(ExploreMessage::Type(key).into());
         }
-        if session.view.panel != Panel::None && key != "Escape" {
+        if session.view.panel.is_modal() && key != "Escape" {
             return None;
         }
         let is_single_key = is_character && key != " ";
@@ -72,10 +68,7 @@ impl App {
             return arena::key(&session, &key, event.shift_key())
                 .filter(|message| matches!(message, SessionMessage::Panel(_)));
         }
-        match self.is_calm() {
-            true => calm::key_message(&session, &key, event.shift_key()),
-            false => arena::key(&session, &key, event.shift_key()),
-        }
+        calm::key_message(&session, &key, event.shift_key())
     }
 }
 
@@ -118,7 +111,7 @@ pub fn panel(session: &Session, link: &Scope<App>, uses_single_keys: bool, shows
                     <ul>
                         for command in all_commands.iter().filter(|command| command.group == group).filter(is_listed) { { row(session, &dispatch, command) } }
                         if group == "Faults and requests" {
-                            <li><span>{ "Run the event with that number under “Next up”" }</span><kbd class="kbd">{ "1–9" }</kbd></li>
+                            <li><span>{ "While Steps is open, run the event with that number" }</span><kbd class="kbd">{ "1–9" }</kbd></li>
                         }
                     </ul>
                 </section>

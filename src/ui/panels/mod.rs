@@ -1,8 +1,6 @@
 //! Panels that open over the run.
 
-pub mod causality;
 pub mod check;
-pub mod events;
 pub mod exercise;
 pub mod fault_picker;
 pub mod history;
@@ -10,7 +8,6 @@ pub mod keys;
 pub mod open;
 pub mod panels;
 pub mod record;
-pub mod setup;
 pub mod share;
 pub mod states;
 pub mod sweep;

@@ -8,7 +8,7 @@ use crate::recorded::FieldNames;
 use crate::session::{Input, PASTED, ReadMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::text_button;
+use crate::ui::widgets::buttons::text_button;
 use crate::ui::work;
 
 pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {

@@ -1,11 +1,11 @@
-//! Panels over the run: card, keys, sharing, the list of events.
+//! The panels over the run, and the results that take the place of its picture.
 
 use std::rc::Rc;
 
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::{causality, check, events, exercise, history, keys, open, record, setup, share, states, sweep};
+use super::{check, exercise, history, keys, open, record, share, states, sweep};
 use crate::paint::colours::Colours;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::interfere::fault_form::{fault_form_groups, target_field};
@@ -13,8 +13,8 @@ use crate::session::write::change::has_program;
 use crate::session::{Input, Panel, PanelMessage, Session, Shown, WriteMessage};
 use crate::ui::app::{App, SharedSession};
 use crate::ui::canvas::export;
-use crate::ui::layout::header::on_click_send;
-use crate::ui::layout::{branches, code, legend, lens};
+use crate::ui::drawer::{self, code, settings};
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 use crate::ui::{draw, explore, lab, learn};
@@ -32,56 +32,32 @@ pub fn panel(
     }
     let visible = session.visible();
     let recorded = visible.recording().algorithm().recorded();
-    let hidden_notice = lens::hidden_notice(visible, session.view.panel, dispatch);
     let (name, content) = match session.view.panel {
         Panel::None => return html! {},
+        // These are in the drawer.
+        Panel::Forks | Panel::Setup | Panel::Events | Panel::Why => return html! {},
+        // These are results.
+        Panel::States | Panel::Check | Panel::History | Panel::Sweep => return html! {},
         Panel::Explore | Panel::Search => {
             return html! { <explore::Explore session={canvas_inputs.0.clone()} dispatch={dispatch.clone()} /> };
         }
         Panel::Draw => return draw::page(session, canvas_inputs, dispatch),
         Panel::Lab => return lab::page(canvas_inputs.0, dispatch),
         Panel::Open => ("Open a run", open::panel(session, link, dispatch)),
-        Panel::Card | Panel::Setup if recorded.is_some() => {
+        Panel::Card if recorded.is_some() => {
             ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, dispatch)))
         }
-        Panel::Forks => ("Forks", hidden_notice.unwrap_or_else(|| branches::panel(session, dispatch))),
-        Panel::Setup => ("Set up this run", setup::panel(visible, dispatch)),
         Panel::Interfere => ("More faults", fault_forms(visible, dispatch)),
         Panel::Card => ("About this algorithm", algorithm_card(session, dispatch)),
         Panel::Keys => ("Keyboard shortcuts", keys::panel(session, link, uses_single_keys, shows_all_keys)),
         Panel::Exercise => ("Write a question", exercise::panel(session, dispatch)),
         Panel::Share => ("Share or save this run", share::panel(session, canvas_inputs.0, link)),
         Panel::Picture => ("Export or print", export::panel(visible, link, film_progress)),
-        Panel::Legend if crate::ui::calm::is_calm(session) => ("Legend", crate::ui::watch::legend_panel(session)),
-        Panel::Legend => ("All symbols", legend::panel(visible)),
-        Panel::Events => ("Events", events::panel(session, dispatch)),
-        Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::panel(session, dispatch))),
-        Panel::Why => {
-            ("Cause of the violation", hidden_notice.unwrap_or_else(|| causality::violation_causes(session, dispatch)))
-        }
-        Panel::Check => {
-            ("Find a bug (model checking)", hidden_notice.unwrap_or_else(|| check::panel(session, dispatch)))
-        }
-        Panel::History => {
-            ("Client history", hidden_notice.unwrap_or_else(|| history::panel(session, canvas_inputs, dispatch)))
-        }
+        Panel::Legend => ("Legend", crate::ui::watch::legend_panel(session)),
         Panel::Learn => ("Learn", learn::panel(session, link, dispatch)),
-        Panel::Sweep => ("Many seeds", hidden_notice.unwrap_or_else(|| sweep::panel(session, dispatch))),
     };
-    let wide = matches!(
-        session.view.panel,
-        Panel::Card
-            | Panel::Forks
-            | Panel::Setup
-            | Panel::Interfere
-            | Panel::States
-            | Panel::Sweep
-            | Panel::Check
-            | Panel::History
-            | Panel::Legend
-            | Panel::Learn
-            | Panel::Open
-    );
+    let wide =
+        matches!(session.view.panel, Panel::Card | Panel::Interfere | Panel::Legend | Panel::Learn | Panel::Open);
     // The legend has nothing focusable, so its body must take the focus to be scrolled by keyboard.
     let needs_focus = session.view.panel == Panel::Legend;
     html! {
@@ -98,6 +74,34 @@ pub fn panel(
                 <div class="panel-body" tabindex={needs_focus.then_some("0")}>{ content }</div>
             </div>
         </div>
+    }
+}
+
+/// A result that needs more room than the drawer has, with the chip that brings the picture back.
+pub fn result(app: &App, dispatch: &Callback<Input>) -> Html {
+    let session = &*app.session.borrow();
+    let hidden = drawer::hidden_notice(session.visible(), session.view.panel, dispatch);
+    let (name, content) = match session.view.panel {
+        Panel::States => ("Global states", hidden.unwrap_or_else(|| states::panel(session, dispatch))),
+        Panel::Check => ("Find a bug (model checking)", hidden.unwrap_or_else(|| check::panel(session, dispatch))),
+        Panel::Sweep => ("Many seeds", hidden.unwrap_or_else(|| sweep::panel(session, dispatch))),
+        Panel::History => {
+            let canvas_inputs = (&app.session, &app.palette.colours);
+            ("Client history", hidden.unwrap_or_else(|| history::panel(session, canvas_inputs, dispatch)))
+        }
+        _ => return html! {},
+    };
+    html! {
+        // The key resets the scroll position when another result opens.
+        <section key={session.view.panel as usize} class="panel result" aria-label={name}>
+            <div class="panel-head">
+                <h2>{ name }</h2>
+                <button type="button" id="panel-first" class="fault-chip" aria-label="Close" title="Back to the picture (Escape)" onclick={on_click_send(dispatch, PanelMessage::Close)}>
+                    { "Close" }{ icon(GlyphKind::IconClose) }
+                </button>
+            </div>
+            <div class="panel-body">{ content }</div>
+        </section>
     }
 }
 
@@ -118,7 +122,7 @@ fn algorithm_card(session: &Session, dispatch: &Callback<Input>) -> Html {
                     { assumption_term("links", card.links.label(), card.links.meaning()) }
                 </dl>
                 { explore::text_with_terms(shown, dispatch, card.assumes) }
-                { setup::unmet_assumptions(shown) }
+                { settings::unmet_assumptions(shown) }
                 <h4>{ "Pseudocode, based on the paper" }</h4>
                 { code::listing(shown) }
                 { edit_program_button(card.id, dispatch) }
@@ -133,7 +137,7 @@ fn algorithm_card(session: &Session, dispatch: &Callback<Input>) -> Html {
                     for (role, duty) in card.roles.iter() { <tr><th scope="row">{ role.to_string() }</th><td class="words">{ duty.to_string() }</td></tr> }
                 </tbody></table>
                 <h4>{ "Rules (uncheck one to disable it)" }</h4>
-                { setup::rule_switches(shown, dispatch) }
+                { settings::rule_switches(shown, dispatch) }
                 <h4>{ "Simplifications" }</h4>
                 { list(card.simplified) }
                 <h4>{ "Sources" }</h4>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::recorded::{Recorded, RecordedRun};
 use crate::session::{DrawMessage, Input, ReadMessage, Shown};
-use crate::ui::layout::header::text_button;
+use crate::ui::widgets::buttons::text_button;
 
 /// Greatest number of kinds of remarks that are listed, and of remarks of each kind.
 const MAX_REMARKS: usize = 100;

@@ -11,22 +11,19 @@ use crate::paint::svg::escape;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::exercise::own_questions;
 use crate::session::questions::sharing;
-use crate::session::{ExerciseMessage, Panel, PanelMessage, Picture, RunMessage, Session, Shown, homework_of};
+use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown, homework_of};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::{address, browser, reach};
-use crate::ui::calm::is_calm;
 use crate::ui::canvas::export;
-use crate::ui::layout::header::text_button;
 use crate::ui::single_file::{self, Opens};
+use crate::ui::widgets::buttons::text_button;
 use crate::ui::widgets::icon::icon;
 
 /// Number of characters of a link in a line of its field.
 const LINK_CHARS_PER_LINE: usize = 60;
 
-/// Usual size of a frame in another page, px.
-const IFRAME_SIZE: (u32, u32) = (800, 500);
-/// Size of a frame with the calm view, which has a sentence over the picture, px.
-const CALM_IFRAME_SIZE: (u32, u32) = (960, 620);
+/// The width and the height of an embedded page, px.
+const IFRAME_SIZE: (u32, u32) = (960, 620);
 
 pub fn panel(session: &Session, shared: &SharedSession, link: &Scope<App>) -> Html {
     let fragment = session.fragment_to_share();
@@ -165,13 +162,7 @@ pub fn qr_svg(code: &Code) -> Html {
 /// The link of the run as it is given to others; without a fragment where the run is too large for one.
 pub fn share_url(session: &Session) -> String {
     let fragment = address::task_fragment(session).unwrap_or_else(|| run_fragment(session));
-    let view_query = if is_calm(session) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
-    address::with_picture(&format!("{}{view_query}{fragment}", base_url()), chosen_picture(session))
-}
-
-/// The picture that the user has chosen in the Simple view.
-fn chosen_picture(session: &Session) -> Option<Picture> {
-    session.pins.picture.filter(|_| is_calm(session))
+    address::with_view(&format!("{}{fragment}", base_url()), session.pins.picture, session.open_tool())
 }
 
 /// Fragment of the run: the name of its question if that identifies it, else the encoded run.
@@ -200,8 +191,7 @@ pub fn audience_url(session: &Session) -> String {
 /// The link of the shipped scenario without the person's changes, with the current question.
 pub fn scenario_url(shown: &Shown) -> Option<String> {
     let fragment = question_fragment(shown).or_else(|| shown.scenario_fragment())?;
-    let view_query = if is_calm(shown) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
-    Some(format!("{}{view_query}{fragment}", base_url()))
+    Some(format!("{}{fragment}", base_url()))
 }
 
 fn question_fragment(shown: &Shown) -> Option<String> {
@@ -213,15 +203,12 @@ pub fn base_url() -> String {
     browser::share_address().split('?').next().unwrap_or_default().to_owned()
 }
 
-/// HTML that embeds the run in another page. There only the calm view has space for questions.
+/// HTML that embeds the run in another page.
 fn iframe_html(session: &Session) -> String {
-    let (view_query, fragment, (width, height)) = match is_calm(session) || session.question_view().is_some() {
-        true => ("&view=watch", run_fragment(session), CALM_IFRAME_SIZE),
-        false => ("", session.document_to_share().to_link().unwrap_or_default(), IFRAME_SIZE),
-    };
+    let (fragment, (width, height)) = (run_fragment(session), IFRAME_SIZE);
     let title = escape(&full_title(session.card().name, &session.visible().run.title));
-    let source = format!("{}?embed=1{view_query}{fragment}", base_url());
-    let source = escape(&address::with_picture(&source, chosen_picture(session)));
+    let source = format!("{}?embed=1&view=watch{fragment}", base_url());
+    let source = escape(&address::with_view(&source, session.pins.picture, None));
     format!(r#"<iframe src="{source}" width="{width}" height="{height}" style="border: 0" title="{title}"></iframe>"#)
 }
 

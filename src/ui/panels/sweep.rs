@@ -9,7 +9,7 @@ use crate::scene::draw::theme::Hue;
 use crate::session::{Input, MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage, SweepSorting};
 use crate::sweep::{Distribution, FinalStatus, RunOutcome, SeedVerdict};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::{on_click_send, text_button};
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::icon::coloured_icon;
 
 fn on_click_send_sweep(dispatch: &Callback<Input>, message: SweepMessage) -> Callback<MouseEvent> {

@@ -14,7 +14,8 @@ use crate::session::{
 use crate::sim::Action;
 use crate::ui::browser::browser;
 use crate::ui::calm::{playback_button, with_names};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::watch;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
@@ -32,8 +33,7 @@ pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
                     aria-disabled={undo.is_none().then_some("true")} onclick={undo}>{ icon(GlyphKind::IconTurn) }<span>{ "Undo" }</span></button>
                 if let Some(property) = violated {
                     <button type="button" class="wide boxed" onclick={on_click_send(dispatch, PlaybackMessage::TogglePlay)}>{ "Keep running" }</button>
-                    <button type="button" class="wide primary" aria-expanded={session.causality.explained.is_some().to_string()}
-                        onclick={on_click_send(dispatch, Input::ShowWhy(property))}>{ "Show why" }</button>
+                    <button type="button" class="wide primary" onclick={on_click_send(dispatch, Input::ShowWhy(property))}>{ "Show why" }</button>
                 } else {
                     { fault_button(session, PlayButton::PartitionOrHeal, dispatch) }
                     { fault_button(session, PlayButton::CrashOrRestart, dispatch) }
@@ -64,18 +64,8 @@ fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 }
 
 fn speed_slider(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let oninput = dispatch.filter_reform(|event: InputEvent| {
-        let speed = LIVE_SPEEDS.get(browser::field_number::<usize>(&event)?)?;
-        Some(Input::Play(PlayMessage::SetSpeed(*speed)))
-    });
-    let text = speed_text(speed(shown));
-    html! {
-        <div class="play-speed">
-            <input type="range" aria-label="Speed" aria-valuetext={text.clone()} max={(LIVE_SPEEDS.len() - 1).to_string()}
-                value={speed_index(shown).to_string()} oninput={move |event| _ = oninput.emit(event)} />
-            <span aria-hidden="true">{ text }</span>
-        </div>
-    }
+    let choose = dispatch.reform(|index: usize| Input::Play(PlayMessage::SetSpeed(LIVE_SPEEDS[index])));
+    watch::speed_slider(speed_text(speed(shown)), speed_index(shown), LIVE_SPEEDS.len(), choose)
 }
 
 /// The click decides what the button does, because the run may have moved on since the page was rendered.

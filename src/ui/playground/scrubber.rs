@@ -6,7 +6,7 @@ use crate::model::{MILLISECOND, SECOND, Time};
 use crate::session::watch::playground::scrubber::{self, Dot, TRACK};
 use crate::session::{Input, PlayMessage, Shown};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 
 pub fn scrubber(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let view = scrubber::scrubber(shown);

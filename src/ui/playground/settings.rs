@@ -3,42 +3,35 @@
 use orrery_scene::internal::property_label;
 use yew::prelude::*;
 
-use super::charts;
 use crate::model::Variant;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::page::parameters::playground_steppers;
 use crate::session::watch::live::violated_property;
-use crate::session::{Input, Panel, PanelMessage, PlayMessage, Shown, ViewMessage};
-use crate::ui::charts::has_measures;
-use crate::ui::layout::header::on_click_send;
+use crate::session::{Input, Shown, Tool};
+use crate::ui::calm::tools_button;
 use crate::ui::watch;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::sized_icon;
 use crate::ui::widgets::menu;
 
 pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (process_count, parameters) = playground_steppers(shown);
+    let is_drawer_open = shown.open_tool().is_some();
     html! {
         <div class="play-settings">
-            <div class="play-views">{ pane_buttons(shown, dispatch) }{ status(shown, dispatch) }</div>
-            <div class="play-steppers" role="group" aria-label="Settings">
-                for stepper in process_count.iter().chain(&parameters) { { watch::stepper(stepper, dispatch) } }
-                { rules_menu(shown, dispatch) }
+            <div class="play-views">
+                { status(shown, dispatch) }
+                // A presentation has no top bar.
+                if shown.view.presenting.is_some() { { tools_button(None, is_drawer_open, false, dispatch) } }
             </div>
+            // The open drawer has all settings, and the headline needs the room.
+            if !is_drawer_open {
+                <div class="play-steppers" role="group" aria-label="Settings">
+                    for stepper in process_count.iter().chain(&parameters) { { watch::stepper(stepper, dispatch) } }
+                    { rules_menu(shown, dispatch) }
+                </div>
+            }
         </div>
-    }
-}
-
-/// The buttons that open the charts and the pseudocode beside the picture.
-fn pane_buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let button = |name: &'static str, class: &'static str, is_open: bool, input: Input| {
-        html! { <button type="button" {class} aria-pressed={is_open.to_string()} onclick={on_click_send(dispatch, input)}>{ name }</button> }
-    };
-    let shows_charts = charts::are_shown(shown);
-    html! {
-        <>
-            if has_measures(shown) { { button("Charts", "", shows_charts, Input::Play(PlayMessage::ShowCharts(!shows_charts))) } }
-            { button("Pseudocode", "play-code", shown.view.looks.code, ViewMessage::ToggleCode.into()) }
-        </>
     }
 }
 
@@ -67,7 +60,7 @@ fn rules_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     };
     let rules =
         shown.card().variants.iter().filter(|rule| shown.has_variant(rule.id) || shown.idle_variant(rule.id).is_none());
-    let all_settings = on_click_send(dispatch, PanelMessage::Show(Panel::Setup));
+    let all_settings = on_click_send(dispatch, Input::Tool(Tool::Settings));
     html! {
         <details class="foot-menu play-rules" onkeydown={menu::close_on_escape}>
             <summary class="boxed has-menu">{ "Rules" }</summary>

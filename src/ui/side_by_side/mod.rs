@@ -16,9 +16,9 @@ use yew::prelude::*;
 
 use super::browser::address::HistoryEntry;
 use super::browser::{browser, clipboard, location, sheets};
-use super::layout::header::on_click_send;
 use super::own_page::{self, Props, WRITE_DELAY_MS, after, is_question_open, say};
 use super::panels::share;
+use super::widgets::buttons::on_click_send;
 use super::widgets::icon::icon;
 use crate::embedded::embedded_text;
 use crate::scene::draw::glyph::GlyphKind;

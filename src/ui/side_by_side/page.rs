@@ -13,7 +13,7 @@ use crate::side_by_side::link::LIST_ID;
 use crate::side_by_side::report::{Report, Status};
 use crate::side_by_side::viewer::{Viewer, ViewerMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::{on_click_send, theme_button};
+use crate::ui::widgets::buttons::{on_click_send, theme_button};
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// Up to this many notes are shown without a click.

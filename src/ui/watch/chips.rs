@@ -7,7 +7,7 @@ use crate::session::watch::chips::{Chip, ChipKind};
 use crate::session::{Input, Shown};
 use crate::ui::browser::browser;
 use crate::ui::calm::NARROW_WINDOW_QUERY;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::sized_icon;
 use crate::ui::widgets::menu;
 

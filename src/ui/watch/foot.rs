@@ -7,18 +7,19 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::view::code::pseudocode;
 use crate::session::watch::touch::what_if_choices;
 use crate::session::{
-    BranchMessage, Input, MenuChoice, MilestoneView, PlayMessage, PlaybackMessage, QuestionMessage, Session,
+    BranchMessage, Input, MenuChoice, MilestoneView, PlayMessage, PlaybackMessage, QuestionMessage, SPEEDS, Session,
     SessionMessage, Shown, TooLateMessage, ViewMessage, WatchView,
 };
+use crate::ui::browser::browser;
 use crate::ui::calm::{TIMELINE_ID, playback_button, with_names};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
 /// Id of the button at the bottom right, which continues the run or opens the next one.
 const CONTINUE_BUTTON_ID: &str = "continue";
 
-/// Speeds on offer, by their indices in [`SPEEDS`](crate::session::SPEEDS), with their names.
+/// Speeds on offer, by their indices in [`SPEEDS`], with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
 pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
@@ -34,8 +35,8 @@ pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> 
                         { icon(GlyphKind::IconBack) }<span class="only-wide">{ "Undo" }</span>
                     </button>
                 }
-                if pseudocode(shown).iter().any(|(_, lines)| !lines.is_empty()) {
-                    <button type="button" class="wide only-wide code-switch" aria-pressed={shown.view.looks.code.to_string()}
+                if shown.open_tool().is_none() && pseudocode(shown).iter().any(|(_, lines)| !lines.is_empty()) {
+                    <button type="button" class="wide only-wide code-switch"
                         onclick={on_click_send(dispatch, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
                 }
                 if let Some(tools) = crate::ui::tools::loaded() { { (tools.charts_button)(shown, "wide", dispatch) } }
@@ -46,6 +47,7 @@ pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> 
                 { continue_button(shown, view, onward.first().copied(), dispatch) }
             </div>
             <div class="foot-time">{ playback_controls(shown, dispatch) }</div>
+            if shown.open_tool().is_some() { { scenario_speed(shown, dispatch) } }
             { story_timeline(shown, view, dispatch) }
         </footer>
     }
@@ -79,7 +81,7 @@ pub fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     };
     html! {
         <>
-            if shown.playback.playing {
+            if shown.playback.playing && shown.open_tool().is_none() {
                 { speed_button(shown, dispatch) }
             } else {
                 { button(PlaybackMessage::Start, "go only-wide", "Go to the start", at_start, GlyphKind::IconStart) }
@@ -103,6 +105,26 @@ fn speed_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let label = format!("Speed: {name}. Click to change it");
     html! {
         <button type="button" class="go only-wide" aria-label={label.clone()} title={label} onclick={on_click_send(dispatch, PlaybackMessage::SetSpeed(next_speed))}>{ name }</button>
+    }
+}
+
+fn scenario_speed(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    const NAMES: [&str; SPEEDS.len()] = ["¼×", "½×", "1×", "2×", "4×", "10×", "50×", "250×", "1,000×"];
+    let index = shown.view.speed.min(NAMES.len() - 1);
+    let choose = dispatch.reform(|index| PlaybackMessage::SetSpeed(index).into());
+    speed_slider(format!("{} speed", NAMES[index]), index, NAMES.len(), choose)
+}
+
+/// A slider over `count` speeds, which is at the one with this index and name.
+pub fn speed_slider(name: String, index: usize, count: usize, choose: Callback<usize>) -> Html {
+    let oninput =
+        choose.filter_reform(move |event: InputEvent| browser::field_number(&event).filter(|index| *index < count));
+    html! {
+        <div class="play-speed">
+            <input type="range" aria-label="Speed" aria-valuetext={name.clone()} max={(count - 1).to_string()}
+                value={index.to_string()} oninput={move |event| _ = oninput.emit(event)} />
+            <span aria-hidden="true">{ name }</span>
+        </div>
     }
 }
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 const SLIDER_ID: &str = "late-step";

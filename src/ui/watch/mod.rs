@@ -10,7 +10,7 @@ mod popover;
 mod terms;
 
 pub use chips::chip_bar;
-pub use foot::{playback_controls, story_timeline};
+pub use foot::{playback_controls, speed_slider, story_timeline};
 pub use legend::legend_panel;
 pub use moves::move_menu;
 pub use parameters::stepper;
@@ -21,16 +21,14 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::page::heading::Heading;
-use crate::session::view::code::event_for_code;
+use crate::session::watch::chips::{chips as fault_chips, setting_chips, view_chips};
 use crate::session::watch::view::suggest_next_run;
-use crate::session::write::change::has_program;
 use crate::session::{
     BranchMessage, Input, LabMessage, MenuChoice, PlaybackMessage, SelectionMessage, Session, Shown, SummaryView,
-    ViewMessage, WatchView, WriteMessage,
+    WatchView,
 };
 use crate::ui::calm::{self, WatchParts};
-use crate::ui::layout::code::listing;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// The parts of the page for a run without a question, a lesson, or a challenge.
@@ -62,29 +60,35 @@ pub fn title_extras(session: &Session, view: &WatchView, dispatch: &Callback<Inp
     html! { <button type="button" class="card-link as-it-was" {onclick}>{ original.label.clone() }</button> }
 }
 
-/// The elements over the picture: the introduction, the summary, the pseudocode, and "When was it too late?"
+/// The elements over the picture: the introduction, the summary, and "When was it too late?"
 fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
-            if session.is_changed() && session.lens.process.is_none() { { scenario_chips(session, view, dispatch) } }
-            if let Some(purpose) = view.introduction.first() { { introduction(session, purpose, dispatch) } }
+            { scenario_chips(session, view, dispatch) }
+            if let Some(purpose) = view.introduction.first().filter(|_| session.open_tool().is_none()) { { introduction(session, purpose, dispatch) } }
             if let Some(summary) = &view.summary { { self::summary(session, summary, dispatch) } }
             if let Some(too_late_view) = session.workspace.labs.too_late_view(session) {
                 <late::TooLateStrip key="late" view={too_late_view} is_presenting={session.view.presenting.is_some()} dispatch={dispatch.clone()} />
             }
-            if session.view.looks.code { { pseudocode_pane(session, dispatch) } }
         </>
     }
 }
 
-/// The active faults of a changed run. A presentation has no footer, so there the row also has *Undo*.
+/// The view options, and the active faults of a changed run. A presentation has no footer, so there the row also has *Undo*.
 fn scenario_chips(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
+    let mut all = view_chips(session, session.calm_run().picture());
+    if session.is_changed() && session.lens.process.is_none() {
+        all.extend(fault_chips(session));
+        all.extend(setting_chips(session));
+    } else if all.is_empty() {
+        return html! {};
+    }
     let undo = html! {
         if session.view.presenting.is_some() && view.can_undo {
             <button type="button" class="fault-chip" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
         }
     };
-    chip_bar(session, &crate::session::watch::chips::chips(session), undo, dispatch)
+    chip_bar(session, &all, undo, dispatch)
 }
 
 /// What the algorithm is for, and which rules are disabled. It lies over the diagram, which is still empty.
@@ -123,24 +127,6 @@ fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<Input>) -> 
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LabMessage::Show(kind))}>{ format!("Lab: {}", kind.title()) }</button>
                 }
             </p>
-        </section>
-    }
-}
-
-/// The pseudocode beside the run, with the lines of this step highlighted.
-pub fn pseudocode_pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let event_process = shown.recording().row(event_for_code(shown)).and_then(|row| row.at_process());
-    let title = event_process.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));
-    html! {
-        <section key="code" class="watch-code" aria-label="Pseudocode">
-            <p><b>{ title }</b>
-                <button type="button" aria-label="Close the pseudocode" onclick={on_click_send(dispatch, ViewMessage::ToggleCode)}>{ icon(GlyphKind::IconClose) }</button>
-            </p>
-            // Focusable, so that the arrow keys can scroll it.
-            <div id="code-room" tabindex="0" role="group" aria-label="Lines">{ listing(shown) }</div>
-            if has_program(shown.run.entry.card.id) {
-                <p><button type="button" class="boxed" onclick={on_click_send(dispatch, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
-            }
         </section>
     }
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::lesson::ActionKind;
 use crate::session::{ActGroup, ActMessage, Input};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::menu;
 
 /// The menu. `name_of` gives the heading for the moves of one kind.

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::session::page::parameters::{Stepper, steppers};
 use crate::session::{Input, SessionMessage, Shown};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// The steppers, if the run has any. Changing a parameter restarts the run and returns to the same step.
 pub fn parameters(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {

@@ -15,7 +15,7 @@ use crate::session::page::popover::{self, Entry, Section};
 use crate::session::{Input, MenuChoice, PinMessage, RequestValue, SelectionMessage, Session, SessionMessage};
 use crate::ui::browser::browser;
 use crate::ui::calm::{POPOVER_ID, VARIABLES_ID, with_names};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
 pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {

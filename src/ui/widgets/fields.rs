@@ -5,8 +5,7 @@ use yew::prelude::*;
 
 use crate::session::{FieldControl, FieldId, FieldView, GroupView, Input, SelectionMessage, SessionMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
-use crate::ui::layout::side::action_button;
+use crate::ui::widgets::buttons::{action_button, on_click_send};
 
 /// Change handler that sends the message made of the field's text.
 pub fn on_change<M: Into<Input>>(

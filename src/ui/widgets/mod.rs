@@ -1,11 +1,12 @@
 //! Small components that the whole page uses.
 
+pub mod buttons;
 pub mod cached;
 pub mod disclosure;
 pub mod fields;
 pub mod icon;
-pub mod memo;
 pub mod menu;
+pub mod notice;
 pub mod process_list;
 pub mod text_field;
 pub mod tooltip;

@@ -6,7 +6,7 @@ use super::lifetime;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, ItemKind, ItemList, ItemRow, Panel, PanelMessage, Session, StoreStatus, WorkMessage};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// Id of the section's heading.

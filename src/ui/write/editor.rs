@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::session::{HighlightKind, Input, LineMapping, LineTone, LineView, WorkMessage, WriteMessage, WriteView};
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::work;
 
 /// Number of columns that are surely visible. If a line and its value need more, the value is put after the line, so

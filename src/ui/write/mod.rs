@@ -15,7 +15,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{Input, ProgramErrorView, WorkMessage, WriteMessage, WriteView};
 use crate::ui::app::App;
 use crate::ui::browser::sheets;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 use editor::Editor;
 

@@ -16,9 +16,9 @@ use crate::session::{
 };
 use crate::ui::browser::browser;
 use crate::ui::calm::{self, WatchParts};
-use crate::ui::layout::header::on_click_send;
-use crate::ui::layout::property::status_icon;
+use crate::ui::drawer::status_icon;
 use crate::ui::watch;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// The number of events that can be marked with a letter.
 const MAX_LETTERS: u16 = 26;

@@ -8,7 +8,7 @@ use crate::document::scenarios_of;
 use crate::model::Variant;
 use crate::session::write::scenarios::current_scenario;
 use crate::session::{Input, ScenarioMessage, Shown};
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// Nothing is shown for a program that has neither scenarios nor rules.
 pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {

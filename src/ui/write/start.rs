@@ -10,7 +10,7 @@ use crate::session::{
     EXAMPLE_PROGRAMS, ExampleProgram, Input, ItemKind, ItemList, ItemRow, Panel, PanelMessage, Session, WriteMessage,
 };
 use crate::ui::browser::browser;
-use crate::ui::layout::header::on_click_send;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, inline_svg};
 
 /// Size of the run's thumbnail, px. The row stretches it to its own width.

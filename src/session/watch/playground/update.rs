@@ -35,13 +35,6 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
             set_waited(stage, 0);
         }
         PlayMessage::SetSpeed(speed) => set_speed(stage, speed),
-        PlayMessage::ShowCharts(true) if stage.recording().algorithm().declared_measures().is_empty() => {
-            stage.refuse("This algorithm reports no measures, so it has no charts.".to_owned());
-        }
-        PlayMessage::ShowCharts(shows) => {
-            stage.view.looks.code &= !shows;
-            stage.live.iter_mut().for_each(|live| live.shows_charts = Some(shows));
-        }
         PlayMessage::HoldTarget(holds) => {
             let held = holds.then(|| target(stage));
             stage.live.iter_mut().for_each(|live| live.held_target = held);
@@ -53,7 +46,7 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
 
 /// Handles a released message if it means something else in a playground, and returns whether it does.
 pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMessage) -> bool {
-    let is_unaimed = stage.selection.selection == Selection::Nothing;
+    let is_unaimed = stage.selection.selection == Selection::Nothing && stage.selection.group.is_empty();
     if matches!(
         message,
         SessionMessage::Playback(PlaybackMessage::Start | PlaybackMessage::Seek(_) | PlaybackMessage::Step(..0))

@@ -138,19 +138,16 @@ fn a_backup_carries_the_ticks_on_the_route_and_replaces_none() {
 }
 
 /// The keys that hold a preference or the state of one tab, and no work.
-const KEYS_WITHOUT_WORK: [&str; 13] = [
-    "code",
+const KEYS_WITHOUT_WORK: [&str; 10] = [
     "exported",
     "followed",
     "keys",
     "lecture-place",
     "open-drawing",
     "open-program",
-    "panes",
     "presenting",
     "single-keys",
     "theme",
-    "view",
     "warned-of-expiry",
 ];
 

@@ -2,9 +2,8 @@
 
 use yew::prelude::*;
 
-use super::header::on_click_send;
 use crate::session::{Input, LoadingView, QuestionMessage, Shown};
-use crate::ui::calm;
+use crate::ui::widgets::buttons::on_click_send;
 
 /// The title that the run will have, over an empty picture.
 pub fn loading_page(shown: &Shown, view: &LoadingView, has_top_bar: bool, dispatch: &Callback<Input>) -> Html {
@@ -25,7 +24,7 @@ pub fn loading_page(shown: &Shown, view: &LoadingView, has_top_bar: bool, dispat
                     }
                 </div>
             </main>
-            if has_top_bar { { calm::top_bar(shown, dispatch) } }
+            if has_top_bar { { super::top_bar(shown, dispatch) } }
         </>
     }
 }

@@ -1,4 +1,4 @@
-//! The charts beside a playground whose algorithm reports measures. They grow with the run.
+//! Charts: the measures that an algorithm reports, which grow with the run.
 
 use std::rc::Rc;
 
@@ -10,33 +10,39 @@ use yew::prelude::*;
 
 use crate::document::MAX_EVENTS;
 use crate::model::Time;
-use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
-use crate::session::watch::playground::clock::{now, shows_load};
-use crate::session::{ChartsCommand, Input, PlayMessage, Shown};
+use crate::session::watch::playground::clock::now;
+use crate::session::{ChartsCommand, Input, Shown};
 use crate::sim::{DynAlgorithm, Plan};
 use crate::trace::Decision;
 use crate::ui::browser::browser;
 use crate::ui::charts::has_measures;
-use crate::ui::layout::header::on_click_send;
 use crate::ui::own_page::Canvases;
-use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::buttons::on_click_send;
 
 const BOX_ID: &str = "play-charts";
-/// The charts of a load open by themselves in a window that has room for them beside the picture and the table.
-const WIDE_WINDOW_QUERY: &str = "(min-width: 1200px)";
 /// Catching up with a long run takes several tasks of this many events, so that the page stays responsive.
 const EVENTS_PER_TASK: u32 = 250;
 /// The charts are computed again when the run has grown by this share of its length, which is about one pixel.
 const LEAST_GROWTH: u32 = 300;
 
-pub fn are_shown(shown: &Shown) -> bool {
-    let chosen = shown.live.as_ref().and_then(|live| live.shows_charts);
-    let is_usual = || shows_load(shown) && browser::matches_media(WIDE_WINDOW_QUERY);
-    has_measures(shown) && !shown.view.looks.code && chosen.unwrap_or_else(is_usual)
+pub fn charts(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <>
+            if has_measures(shown) && shown.lens.process.is_none() { { measures(shown, dispatch) } }
+            <table class="state">
+                <caption>{ format!("At step {}", shown.playback.event) }</caption>
+                <tbody>
+                    for row in shown.chart_rows() {
+                        <tr><th scope="row">{ row.name }</th><td>{ if row.values.is_empty() { "none".to_owned() } else { row.values.join(", ") } }</td></tr>
+                    }
+                </tbody>
+            </table>
+        </>
+    }
 }
 
-pub fn charts_pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+fn measures(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let recording = shown.recording();
     let props = Props {
         id: shown.run.entry.card.id,
@@ -48,13 +54,10 @@ pub fn charts_pane(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         theme: shown.view.looks.theme,
     };
     html! {
-        <section key="charts" class="watch-code play-charts" aria-label="Charts">
-            <p><b>{ "Charts" }</b>
-                <button type="button" class="card-link" onclick={on_click_send(dispatch, Input::Charts(ChartsCommand::OverTime))}>{ "Open the full charts" }</button>
-                <button type="button" aria-label="Close the charts" onclick={on_click_send(dispatch, Input::Play(PlayMessage::ShowCharts(false)))}>{ icon(GlyphKind::IconClose) }</button>
-            </p>
+        <>
             <LiveCharts ..props />
-        </section>
+            <div class="verbs"><button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Charts(ChartsCommand::OverTime))}>{ "Open the full charts" }</button></div>
+        </>
     }
 }
 

@@ -6,7 +6,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::header::{on_click_send, text_button};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::setup::script::{self, script_acts, script_moments};
@@ -16,6 +15,7 @@ use crate::session::{
 };
 use crate::ui::browser::browser;
 use crate::ui::panels::fault_picker::FaultPicker;
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::icon::icon;
 
 /// Position of an event on the axis, in thousandths of its length.
@@ -24,9 +24,6 @@ fn position_permille(event: u32, last_event: u32) -> u32 {
 }
 
 pub fn tracks(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    if !shown.view.looks.tracks {
-        return html! {};
-    }
     let (tracks, hidden_count) = script::tracks(shown);
     html! {
         <section key={shown.run.opened} class="tracks" id="tracks" tabindex="-1" aria-label="Fault script">

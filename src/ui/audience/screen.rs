@@ -1,4 +1,4 @@
-//! The workbench while presenting: a caption under the pictures, a thin progress bar, a ring round the pointer.
+//! The screen of a presentation: its blank cover, the marks around the pointer, and the full screen.
 
 use std::cell::Cell;
 
@@ -6,37 +6,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, PointerEvent};
 use yew::prelude::*;
 
-use super::dock;
-use super::header::button;
-use crate::scene::draw::glyph::GlyphKind;
-use crate::session::lecture::presentation;
-use crate::session::{Input, PlaybackMessage, PresentMessage, SessionMessage, Shown};
+use crate::session::{Input, PresentMessage, Shown};
 use crate::ui::browser::browser;
-use crate::ui::widgets::icon::icon;
-
-/// Band under the pictures, with the caption.
-pub fn caption_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let caption = presentation::caption(shown);
-    let last_event = shown.recording().last();
-    html! {
-        <footer class="band">
-            <p class={classes!("caption", caption.headline.then_some("is-headline"))}>{ caption.text }</p>
-            <span class="band-step">{ format!("{} / {last_event}", shown.playback.event) }</span>
-            <div class="band-doors">
-                { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(-1)), "", "Back one step (←)", icon(GlyphKind::IconPrev)) }
-                { button(dispatch, SessionMessage::Playback(PlaybackMessage::Step(1)), "", "Forward one step (→)", icon(GlyphKind::IconNext)) }
-                { button(dispatch, SessionMessage::Present(PresentMessage::Code), "", "QR code (Y)", icon(GlyphKind::IconShare)) }
-                { button(dispatch, SessionMessage::Present(PresentMessage::Spotlight), "", "Spotlight (Shift I)", icon(GlyphKind::IconSun)) }
-                { button(dispatch, SessionMessage::Present(PresentMessage::Curtain), "", "Blank the screen (B)", icon(GlyphKind::IconMoon)) }
-                { button(dispatch, SessionMessage::Present(PresentMessage::Toggle), "", "Stop presenting (Escape)", icon(GlyphKind::IconClose)) }
-            </div>
-            <div class="band-line">
-                <progress max={last_event.max(1).to_string()} value={shown.playback.event.to_string()} aria-hidden="true"></progress>
-                { dock::scrubber(shown, dispatch) }
-            </div>
-        </footer>
-    }
-}
 
 /// A cover that blanks the screen during a presentation, if it is switched on.
 pub fn curtain(shown: &Shown, dispatch: &Callback<Input>) -> Html {

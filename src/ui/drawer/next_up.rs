@@ -4,32 +4,34 @@ use orrery_scene::internal::Palette;
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
-use super::header::on_click_send;
 use crate::model::ReplyVerdict;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{ActMessage, Input, NextUpKind, NextUpRow, QuickAction, SelectionMessage, Shown};
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 
+/// These rows have a number key, and the others are folded away.
+const NUMBERED_ROWS: usize = 9;
+
 pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (choices, palette) = (shown.choices(), Palette::of_run(shown.recording()));
-    let enabled_count = choices.iter().filter(|choice| choice.possible).count();
-    let overflow_suffix =
-        if shown.lens.process.is_none() && shown.world().pending().len() > choices.len() { " of many" } else { "" };
     let is_empty = choices.is_empty();
     let rows = choices.into_iter().map(|choice| {
         let message = choice.message.and_then(|serial| shown.recording().message(serial));
         let is_selected = choice.message.is_some_and(|serial| shown.selection.selection == Selection::Message(serial));
         Row { hue: message.map_or(Hue::Slate, |message| palette.hue(message)), is_selected, choice }
     });
-    // Most processes refuse most requests, so those rows would crowd out the others.
-    let (refused_requests, rows): (Vec<Row>, Vec<Row>) =
-        rows.partition(|row| !row.choice.possible && row.choice.kind == NextUpKind::Request);
+    let (mut rows, blocked): (Vec<Row>, Vec<Row>) = rows.partition(|row| row.choice.possible);
+    let later = rows.split_off(rows.len().min(NUMBERED_ROWS));
+    let has_many_more =
+        shown.lens.process.is_none() && shown.world().pending().len() > rows.len() + later.len() + blocked.len();
+    let later_summary = format!("{} more{}", later.len(), if has_many_more { ", of many" } else { "" });
     html! {
-        <section class="tray" aria-label="Next up">
-            <div class="sub"><h2>{ "Next up" }</h2><span class="label">{ format!("{enabled_count}{overflow_suffix} can happen") }</span></div>
+        <section class="tray" aria-label="Choose what happens next">
+            <div class="sub"><h3>{ "Choose what happens next" }</h3></div>
             if let Some(process) = shown.lens.process {
                 <p class="hint">{ format!("A message may arrive, but {process} can't know what it will be or when it will come.") }</p>
             } else if is_empty {
@@ -41,10 +43,15 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     }
                 </p>
             }
-            <Rows {rows} dispatch={dispatch.clone()} />
-            if !refused_requests.is_empty() {
-                <Disclosure class="links" summary={html! { "Requests that aren't possible now" }}>
-                    <Rows rows={refused_requests} dispatch={dispatch.clone()} />
+            <Rows {rows} is_numbered=true dispatch={dispatch.clone()} />
+            if !later.is_empty() {
+                <Disclosure class="tool-fold" summary={html! { later_summary }}>
+                    <Rows rows={later} is_numbered=false dispatch={dispatch.clone()} />
+                </Disclosure>
+            }
+            if !blocked.is_empty() {
+                <Disclosure class="tool-fold" summary={html! { "Not possible now, and why" }}>
+                    <Rows rows={blocked} is_numbered=false dispatch={dispatch.clone()} />
                 </Disclosure>
             }
         </section>
@@ -62,40 +69,31 @@ struct Row {
 #[derive(PartialEq, Properties)]
 struct Props {
     rows: Vec<Row>,
+    is_numbered: bool,
     dispatch: Callback<Input>,
 }
 
-/// A message's buttons are visible in the first row, under the pointer, and at the focus. Only those rows have them,
-/// because creating them for every message would take a noticeable part of a step's time.
+/// Only one row has a message's buttons: the first one, until the pointer or the focus enters another.
 #[derive(Default)]
 struct Rows {
-    hovered: usize,
-    focused: usize,
-}
-
-/// The pointer or the focus has entered the row with this index.
-enum Entered {
-    Pointer(usize),
-    Focus(usize),
+    active: usize,
 }
 
 impl Component for Rows {
-    type Message = Entered;
+    /// The pointer or the focus has entered the row with this index.
+    type Message = usize;
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
         Rows::default()
     }
 
-    fn update(&mut self, _: &Context<Self>, entered: Entered) -> bool {
-        match entered {
-            Entered::Pointer(index) => std::mem::replace(&mut self.hovered, index) != index,
-            Entered::Focus(index) => std::mem::replace(&mut self.focused, index) != index,
-        }
+    fn update(&mut self, _: &Context<Self>, index: usize) -> bool {
+        std::mem::replace(&mut self.active, index) != index
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { rows, dispatch } = ctx.props();
+        let Props { rows, dispatch, .. } = ctx.props();
         let view_row = |(index, row): (usize, &Row)| {
             // Messages come and go near the top. Counting the other rows from the end lets most of them keep their text.
             let is_near_top = index == 0 || row.choice.message.is_some();
@@ -112,21 +110,22 @@ impl Component for Rows {
 impl Rows {
     fn possible_row(&self, key: Key, index: usize, row: &Row, ctx: &Context<Self>) -> Html {
         let (choice, dispatch) = (&row.choice, &ctx.props().dispatch);
-        let has_buttons = [0, self.hovered, self.focused].contains(&index);
+        let is_numbered = ctx.props().is_numbered;
+        let has_buttons = self.active == index;
         let class = classes!(
-            (index == 0).then_some("first"),
+            (index == 0 && is_numbered).then_some("first"),
             choice.message.map(|_| "is-message"),
             row.is_selected.then_some("is-selected")
         );
-        let onpointerover = ctx.link().callback(move |_| Entered::Pointer(index));
-        let onfocusin = ctx.link().callback(move |_| Entered::Focus(index));
+        let onpointerover = ctx.link().callback(move |_| index);
+        let onfocusin = ctx.link().callback(move |_| index);
         html! {
             <li {key} {class} {onpointerover} {onfocusin}>
-                <kbd class="kbd">{ if index < 9 { (index + 1).to_string() } else { String::new() } }</kbd>
+                <kbd class="kbd">{ if is_numbered { (index + 1).to_string() } else { String::new() } }</kbd>
                 { row_icon(choice.kind, row.hue) }
                 <button type="button" class="what" onclick={on_click_send(dispatch, ActMessage::Action(choice.action.clone()))}>{ choice.text.clone() }</button>
-                if let Some(serial) = choice.message.filter(|_| has_buttons) { { message_buttons(serial, dispatch) } }
                 <small>{ choice.note.clone() }</small>
+                if let Some(serial) = choice.message.filter(|_| has_buttons) { { message_buttons(serial, dispatch) } }
             </li>
         }
     }
@@ -153,22 +152,21 @@ fn select(serial: u32) -> SelectionMessage {
 }
 
 fn message_buttons(serial: u32, dispatch: &Callback<Input>) -> Html {
-    let fault_button = |key: &'static str, name: &'static str, glyph: GlyphKind, fault: QuickAction| {
+    let fault_button = |name: &'static str, fault: QuickAction| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             dispatch.emit(select(serial).into());
             dispatch.emit(ActMessage::Quick(fault).into());
+            dispatch.emit(SelectionMessage::Select(Selection::Nothing).into());
         });
-        html! { <button type="button" class="verb" title={format!("{name} (or select the message and press {key})")} aria-label={name} {onclick}>{ icon(glyph) }</button> }
+        html! { <button type="button" class="boxed" {onclick}>{ name }</button> }
     };
     html! {
-        <span class="row-verbs">
-            { fault_button("X", "Drop", GlyphKind::IconDrop, QuickAction::Kill) }
-            { fault_button("H", "Hold", GlyphKind::IconHold, QuickAction::Hold) }
-            { fault_button("L", "Delay", GlyphKind::IconDelay, QuickAction::Slow) }
-            { fault_button("U", "Duplicate", GlyphKind::IconDuplicate, QuickAction::Double) }
-            <button type="button" class="verb" title="Inspect" aria-label="Inspect"
-                onclick={on_click_send(dispatch, select(serial))}>{ icon(GlyphKind::IconEye) }</button>
+        <span class="verbs row-verbs">
+            { fault_button("Drop", QuickAction::Kill) }
+            { fault_button("Delay", QuickAction::Slow) }
+            { fault_button("Hold", QuickAction::Hold) }
+            <button type="button" class="boxed" onclick={on_click_send(dispatch, select(serial))}>{ "Inspect" }</button>
         </span>
     }
 }

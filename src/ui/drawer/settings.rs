@@ -11,7 +11,7 @@ use crate::session::{
     Input, LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
 };
 use crate::ui::browser::browser;
-use crate::ui::layout::header::{on_click_send, text_button};
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::fields;
 
 pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
@@ -41,6 +41,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 } else { html! {} }) }
             }
             { link_settings(shown, dispatch) }
+            <details class="fold" open={shown.view.looks.tracks}><summary><b>{ "Scheduled faults" }</b></summary>{ super::schedule::tracks(shown, dispatch) }</details>
             <h3>{ "Rules (uncheck one to disable it)" }</h3>
             { rule_switches(shown, dispatch) }
         </div>

@@ -1,0 +1,68 @@
+//! Buttons that send a message to the session.
+
+use yew::prelude::*;
+
+use super::icon::icon;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::theme::Theme;
+use crate::session::{Input, QuickActionView, SessionMessage, Shown, ViewMessage};
+
+/// A button that sends `message`. `label` is its tooltip and its accessible name.
+pub fn button(
+    dispatch: &Callback<Input>,
+    message: SessionMessage,
+    class: &'static str,
+    label: &str,
+    content: Html,
+) -> Html {
+    let onclick = on_click_send(dispatch, message);
+    html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ content }</button> }
+}
+
+/// A button that sends `message`, and whose visible text is its accessible name.
+pub fn text_button(dispatch: &Callback<Input>, message: SessionMessage, class: &'static str, content: Html) -> Html {
+    let onclick = on_click_send(dispatch, message);
+    html! { <button type="button" {class} {onclick}>{ content }</button> }
+}
+
+/// The button of an action. If the action isn't possible now, the button is disabled and its tooltip says why.
+pub fn action_button(action: &QuickActionView, dispatch: &Callback<Input>) -> Html {
+    let title = action.refused.clone().map_or_else(|| action.name.clone(), |why| format!("{}: {why}", action.name));
+    html! {
+        <button type="button" class="boxed" {title} disabled={action.refused.is_some()} onclick={on_click_send(dispatch, action.message.clone())}>
+            { action.name.clone() }
+        </button>
+    }
+}
+
+/// A row of buttons of which one is chosen. Each has a name, whether it is the chosen one, and the message that chooses it.
+pub fn segments(label: &'static str, choices: Vec<(String, bool, Input)>, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <div class="seg" role="group" aria-label={label}>
+            for (name, is_chosen, message) in choices {
+                // The message may be a toggle, so the chosen button doesn't send it.
+                <button type="button" aria-pressed={is_chosen.to_string()} onclick={(!is_chosen).then(|| on_click_send(dispatch, message))}>{ name }</button>
+            }
+        </div>
+    }
+}
+
+/// Button that switches to the next theme.
+pub fn theme_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    next_theme_button(shown.view.looks.theme, dispatch)
+}
+
+pub fn next_theme_button(theme: Theme, dispatch: &Callback<Input>) -> Html {
+    let (glyph, name) = match theme {
+        Theme::Light => (GlyphKind::IconSun, "Light theme; switch to dark"),
+        Theme::Dark => (GlyphKind::IconMoon, "Dark theme; switch to projector"),
+        Theme::Projector => (GlyphKind::IconProjector, "Projector theme; switch to light"),
+    };
+    button(dispatch, SessionMessage::View(ViewMessage::NextTheme), "", name, icon(glyph))
+}
+
+/// Click handler that sends this message.
+pub fn on_click_send(dispatch: &Callback<Input>, message: impl Into<Input>) -> Callback<MouseEvent> {
+    let (dispatch, message) = (dispatch.clone(), message.into());
+    Callback::from(move |_: MouseEvent| dispatch.emit(message.clone()))
+}
