@@ -17,7 +17,6 @@ use crate::session::questions::turn::{apply_turn_reaching, is_in_shown_scenario,
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::state::question::{ActiveQuestion, Phase};
-use crate::session::view::drawer::refuse_tools;
 use crate::session::view::lens::set_lens;
 use crate::session::watch::marks::opening_step;
 use crate::session::watch::summary::show_summary;
@@ -127,7 +126,6 @@ pub(in crate::session) fn update_question(stage: &mut Stage<'_>, message: Questi
             stage.notify(text.to_owned());
         }
         QuestionMessage::SetDensity(density) => stage.view.density = density,
-        QuestionMessage::ToggleDensity if stage.withholds_tools() => refuse_tools(stage),
         QuestionMessage::ToggleDensity => {
             stage.view.density = match stage.view.density {
                 Density::Simple => Density::Tools,

@@ -8,6 +8,7 @@ use crate::session::response::Notice;
 use crate::session::session::Session;
 use crate::session::shown::DEFAULT_SPEED_INDEX;
 use crate::session::tools;
+use crate::session::view::drawer::refuse_if_withheld;
 use crate::session::view::inspector::selection_sentence;
 use crate::session::view::pins::update_pins;
 use crate::session::watch::marks::record_to_outcome;
@@ -30,6 +31,9 @@ impl Session {
         let is_manual = !matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
         let Handling { is_act, is_ignored_while_blank, .. } = message.handling();
         if is_ignored_while_blank && self.view.presenting.is_some_and(|presenting| presenting.curtain) {
+            return;
+        }
+        if refuse_if_withheld(&mut self.stage(), &message) {
             return;
         }
         let message = interpret_as_answer(self, message);

@@ -3,7 +3,8 @@
 use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
-    CausalityMessage, CompareMessage, Drawer, Panel, Picture, PinMessage, SessionMessage, Tool, ViewMessage,
+    CausalityMessage, CompareMessage, Drawer, HistoryMessage, Panel, PanelMessage, Picture, PinMessage,
+    QuestionMessage, SessionMessage, Tool, ViewMessage,
 };
 use crate::session::run::stage::Stage;
 use crate::session::view::pins::update_pins;
@@ -48,6 +49,28 @@ pub(super) fn toggle_code_tool(stage: &mut Stage<'_>, is_source: bool) {
     }
 }
 
+/// Refuses a message that needs a tool while the tools are withheld. Returns whether it did.
+pub(in crate::session) fn refuse_if_withheld(stage: &mut Stage<'_>, message: &SessionMessage) -> bool {
+    let needs_tool = match message {
+        SessionMessage::Panel(PanelMessage::Show(panel)) => tool_of_panel(*panel).is_some(),
+        SessionMessage::View(message) => matches!(
+            message,
+            ViewMessage::NextAxis | ViewMessage::NextTimestamps | ViewMessage::ToggleTracks | ViewMessage::ToggleSource
+        ),
+        SessionMessage::Causality(CausalityMessage::NoCut) => false,
+        SessionMessage::Question(QuestionMessage::ToggleDensity)
+        | SessionMessage::Causality(_)
+        | SessionMessage::Compare(_)
+        | SessionMessage::History(HistoryMessage::Show) => true,
+        _ => false,
+    };
+    let is_refused = needs_tool && stage.withholds_tools();
+    if is_refused {
+        refuse_tools(stage);
+    }
+    is_refused
+}
+
 /// Brings the drawer in step with a message that has been applied.
 pub(in crate::session) fn follow_with_drawer(stage: &mut Stage<'_>, message: &SessionMessage) {
     if stage.drawer.is_none() {
@@ -63,6 +86,7 @@ pub(in crate::session) fn follow_with_drawer(stage: &mut Stage<'_>, message: &Se
             stage.view.panel = Panel::None;
             open_tool(stage, tool);
         } else if matches!(message, SessionMessage::Question(_)) && stage.open_tool().is_none() {
+            // The drawer has just closed.
             stage.view.panel = Panel::None;
         } else if !stage.withholds_tools() {
             open_tool(stage, tool);
@@ -108,3 +132,6 @@ fn tool_of_effect(stage: &Stage<'_>, message: &SessionMessage) -> Option<Tool> {
         _ => None,
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -5,7 +5,8 @@ use yew::prelude::*;
 use super::{event_list, result_row};
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
-use crate::scene::words::sentence::{self, capital};
+use crate::scene::words::sentence::capital;
+use crate::scene::words::telling;
 use crate::session::view::lens::{last_heard, lens_sentence, lenses};
 use crate::session::watch::chips::axis_name;
 use crate::session::{
@@ -72,13 +73,14 @@ fn two_events(shown: &Shown, view: &CausalityView, dispatch: &Callback<Input>) -
 }
 
 fn picked_event(shown: &Shown, letter: &'static str, event: u32) -> Html {
-    let text = sentence::event(shown.recording(), event);
+    let text = telling::narrate(shown.recording(), event);
     let order = shown.recording().causal_order();
     let point = order.point(event).filter(|_| order.processes() <= MAX_LISTED_PROCESSES);
     html! {
         <li>
-            <b>{ letter }</b><span>{ format!("Step {event}: ") }{ with_names(shown, &text) }</span>
+            <b>{ format!("{letter}: step {event}") }</b>
             if let Some(point) = point { <code title="Its vector timestamp">{ order.vector(&order.past(point)).to_string() }</code> }
+            <span>{ with_names(shown, &text) }</span>
         </li>
     }
 }

@@ -9,9 +9,10 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::words::sentence::capital;
 use crate::session::analysis::explanation::explanation;
+use crate::session::view::lens::is_hidden_by_lens;
 use crate::session::{
-    CausalityMessage, ExplanationView, HistoryMessage, Input, Panel, PanelMessage, PlaybackMessage, PropertyView,
-    RunMessage, Session, Shown, StatusTone, TooLateMessage,
+    CausalityMessage, CheckMessage, ExplanationView, HistoryMessage, Input, Panel, PanelMessage, PlaybackMessage,
+    PropertyView, RunMessage, Session, SessionMessage, Shown, StatusTone, SweepMessage, TooLateMessage,
 };
 use crate::ui::calm::with_names;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
@@ -24,7 +25,15 @@ pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
         return html! { <p>{ format!("{process} can't tell on its own whether the properties hold.") }</p> };
     }
     let (algorithm, properties) = (shown.recording().algorithm(), shown.property_views());
-    let show = |panel| PanelMessage::Show(panel).into();
+    let start = |panel: Panel, message: SessionMessage| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| {
+            dispatch.emit(PanelMessage::Show(panel).into());
+            dispatch.emit(message.clone().into());
+        })
+    };
+    // A search could give away the answer to an open question.
+    let is_withheld = is_hidden_by_lens(shown, Panel::Check);
     html! {
         <>
             if let Some((index, view)) = shown.causality.explained.zip(explanation(shown)) { { explained(shown, index, &view, dispatch) } }
@@ -45,9 +54,10 @@ pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
                 <h3>{ "Other runs" }</h3>
                 <p>{ "Try other orders of events, crashes, and lost messages. A bug opens as a fork." }</p>
                 <div class="verbs is-wide">
-                    { text_button(dispatch, show(Panel::Check), "boxed", html! { <>{ icon(GlyphKind::IconSearch) }{ "Find a bug" }</> }) }
-                    { text_button(dispatch, show(Panel::Sweep), "boxed", html! { "Try many seeds" }) }
+                    <button type="button" class="boxed" disabled={is_withheld} onclick={start(Panel::Check, CheckMessage::Start.into())}>{ icon(GlyphKind::IconSearch) }{ "Find a bug" }</button>
+                    <button type="button" class="boxed" disabled={is_withheld} onclick={start(Panel::Sweep, SweepMessage::Start.into())}>{ format!("Try {} seeds", session.workspace.sweeps.seeds) }</button>
                 </div>
+                { result_row("Search options and results", shown.view.panel == Panel::Check, PanelMessage::Show(Panel::Check), dispatch) }
             }
         </>
     }

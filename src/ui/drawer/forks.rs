@@ -15,11 +15,16 @@ use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 
+/// The name that files and scripts know the first run by, until the user renames it.
+const ORIGINAL_NAME: &str = "main";
 /// The size of the picture of a whole run in the list.
 const THUMBNAIL_SIZE: (f32, f32) = (250.0, 18.0);
 
 pub fn forks(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let forks = session.forks();
+    let mut forks = session.forks();
+    if let Some(original) = forks.first_mut().filter(|original| original.name == ORIGINAL_NAME) {
+        original.name = "Original run".to_owned();
+    }
     html! {
         <>
             <p class="hint">{ "Go back and change something to make a fork. Click a fork to switch to it." }</p>
@@ -38,8 +43,10 @@ pub fn forks(session: &Session, dispatch: &Callback<Input>) -> Html {
 fn row(session: &Session, forks: &[BranchView], index: usize, dispatch: &Callback<Input>) -> Html {
     let (fork, max_events) = (&forks[index], forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1));
     let origin = match fork.parent.zip(fork.from) {
-        Some((parent, from)) => format!("forked from {} after step {from}", forks[parent].name),
-        None => "the original run".to_owned(),
+        Some((parent, from)) => {
+            format!("{} events, forked from “{}” after step {from}", fork.events, forks[parent].name)
+        }
+        None => format!("{} events", fork.events),
     };
     let rename = dispatch.reform(move |event: Event| BranchMessage::Rename(index, browser::field_text(&event)).into());
     html! {
@@ -49,7 +56,7 @@ fn row(session: &Session, forks: &[BranchView], index: usize, dispatch: &Callbac
                 <b>{ fork.name.clone() }</b>
                 { thumbnail(&session.run.branches.get(index).recording, fork.from.unwrap_or(0), max_events) }
                 <small>
-                    { format!("{origin}; {} events", fork.events) }
+                    { origin }
                     if fork.violated { { " " }{ coloured_icon(GlyphKind::Violation, Hue::Red) }{ " violates a property" } }
                 </small>
             </button>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::next_up::next_up;
 use crate::model::ProcessId;
 use crate::scene::input::scene_input::Selection;
-use crate::scene::words::sentence;
+use crate::scene::words::telling;
 use crate::session::events::event_filter::event_list;
 use crate::session::view::inspector::inspector;
 use crate::session::view::lens::clock_text;
@@ -15,7 +15,7 @@ use crate::ui::calm::with_names;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 
 /// The list has this many steps before the current one, or this many matches around it.
-const EARLIER_STEPS: u32 = 2;
+const EARLIER_STEPS: u32 = 7;
 const MAX_MATCHES: u32 = 40;
 
 pub fn steps(session: &Session, dispatch: &Callback<Input>) -> Html {
@@ -26,6 +26,10 @@ pub fn steps(session: &Session, dispatch: &Callback<Input>) -> Html {
             if filter.is_on() { { matches(shown, filter, dispatch) } } else { { so_far(shown, dispatch) } }
             { step_details(shown) }
             { next_up(shown, dispatch) }
+            // It is folded because it may give away how the run ends.
+            if let Some(scenario) = shown.run.shipped.as_ref().filter(|scenario| !scenario.look.is_empty()) {
+                <details class="tool-fold"><summary>{ "What to look for" }</summary><p>{ with_names(shown, scenario.look) }</p></details>
+            }
         </>
     }
 }
@@ -33,11 +37,11 @@ pub fn steps(session: &Session, dispatch: &Callback<Input>) -> Html {
 fn so_far(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (recording, current) = (shown.recording(), shown.playback.event);
     let rows = recording.rows(current.saturating_sub(EARLIER_STEPS), current);
-    let rows = rows.map(|(event, row)| (event, sentence::event(recording, event), row.is_interesting()));
+    let rows = rows.map(|(event, row)| (event, telling::narrate(recording, event), row.is_interesting()));
     html! {
         <>
             <div class="sub"><h3>{ "So far" }</h3><span class="label step-clock">{ format!("Step {current} · {}", clock_text(shown)) }</span></div>
-            { list(shown, "events so-far", rows.collect(), dispatch) }
+            <div class="so-far">{ list(shown, rows.collect(), dispatch) }</div>
         </>
     }
 }
@@ -60,16 +64,16 @@ fn matches(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>) -> H
                 { button("Next match", EventFilterMessage::Go(true)) }
                 { button("Clear", EventFilterMessage::Clear) }
             </div>
-            { list(shown, "events", found.rows, dispatch) }
+            { list(shown, found.rows, dispatch) }
         </>
     }
 }
 
 /// Each row has an event, its sentence, and whether it is a key event.
-fn list(shown: &Shown, class: &'static str, rows: Vec<(u32, String, bool)>, dispatch: &Callback<Input>) -> Html {
+fn list(shown: &Shown, rows: Vec<(u32, String, bool)>, dispatch: &Callback<Input>) -> Html {
     let current = shown.playback.event;
     html! {
-        <ol {class} aria-label="Steps">
+        <ol class="events" aria-label="Steps">
             for (event, sentence, is_key) in rows {
                 <li key={event}>
                     <button type="button" class={classes!(is_key.then_some("is-interesting"), (event > current).then_some("is-future"))}
@@ -115,7 +119,7 @@ fn search_field(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>)
         }
     });
     html! {
-        <input class="field" type="search" aria-label="Filter the steps" placeholder="Process, message, or text" value={filter.text.clone()}
+        <input class="field" type="search" aria-label="Filter the steps" placeholder="Filter the steps" value={filter.text.clone()}
             {oninput} {onkeydown} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="next" />
     }
 }

@@ -1,0 +1,109 @@
+//! Tests of the drawer: what opens it, what closes it, and what it leaves alone.
+
+use super::*;
+use crate::model::ProcessId;
+use crate::question::QuestionRef;
+use crate::session::message::{
+    ActMessage, Input, PanelMessage, PlayMessage, PlaybackMessage, QuestionMessage, QuickAction, RunMessage,
+    SelectionMessage,
+};
+use crate::session::session::Session;
+
+/// A session as the page makes it.
+fn on_page() -> Session {
+    let mut session = Session::landing();
+    (session.drawer, session.view.density) = (Some(Drawer::default()), Density::Simple);
+    session
+}
+
+fn crash_a(session: &mut Session) {
+    session.update(SelectionMessage::Select(Selection::Process(ProcessId(0))));
+    session.update(ActMessage::Quick(QuickAction::Kill));
+}
+
+#[test]
+fn a_released_panel_opens_its_tool_on_the_page_and_stays_a_panel_elsewhere() {
+    let panels = [
+        (Panel::Events, Tool::Steps, Panel::None),
+        (Panel::Forks, Tool::Forks, Panel::None),
+        (Panel::Setup, Tool::Settings, Panel::None),
+        (Panel::Why, Tool::Check, Panel::None),
+        (Panel::Sweep, Tool::Check, Panel::Sweep),
+        (Panel::States, Tool::Causality, Panel::States),
+    ];
+    for (panel, tool, result) in panels {
+        let (mut page, mut library) = (on_page(), Session::landing());
+        page.update(PanelMessage::Show(panel));
+        library.update(PanelMessage::Show(panel));
+        assert_eq!((page.open_tool(), page.view.panel), (Some(tool), result));
+        assert_eq!((library.open_tool(), library.view.panel), (None, panel));
+    }
+}
+
+#[test]
+fn a_result_closes_with_its_tool() {
+    let mut session = on_page();
+    session.update(PanelMessage::Show(Panel::Sweep));
+    session.handle(Input::Tool(Tool::Code));
+    assert_eq!((session.open_tool(), session.view.panel), (Some(Tool::Code), Panel::None));
+    session.update(PanelMessage::Show(Panel::States));
+    session.update(QuestionMessage::ToggleDensity);
+    assert_eq!((session.open_tool(), session.view.panel), (None, Panel::None));
+}
+
+#[test]
+fn escape_clears_the_selection_before_it_closes_the_drawer() {
+    let mut session = on_page();
+    session.handle(Input::Tool(Tool::Forks));
+    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    session.update(PanelMessage::Close);
+    assert_eq!((session.selection.selection, session.open_tool()), (Selection::Nothing, Some(Tool::Forks)));
+    session.update(PanelMessage::Close);
+    assert_eq!(session.open_tool(), None);
+    session.update(QuestionMessage::ToggleDensity);
+    assert_eq!(session.open_tool(), Some(Tool::Forks));
+}
+
+#[test]
+fn a_playground_keeps_running_beside_every_tool_but_steps_and_causality() {
+    for tool in Tool::ALL {
+        let mut session = on_page();
+        session.handle(Input::Play(PlayMessage::Open(None)));
+        session.handle(Input::Tool(tool));
+        assert!(session.is_live(), "{tool:?}");
+        assert_eq!(session.playback.playing, !matches!(tool, Tool::Steps | Tool::Causality), "{tool:?}");
+    }
+}
+
+#[test]
+fn nothing_opens_the_drawer_while_a_question_is_open() {
+    let opening = QuestionRef::parse("two-phase-commit/both-voted-yes/1").unwrap();
+    let keyed = crate::session::commands().into_iter().filter(|command| command.group == "View");
+    let inputs = Tool::ALL.map(Input::Tool).into_iter().chain(keyed.map(|command| command.message.into()));
+    for input in inputs {
+        let mut session = on_page();
+        session.update(QuestionMessage::Open(opening.clone()));
+        session.handle(input.clone());
+        assert_eq!(session.open_tool(), None, "{input:?}");
+        assert!(!session.view.panel.is_result(), "{input:?}");
+        assert_eq!(session.drawn_timestamps(), Default::default(), "{input:?}");
+        assert!(session.causality.cut.is_none(), "{input:?}");
+    }
+}
+
+#[test]
+fn a_script_gets_the_results_of_the_library_and_leaves_the_drawer_as_it_is() {
+    let script = |session: &mut Session| {
+        session.update(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: None });
+        session.update(PlaybackMessage::Step(3));
+        crash_a(session);
+        (session.playback.event, session.recording().len(), session.fragment())
+    };
+    let expected = script(&mut Session::landing());
+    for tool in [None, Some(Tool::Check)] {
+        let mut session = on_page();
+        tool.into_iter().for_each(|tool| session.handle(Input::Tool(tool)));
+        assert_eq!(session.without_narration(script), expected);
+        assert_eq!(session.open_tool(), tool);
+    }
+}
