@@ -16,10 +16,6 @@ pub mod input;
 
 pub mod words;
 
-pub mod diagram;
-
-pub mod arena;
-
 pub mod charts;
 
 pub(crate) mod measures;
@@ -33,4 +29,4 @@ pub mod overview;
 #[doc(hidden)]
 pub use crate::former::scene::*;
 #[doc(hidden)]
-pub use crate::former::simple;
+pub use crate::former::{arena, diagram, simple};

@@ -1,10 +1,7 @@
-//! Charts over time, and pictures of histories and global states.
+//! Pictures of client histories and of global states.
 
-pub mod space;
-pub mod samples;
-mod chart;
-mod time_charts;
 pub mod operations;
 pub mod lattice;
 
-pub use time_charts::charts;
+#[doc(hidden)]
+pub use crate::former::charts::{charts, samples, space};

@@ -7,3 +7,4 @@ pub mod font_widths;
 pub mod text;
 pub mod hit;
 pub mod display_list;
+pub(crate) mod flip;

@@ -230,7 +230,7 @@ impl LabelPlacer {
 }
 
 /// The text in lines of at most this width. A word that is longer stands alone.
-pub(in crate::scene) fn wrap(measure: &dyn TextMeasure, text: &str, font: Font, width: f32) -> Vec<String> {
+pub(crate) fn wrap(measure: &dyn TextMeasure, text: &str, font: Font, width: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
         match lines.last_mut().filter(|line| measure.width(&format!("{line} {word}"), font) <= width) {

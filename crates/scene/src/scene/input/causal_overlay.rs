@@ -129,7 +129,7 @@ impl PairOverlay {
     }
 
     /// The parts of the causal path that lie on lanes: a process, from one event to a later one.
-    pub(in crate::scene) fn lane_segments(&self) -> Vec<(ProcessId, u32, u32)> {
+    pub(crate) fn lane_segments(&self) -> Vec<(ProcessId, u32, u32)> {
         let Some((from, to)) = self.ends else { return Vec::new() };
         let mut at = from;
         let mut segments = Vec::new();

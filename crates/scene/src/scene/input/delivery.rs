@@ -21,7 +21,7 @@ pub fn delayed(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> Option<
 }
 
 /// The last fault of this kind that befell a message by now.
-pub(in crate::scene) fn last_fault_event(input: &SceneInput<'_>, serial: u32, kind: EventKind) -> Option<u32> {
+pub(crate) fn last_fault_event(input: &SceneInput<'_>, serial: u32, kind: EventKind) -> Option<u32> {
     let events = input.recording.interesting();
     let until = events.partition_point(|event| *event <= input.event);
     let is_fault =
@@ -30,4 +30,4 @@ pub(in crate::scene) fn last_fault_event(input: &SceneInput<'_>, serial: u32, ki
 }
 
 /// Number of recent interesting events that are searched for a fault.
-pub(in crate::scene) const MAX_FAULT_LOOKBACK: usize = 256;
+pub(crate) const MAX_FAULT_LOOKBACK: usize = 256;

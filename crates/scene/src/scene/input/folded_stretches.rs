@@ -15,7 +15,7 @@ const MAX_EVENTS: u32 = 400;
 
 /// Folded stretch. `steps_saved`: number of steps that it and all earlier ones take off the axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::scene) struct FoldedStretch {
+pub(crate) struct FoldedStretch {
     pub first: u32,
     pub last: u32,
     steps_saved: u32,
@@ -24,7 +24,7 @@ pub(in crate::scene) struct FoldedStretch {
 /// The folded stretches of a recording.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FoldedStretches {
-    pub(in crate::scene) stretches: Vec<FoldedStretch>,
+    pub(crate) stretches: Vec<FoldedStretch>,
     /// Number of events that have been looked at.
     scanned: u32,
     /// First event of the stretch that is still growing.

@@ -99,7 +99,7 @@ impl DiagramGeometry {
     }
 
     /// A horizontal diagram that gives the space of its time axis to the lanes.
-    pub(in crate::scene) fn without_axis(self) -> DiagramGeometry {
+    pub(crate) fn without_axis(self) -> DiagramGeometry {
         let gaps = f32::from(self.lane_count.max(2) - 1);
         let pitch = ((self.height - 2.0 * MARGIN_WITHOUT_AXIS * self.scale) / gaps).clamp(0.05, 60.0 * self.scale);
         DiagramGeometry { pitch, first_lane_px: (self.height - pitch * gaps) / 2.0, has_axis: false, ..self }
@@ -111,7 +111,7 @@ impl DiagramGeometry {
         DiagramGeometry { origin: self.origin + extra.ceil(), ..self }
     }
 
-    pub(in crate::scene) fn has_axis(&self) -> bool {
+    pub(crate) fn has_axis(&self) -> bool {
         self.has_axis
     }
 
@@ -245,7 +245,7 @@ impl DiagramGeometry {
     }
 
     /// Whether this process has a lane that is shown.
-    pub(in crate::scene) fn has_lane(&self, process: u16) -> bool {
+    pub(crate) fn has_lane(&self, process: u16) -> bool {
         self.lane_positions.place(process).is_some_and(|lane| lane < self.lane_count)
     }
 

@@ -167,7 +167,7 @@ impl Incident {
     }
 
     /// The words that stand at an event, if it is one that the incident points out.
-    pub(in crate::scene) fn caption(&self, event: u32) -> Option<&str> {
+    pub(crate) fn caption(&self, event: u32) -> Option<&str> {
         if self.turning_point() == Some(event) {
             return Some("property turns false");
         }
@@ -176,7 +176,7 @@ impl Incident {
     }
 
     /// The labels for a message with this name, from the one with the most values down to the name alone.
-    pub(in crate::scene) fn labels(&self, serial: u32, name: &str) -> Vec<String> {
+    pub(crate) fn labels(&self, serial: u32, name: &str) -> Vec<String> {
         let fields = self.fields.iter().find(|(known, _)| *known == serial).map_or(&[][..], |(_, fields)| fields);
         let mut labels = Vec::new();
         for count in (1..=fields.len()).rev() {
@@ -245,7 +245,7 @@ fn is_quiet(row: &EventRow, replayed: &ReplayedEvent) -> bool {
 }
 
 impl SceneInput<'_> {
-    pub(in crate::scene) fn incident(&self) -> Option<&Incident> {
+    pub(crate) fn incident(&self) -> Option<&Incident> {
         self.ruler.incident.as_deref()
     }
 
@@ -257,11 +257,6 @@ impl SceneInput<'_> {
     /// Whether this event is a delivery of a counterexample that has happened and has changed nothing.
     pub(in crate::scene) fn is_idle(&self, event: u32) -> bool {
         event <= self.event && self.incident().is_some_and(|incident| incident.idle.contains(&event))
-    }
-
-    /// Whether the event gets the mark of something that the user did. A counterexample's steps are the checker's.
-    pub(in crate::scene) fn is_by_user(&self, row: &EventRow) -> bool {
-        row.has(flags::USER) && self.incident().is_none()
     }
 
     /// The client operations of a counterexample that have begun, each with its process and its first and last event.

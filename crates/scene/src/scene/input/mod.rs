@@ -11,5 +11,6 @@ pub mod arrangement;
 pub mod groups;
 pub mod scene_input;
 pub mod delivery;
+pub(crate) mod conditions;
 pub(crate) mod incident;
 pub(crate) mod palette;

@@ -15,7 +15,7 @@ use crate::scene::draw::text::{Font, TextMeasure};
 use crate::scene::draw::theme::Hue;
 use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowFamily, Verdict};
 use crate::scene::symbols::mark::MarkState;
-use crate::sim::{ArmedTimer, DeliveryStatus, EventRow, Host, World, flags};
+use crate::sim::{DeliveryStatus, EventRow, World, flags};
 use crate::trace::{MessageRow, NEVER, Recording, Viewpoint};
 
 /// Selection of the person.
@@ -146,7 +146,7 @@ impl<'a> SceneInput<'a> {
     }
 
     /// Width that the old text of a label takes before the new one, px.
-    pub(in crate::scene) fn old_text_width(&self, text: &str, font: Font, scale: f32) -> f32 {
+    pub(crate) fn old_text_width(&self, text: &str, font: Font, scale: f32) -> f32 {
         if text.is_empty() { 0.0 } else { self.measure.width(text, font) + 5.0 * scale }
     }
 
@@ -156,18 +156,13 @@ impl<'a> SceneInput<'a> {
     }
 
     /// Process of the newest event; `None` for an event of the network.
-    pub(in crate::scene) fn acting_process(&self) -> Option<ProcessId> {
+    pub(crate) fn acting_process(&self) -> Option<ProcessId> {
         self.recording.row(self.event)?.at_process()
     }
 
     /// Message that the newest event is about.
     pub(in crate::scene) fn newest_message(&self) -> Option<&'a MessageRow> {
         self.recording.message(self.recording.row(self.event)?.message)
-    }
-
-    /// Timer of a host that is due next. A recorded run has none to show: its timers stand for events still to come.
-    pub(in crate::scene) fn next_timer<'h>(&self, host: &'h Host) -> Option<&'h ArmedTimer> {
-        host.timers.iter().min_by_key(|timer| timer.due).filter(|_| self.world.algorithm().recorded().is_none())
     }
 
     /// The processes whose lanes are shown, from the first lane on.

@@ -67,7 +67,7 @@ impl TimeAxis {
 }
 
 /// Greatest number of visible events that are searched one by one.
-pub(in crate::scene) const MAX_SCANNED_EVENTS: u32 = 4096;
+pub(crate) const MAX_SCANNED_EVENTS: u32 = 4096;
 
 /// Puts the events of a recording on an axis.
 #[derive(Clone)]
@@ -355,7 +355,7 @@ fn extrapolate_column(event: u32, base: u32, columns: &[u32]) -> f32 {
 }
 
 /// The greatest of 1, 2, 5, 10, 20, 50 … that does not exceed `number`; at least 1.
-pub(in crate::scene) fn floor_round_number(number: u64) -> u64 {
+pub(crate) fn floor_round_number(number: u64) -> u64 {
     let mut power_of_ten = 1;
     while power_of_ten * 10 <= number {
         power_of_ten *= 10;

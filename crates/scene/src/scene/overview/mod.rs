@@ -1,8 +1,8 @@
-//! The whole run on a line, and what the marks mean.
+//! What goes around a picture of a run, and a sheet of all symbols.
 
-pub mod minimap;
-pub mod scrubber;
-pub mod legend;
-pub(crate) mod legend_item;
+pub(crate) mod landmarks;
 pub mod all_marks;
 pub mod page_frame;
+
+#[doc(hidden)]
+pub use crate::former::overview::{legend, minimap, scrubber};

@@ -1,16 +1,17 @@
-//! Frame of an exported picture: title, sentence, answers and legend.
+//! Frame of an exported picture: title, sentence, and answers.
 
-use super::legend::LegendEntry;
-use super::legend_item::{LegendItem, legend_rows};
 use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, FontWeight, wrap};
 use crate::scene::draw::theme::Tone;
 
-pub(super) const MARGIN: f32 = 14.0;
+#[doc(hidden)]
+pub use crate::former::overview::page_frame::*;
+
+pub(crate) const MARGIN: f32 = 14.0;
 /// Margin of the calm view, at which the names of its lanes stand too.
-const CALM_MARGIN: f32 = 24.0;
+pub(crate) const CALM_MARGIN: f32 = 24.0;
 
 /// The title and the sentence over the pictures; of no height when there is neither.
 pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList {
@@ -29,38 +30,6 @@ pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList 
         list.height += margin * 0.8;
     }
     list
-}
-
-/// The legend under the pictures, in as many rows as it needs.
-pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
-    legend_rows(&entries.iter().cloned().map(LegendItem::from).collect::<Vec<_>>(), width, scale)
-}
-
-/// A small line of this size in pixels, and a large sentence under it, as the calm view has them.
-pub fn headline(line: &str, sentence: &str, width: f32, font_size: f32) -> DisplayList {
-    let mut list = DisplayList::new(width, 0.7 * font_size);
-    append_text(&mut list, line, Font::new(font_size), Tone::Ink1);
-    append_text(&mut list, sentence, Font::new(1.7 * font_size).weight(FontWeight::Strong), Tone::Ink0);
-    list.height += font_size;
-    list
-}
-
-/// Paragraphs in type of this size in pixels.
-pub fn paragraphs(texts: &[String], width: f32, font_size: f32) -> DisplayList {
-    let mut list = DisplayList::new(width, 0.0);
-    for text in texts {
-        append_text(&mut list, text, Font::new(font_size), Tone::Ink0);
-        list.height += 0.7 * font_size;
-    }
-    list
-}
-
-/// Writes wrapped text at the bottom of the picture, which grows by its height.
-fn append_text(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
-    for line in wrap(&FontTable, text, font, list.width - 2.0 * CALM_MARGIN) {
-        list.height += 1.35 * font.size;
-        list.text(Text::new(line, pt(CALM_MARGIN, list.height), font, tone));
-    }
 }
 
 /// Lettered answers in boxes, as many side by side as fit. One that came true has a check mark instead of its letter.
@@ -107,7 +76,6 @@ pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayL
 mod tests {
     use super::*;
     use crate::scene::draw::text::TextMeasure;
-    use crate::scene::overview::legend::LegendMark;
 
     #[test]
     fn a_long_sentence_wraps_and_an_empty_head_has_no_height() {
@@ -117,14 +85,5 @@ mod tests {
         assert_eq!(rows.join(" "), text);
         assert_eq!(head("", "", 300.0, 1.0).height, 0.0);
         assert!(head("T", text, 300.0, 1.0).height > head("T", "", 300.0, 1.0).height);
-    }
-
-    #[test]
-    fn the_legend_keeps_to_its_width() {
-        let entries = LegendMark::ALL.map(|mark| LegendEntry { mark, words: mark.words().to_owned() });
-        let list = foot(&entries, 400.0, 1.0);
-        let rows = list.height / 20.0;
-        assert!(rows > 7.0, "{rows}");
-        assert_eq!(foot(&[], 400.0, 1.0).height, 0.0);
     }
 }

@@ -81,6 +81,8 @@ impl Geometry {
         (width, height): (f32, f32),
     ) -> (Geometry, TablePlan) {
         let (screen, sizes) = (options.screen, Sizes::of(options.screen));
+        // A hidden legend lies just beyond the picture.
+        let height = if options.hides_legend { height + sizes.legend } else { height };
         let (start, span) = match screen {
             Screen::Phone => (INDEX_MARGIN, width - INDEX_MARGIN - 2.0),
             _ => (sizes.header, height - sizes.header - sizes.legend),

@@ -204,6 +204,9 @@ pub fn draw(
     symbols.retain(|symbol| !geometry.is_live || *symbol != Symbol::ThisStep);
     let sizes = geometry.sizes;
     let area = Rect::new(0.0, geometry.height - sizes.legend, geometry.width, sizes.legend);
+    if list.height < geometry.height {
+        return symbols.iter().map(Symbol::words).collect();
+    }
     list.fill_rect(area, Fill::Solid(Tone::Panel));
     list.line(pt(0.0, area.y), pt(area.right(), area.y), Stroke::new(Tone::Hairline, 1.0));
     let line_count: u8 = if geometry.is_vertical() { 2 } else { 1 };

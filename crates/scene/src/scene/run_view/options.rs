@@ -70,6 +70,8 @@ pub struct RunOptions {
     pub clock: Option<LiveClock>,
     /// Whether the picture takes the room of the state table.
     pub hides_table: bool,
+    /// Whether it takes the room of the legend.
+    pub hides_legend: bool,
 }
 
 /// The playhead of a playground, in simulated time.

@@ -252,7 +252,7 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
 }
 
 /// Like [`arrow`], in the color of the message instead of its family's.
-pub(in crate::scene) fn colored_arrow(list: &mut DisplayList, spec: &ArrowSpec, color: Tone) {
+pub(crate) fn colored_arrow(list: &mut DisplayList, spec: &ArrowSpec, color: Tone) {
     let spec = &ColoredArrow { spec: *spec, color };
     let opacity = match spec.presence {
         // An emphasised message is opaque even beyond the playhead.

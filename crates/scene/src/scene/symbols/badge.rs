@@ -6,7 +6,7 @@ use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
 
 /// An arrow back, over the top from right to left: ↶.
-pub(in crate::scene) fn draw_backwards_sign(list: &mut DisplayList, at: Point, scale: f32, tone: Tone) {
+pub(crate) fn draw_backwards_sign(list: &mut DisplayList, at: Point, scale: f32, tone: Tone) {
     list.circle(at, 8.0 * scale, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(tone, 1.25)));
     let (centre, radius) = (at + pt(0.0, 1.5 * scale), 3.8 * scale);
     list.stroke_path(Path::arc(centre, radius, 0.25, -0.5), Stroke::new(tone, 1.5));
@@ -16,7 +16,7 @@ pub(in crate::scene) fn draw_backwards_sign(list: &mut DisplayList, at: Point, s
 }
 
 /// A rhombus with a number or a sign in it.
-pub(in crate::scene) fn draw_diamond(list: &mut DisplayList, at: Point, radius: f32, sign: Option<&str>, scale: f32) {
+pub(crate) fn draw_diamond(list: &mut DisplayList, at: Point, radius: f32, sign: Option<&str>, scale: f32) {
     let (side, up) = (pt(radius, 0.0), pt(0.0, radius));
     let path = Path::polygon(&[at - up, at + side, at + up, at - side]);
     list.path(path, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink0, 1.5)));

@@ -98,7 +98,7 @@ fn directive_of(recording: &Recording, event: u32) -> Option<Directive> {
 }
 
 /// "A, B, and C", or "7 processes".
-pub(in crate::scene) fn names(processes: &[ProcessId]) -> String {
+pub(crate) fn names(processes: &[ProcessId]) -> String {
     match processes.len() {
         1..=MAX_NAMED => listed(&processes.iter().map(ProcessId::to_string).collect::<Vec<_>>()),
         count => format!("{count} processes"),

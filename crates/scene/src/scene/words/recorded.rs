@@ -3,7 +3,7 @@
 use crate::model::ProcessId;
 use crate::recorded::{RecordedEvent, RecordedMessage, RecordedRun};
 use crate::sim::{EventKind, EventRow, flags};
-use crate::trace::{MessageRow, Recording};
+use crate::trace::Recording;
 
 #[doc(hidden)]
 pub use crate::former::items::words_recorded::*;
@@ -71,18 +71,6 @@ pub fn short_label(recording: &Recording, row: &EventRow) -> Option<String> {
         [&*event.name, &*event.words].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ");
     let short: String = full_text.chars().take(MAX_LABEL_CHARS).collect();
     Some(if short.len() < full_text.len() { format!("{}…", short.trim_end()) } else { full_text })
-}
-
-/// The text that the record gives a message; `None` if there is none, or the run isn't a recorded one.
-pub(in crate::scene) fn message_text<'a>(recording: &'a Recording, message: &MessageRow) -> Option<&'a str> {
-    let sending = recording.row(message.sent)?;
-    let run = recorded_run(recording, sending)?;
-    let sent = run.event(sending.timer)?.sends.iter().filter_map(|sent| run.message(*sent));
-    let texts = sent.filter(|sent| sent.to == Some(message.id.to)).map(|sent| &*sent.text);
-    // One event may send several messages to the same process. The name of a kind is the beginning of its text.
-    let kind = recording.algorithm().kinds().get(usize::from(message.kind))?;
-    let fits = |text: &&str| text.starts_with(kind.short);
-    texts.filter(fits).min_by_key(|text| text.len()).filter(|text| !text.is_empty())
 }
 
 fn recorded_run<'a>(recording: &'a Recording, row: &EventRow) -> Option<&'a RecordedRun> {

@@ -21,7 +21,7 @@ pub fn speed(percent: u32) -> String {
 }
 
 /// The letter that the algorithm writes before the number of a term, ballot or view.
-pub(in crate::scene) fn badge_letter(input: &SceneInput<'_>) -> char {
+pub(crate) fn badge_letter(input: &SceneInput<'_>) -> char {
     let states = input.world.hosts().iter().filter_map(|host| host.state.as_ref());
     let mut badges = states.filter_map(|state| input.world.algorithm().badge(&**state));
     badges.next().map_or('T', |badge| badge.letter)

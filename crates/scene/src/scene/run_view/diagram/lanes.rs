@@ -4,11 +4,10 @@ use std::rc::Rc;
 
 use super::placer::Placer;
 use crate::model::{ProcessId, RoleStyle};
-use crate::scene::diagram::lanes::worlds_at_changes;
-use crate::scene::diagram::spans::link_state_changes;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Hatch, Stroke};
 use crate::scene::draw::path::{Rect, pt, zigzag};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::conditions::{link_state_changes, worlds_at_changes};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};

@@ -1,14 +1,16 @@
 //! Where the processes are: on the algorithm's ring or tree, in columns by role, in a chain, on a circle, or in a crowd.
 
+use super::arranged::{LayoutInput, positions, sparse_links};
 use super::partition::partition_sides;
 use super::ring::Ring;
 use super::sides::{self, Seam};
 use super::{crowd, tree};
 use crate::model::ProcessId;
-use crate::scene::arena::flight_path::FlightPath;
 use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::input::arrangement::ArenaLayout;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::MAX_LANES;
+use crate::scene::run_view::network::flight_path::FlightPath;
 use crate::scene::run_view::sizes::Sizes;
 use crate::sim::Shape;
 
@@ -22,6 +24,9 @@ const MAX_ON_RING: u16 = 100;
 const FULL_RADIUS: f32 = 27.0;
 /// A column with more processes than this becomes a fan.
 const MAX_IN_COLUMN: usize = 5;
+
+/// In a chosen layout, any further sides of a partition share the last column.
+const MAX_COLUMNS: usize = 6;
 
 /// The most processes that can share a role and still keep their discs and captions in a large run.
 const MAX_HUBS_IN_TIER: usize = 2;
@@ -80,7 +85,23 @@ impl Layout {
         let no_wider = |ratio: f32| Rect::centred(frame.centre(), frame.w.min(ratio * frame.h), frame.h);
         let tree =
             shape.filter(|shape| matches!(shape, Shape::Tree(_))).and_then(|_| tree::places(input, no_wider(2.0)));
+        let arrangement = &input.arrangement;
+        let chosen = if arrangement.layout == ArenaLayout::Free { arrangement.base } else { arrangement.layout };
+        let is_own = match chosen {
+            ArenaLayout::Automatic | ArenaLayout::Free => true,
+            ArenaLayout::Ring => matches!(shape, Some(Shape::Ring(_))) && count <= MAX_ON_RING,
+            ArenaLayout::Tree => tree.is_some(),
+            ArenaLayout::Columns | ArenaLayout::Grid | ArenaLayout::Line => false,
+        };
+        let mut largest_dot = f32::MAX;
         match (shape, tree) {
+            _ if !is_own => {
+                let is_round = chosen == ArenaLayout::Ring;
+                let frame = if is_round { no_wider(1.65) } else { area };
+                let margin = if is_round { pt(0.0, 0.0) } else { pt(rim, rim) };
+                layout.tiers = tiers;
+                largest_dot = (0.45 * layout.arrange(input, chosen, (frame, margin), sizes.scale)).max(1.0);
+            }
             (Some(Shape::Ring(shape)), _) if count <= MAX_ON_RING => {
                 let ring = Ring::new(shape, area, (radius, sizes));
                 (layout.places, layout.ring) = (ring.places(count), Some(ring));
@@ -110,12 +131,51 @@ impl Layout {
                 };
             }
         }
+        if arrangement.layout == ArenaLayout::Free && !arrangement.moved.is_empty() {
+            layout.move_to(moved_places(input, &layout.places, area, rim));
+        }
         layout.radius = match layout.ring.is_none() && layout.is_crowd {
-            true => (0.19 * (area.w * area.h / f32::from(count)).sqrt()).min(10.0 * sizes.scale),
+            true => (0.19 * (area.w * area.h / f32::from(count)).sqrt()).min(10.0 * sizes.scale).min(largest_dot),
+            // Moved processes may lie on top of each other, which mustn't make all of them vanish.
+            false if arrangement.layout == ArenaLayout::Free => radius.min((0.28 * layout.least_distance()).max(9.0)),
             false => radius.min(if layout.is_dense() { 0.42 } else { 0.28 } * layout.least_distance()),
         };
         layout.seam = Seam::between(&layout.sides, &layout.places, layout.radius);
         layout
+    }
+
+    /// Places the processes in a layout that the user has chosen, and returns the least distance between them. The columns
+    /// are the sides of a partition, or else the tiers.
+    fn arrange(
+        &mut self,
+        input: &SceneInput<'_>,
+        chosen: ArenaLayout,
+        (frame, margin): (Rect, Point),
+        scale: f32,
+    ) -> f32 {
+        let others = self.tiers.iter().flatten().max().map_or(0, |last| last.saturating_add(1));
+        let groups: Vec<u8> = match self.sides.is_empty() {
+            true => self.tiers.iter().map(|tier| tier.unwrap_or(others)).collect(),
+            false => self.sides.iter().map(|side| (*side).min(MAX_COLUMNS - 1) as u8).collect(),
+        };
+        let (count, links) = (input.process_count(), sparse_links(input));
+        let (width, height, links) = (frame.w, frame.h, links.as_deref());
+        let given = LayoutInput { count, width, height, scale, links, groups: &groups, parted: false };
+        let placed = positions(chosen, &given, margin, 0.0);
+        self.move_to(placed.centres.iter().map(|at| *at + pt(frame.x, frame.y)).collect());
+        if chosen == ArenaLayout::Line {
+            (self.is_chain, self.tiers) = (true, Vec::new());
+        }
+        placed.pitch
+    }
+
+    /// Puts the processes at these places, which gives up the ring and the islands.
+    pub fn move_to(&mut self, places: Vec<Point>) {
+        (self.places, self.ring, self.are_sides_together) = (places, None, false);
+        if self.is_crowd {
+            self.hubs.clear();
+        }
+        self.seam = Seam::between(&self.sides, &self.places, self.radius);
     }
 
     /// The hubs go in a column at `left` and the crowd to their right. A partition mixes them, to keep its sides together.
@@ -203,6 +263,16 @@ impl Layout {
         let others = self.places.iter().copied().filter(|at| *at != start && *at != end);
         FlightPath::around(start, end, others, self.outer_radius() + 6.0)
     }
+}
+
+/// The places after the moves that a link has saved, each at least `rim` inside the area.
+fn moved_places(input: &SceneInput<'_>, places: &[Point], area: Rect, rim: f32) -> Vec<Point> {
+    let place = |(process, at): (ProcessId, &Point)| {
+        let Some(&(right, down)) = input.arrangement.moved.get(&process) else { return *at };
+        let to = *at + pt(f32::from(right) * area.w, f32::from(down) * area.h) * 0.001;
+        pt(to.x.min(area.right() - rim).max(area.x + rim), to.y.min(area.bottom() - rim).max(area.y + rim))
+    };
+    (0..).map(ProcessId).zip(places).map(place).collect()
 }
 
 /// The column of each process, from the algorithm's declaration or from a program's roles.

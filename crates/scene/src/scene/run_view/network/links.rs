@@ -6,11 +6,11 @@ use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
 use crate::faults::Fault;
 use crate::model::{ProcessId, Value};
-use crate::scene::arena::flight_path::FlightPath;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Rect, pt, zigzag};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::network::flight_path::FlightPath;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::sim::{Shape, TreeLinkKind};
 

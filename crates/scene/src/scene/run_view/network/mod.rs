@@ -7,6 +7,10 @@
 
 mod labels;
 
+pub mod flight_path;
+
+pub mod arranged;
+
 pub mod partition;
 
 mod sides;
@@ -32,7 +36,7 @@ mod table;
 use orrery_core::internal::with_process_names;
 
 use super::legend::{self, Symbol};
-use super::options::RunOptions;
+use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::sizes::Sizes;
 use super::table::model::StateTable;
@@ -57,13 +61,19 @@ pub fn network_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOpti
 
 fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width, height): (f32, f32)) -> RunPicture {
     let path = crowd::path_to_selected(input);
-    let (geometry, plan) = table::lay_out(input, outline, options, &path, (width, height));
+    // The captions come from the table, so it's planned even if it's hidden.
+    let with_table = RunOptions { hides_table: false, ..options.clone() };
+    let (mut geometry, mut plan) = table::lay_out(input, outline, &with_table, &path, (width, height));
+    let captions = options.hides_table.then(|| table::hide(input, outline, options, &mut geometry, &mut plan));
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
-    let (table, is_cut) = table::draw(&mut list, input, outline, options, &geometry, &plan);
+    let (table, is_cut) = match options.hides_table {
+        true => (StateTable::default(), false),
+        false => table::draw(&mut list, input, outline, options, &geometry, &plan),
+    };
     let mut network = Network::new(input, outline, options, geometry.plot, true);
-    network.draw(&mut list, &table, &path);
+    network.draw(&mut list, captions.as_ref().unwrap_or(&table), &path);
     if options.clock.is_none() {
         phases::draw(&mut list, &outline.phases(input.event), &geometry, options.has_switch, false);
     }
@@ -75,6 +85,18 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
 /// Draws a small network beside the table of a guide's figure. The figure's lanes already name the roles.
 pub(super) fn draw_inset(list: &mut DisplayList, input: &SceneInput<'_>, outline: &Outline, area: Rect) {
     Network::new(input, outline, &RunOptions::default(), area, false).draw(list, &StateTable::default(), &[]);
+}
+
+/// Draws the network with discs of this radius at these places, which the library's `arena` promises.
+pub fn network_at(list: &mut DisplayList, input: &SceneInput<'_>, places: &[Point], radius: f32) {
+    let screen = if input.scale > 1.0 { Screen::Room } else { Screen::Laptop };
+    let (outline, options) = (Outline::default(), RunOptions { screen, ..RunOptions::default() });
+    with_process_names(input.recording.process_names(), || {
+        let mut network = Network::new(input, &outline, &options, Rect::new(0.0, 0.0, list.width, list.height), true);
+        network.layout.radius = radius;
+        network.layout.move_to(places.to_vec());
+        network.draw(list, &StateTable::default(), &[]);
+    });
 }
 
 /// What every layer of the network is drawn from.

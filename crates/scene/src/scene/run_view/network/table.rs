@@ -4,7 +4,7 @@
 
 use super::CONTROLS_HEIGHT;
 use super::crowd::draw_dot;
-use super::layout::MAX_DISCS;
+use super::layout::{MAX_CAPTIONED, MAX_DISCS};
 use super::processes::tint_of;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke};
@@ -52,7 +52,7 @@ pub fn lay_out(
     (width, height): (f32, f32),
 ) -> (Geometry, TablePlan) {
     let (mut geometry, mut plan) = Geometry::without_axis(input, outline, options, false, (width, height));
-    let (sizes, bottom) = (geometry.sizes, height - geometry.sizes.legend);
+    let (sizes, bottom) = (geometry.sizes, geometry.height - geometry.sizes.legend);
     let is_vertical = geometry.is_vertical();
     if is_vertical || geometry.others.is_some() {
         let (count, tallest) = (input.lanes().len(), if is_vertical { PHONE_TABLE_SHARE * bottom } else { bottom });
@@ -82,10 +82,31 @@ pub fn lay_out(
         plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, is_live, pitch, sizes }
             .beside(room);
     }
-    let (past, top) = (geometry.past(), CONTROLS_HEIGHT * sizes.scale);
-    let right = if is_vertical { 6.0 } else { geometry.disc_radius() + 8.0 };
-    geometry.plot = Rect::new(6.0, top, (past.w - right - 6.0).max(1.0), (past.h - top - 6.0).max(1.0));
+    geometry.plot = network_area(&geometry, if is_vertical { 6.0 } else { geometry.disc_radius() + 8.0 });
     (geometry, plan)
+}
+
+fn network_area(geometry: &Geometry, right_margin: f32) -> Rect {
+    let (past, top) = (geometry.past(), CONTROLS_HEIGHT * geometry.sizes.scale);
+    Rect::new(6.0, top, (past.w - right_margin - 6.0).max(1.0), (past.h - top - 6.0).max(1.0))
+}
+
+/// Gives the table's room to the network, and returns what the table would have shown for every process.
+pub fn hide(
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    geometry: &mut Geometry,
+    plan: &mut TablePlan,
+) -> StateTable {
+    if input.process_count() <= MAX_CAPTIONED {
+        geometry.lanes = input.lanes().into_iter().map(|process| (process, 0.0)).collect();
+    }
+    let table = live_table(input, outline, options, geometry, &std::mem::take(plan));
+    geometry.now = if geometry.is_vertical() { geometry.height - geometry.sizes.legend } else { geometry.width };
+    (geometry.table, geometry.lanes) = (Rect::default(), Vec::new());
+    geometry.plot = network_area(geometry, 6.0);
+    table
 }
 
 /// The processes that get a row, in their usual order. A path keeps its own order.

@@ -1,4 +1,4 @@
-//! The network picture: processes, links and messages at one moment.
+//! The released network picture. `arena` draws the Network picture, and the other functions each paint one layer.
 
 pub mod flight_path;
 pub mod layouts;
@@ -7,9 +7,6 @@ pub mod details;
 mod key_ring;
 pub mod process_fog;
 mod process;
-mod partition;
-mod quorum;
-mod messages;
 pub mod changes;
 mod drawing;
 pub mod split;

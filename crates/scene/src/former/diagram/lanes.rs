@@ -7,9 +7,9 @@ use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, Hatch, St
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, wave};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::conditions::worlds_at_changes;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{SceneInput, tint_of};
-use crate::scene::symbols::batch::MarkBatch;
 use crate::scene::symbols::mark::{FUTURE_OPACITY, seam};
 use crate::scene::words::short::{badge_letter, speed};
 use crate::sim::{EventKind, ProcessStatus, World};
@@ -126,34 +126,6 @@ pub fn draw(
     }
     draw_seams(list, geometry, input, &worlds, to);
     labels
-}
-
-/// The world at `from`, and after each event up to `to` that changes a status, a role, a term or a link; each with its
-/// event.
-pub(in crate::scene) fn worlds_at_changes(
-    input: &SceneInput<'_>,
-    from: u32,
-    to: u32,
-) -> Vec<(u32, std::rc::Rc<World>)> {
-    use crate::sim::flags::{BADGE, CRASHED, ROLE};
-    let mut worlds = vec![(from, input.recording.world_at(from))];
-    for (event, row) in input.recording.rows(from + 1, to) {
-        let changes_condition = matches!(
-            row.kind,
-            EventKind::Crash
-                | EventKind::Recover
-                | EventKind::Pause
-                | EventKind::Resume
-                | EventKind::Slow
-                | EventKind::Byzantine
-                | EventKind::Cut
-                | EventKind::Heal
-        );
-        if changes_condition || row.has(ROLE | BADGE | CRASHED) {
-            worlds.push((event, input.recording.world_at(event)));
-        }
-    }
-    worlds
 }
 
 fn stretches(
@@ -292,7 +264,7 @@ fn draw_crowded(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Scen
         |process| (world.host(process).map_or(ProcessStatus::Up, |host| host.status()), world.style(process));
     let mut lanes: Vec<_> =
         ProcessId::all(input.process_count()).map(|process| (from as f32, condition(process))).collect();
-    let mut batch = MarkBatch::default();
+    let mut lines = Vec::new();
     // The last line before the playhead, and beyond it: where lanes stand closer than lines are wide, one is enough for
     // neighbours in the same state.
     let mut last_lines = [(f32::NAN, 0.0, 0.0, Stroke::new(Tone::Ink0, 0.0)); 2];
@@ -313,7 +285,7 @@ fn draw_crowded(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Scen
                     continue;
                 }
                 *before = (across, a, b, stroke);
-                batch.line(opacity, geometry.screen_point(a, across), geometry.screen_point(b, across), stroke);
+                lines.push((opacity, geometry.screen_point(a, across), geometry.screen_point(b, across), stroke));
             }
         }
     };
@@ -337,7 +309,9 @@ fn draw_crowded(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Scen
     for (process, (start, condition)) in ProcessId::all(input.process_count()).zip(lanes) {
         draw(process, start, to as f32 + 0.7, condition);
     }
-    batch.draw(list);
+    for (opacity, from, to, stroke) in lines {
+        list.faded(opacity, |list| list.line(from, to, stroke));
+    }
 }
 
 /// Width of the line of a process with a role, where lanes are too close for rails.

@@ -1,13 +1,12 @@
-//! Layouts of the arena: ring, columns, grid, tree and line, with the side of each process that has space for details.
+//! The layouts that the user can choose instead of the algorithm's own: ring, columns, grid, tree, and line.
 
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, pt};
+use crate::scene::input::arrangement::ArenaLayout;
+use crate::scene::input::scene_input::SceneInput;
 
-#[doc(hidden)]
-pub use crate::former::items::arena_layouts::*;
-
-/// The radius of the timer around a disc of a card.
-pub const TIMER_RADIUS: f32 = 36.0;
+/// Greatest number of processes among which missing links are looked for: a plan cannot hold the rules for more.
+const MAX_SPARSE_PROCESSES: u16 = 64;
 
 /// Everything that the positions of processes depend on, except the choice of layout.
 #[derive(Clone, Copy, Debug)]
@@ -25,52 +24,37 @@ pub struct LayoutInput<'a> {
     pub parted: bool,
 }
 
-/// The side of a process on which its details are drawn.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DetailSide {
-    Left,
-    Right,
-    Under,
-}
-
-/// Where the details of a process go: they extend away from `edge`.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct DetailAnchor {
-    pub edge: Point,
-    /// Greatest width of the details.
-    pub room: f32,
-    /// Greatest height of the details.
-    pub depth: f32,
-    pub side: DetailSide,
-    /// Fraction of the details' height that lies above `edge`. It differs from a half to avoid links on that side.
-    pub above: f32,
-}
-
-impl DetailAnchor {
-    /// Left end of details that are this wide.
-    pub fn start(&self, width: f32) -> f32 {
-        match self.side {
-            DetailSide::Left => self.edge.x - width,
-            DetailSide::Right => self.edge.x,
-            DetailSide::Under => self.edge.x - width / 2.0,
-        }
-    }
-}
-
 /// Centres of the processes, and the least distance between two of them, px.
-pub(super) struct ProcessPositions {
+pub struct ProcessPositions {
     pub centres: Vec<Point>,
     pub pitch: f32,
 }
 
 /// Least distance between plain discs, px. Below it, a level of a tree or a column wraps.
 const MIN_DISC_PITCH: f32 = 30.0;
-/// Details narrower than this stand under their process rather than beside it.
-const MIN_DETAILS_WIDTH: f32 = 84.0;
-/// Space that a card needs above its centre, px: the role sign is drawn above the timer.
-pub(super) const CARD_HEADROOM: f32 = 52.0;
-/// Greatest width of the details, px.
-const MAX_DETAILS_WIDTH: f32 = 190.0;
+
+/// Positions of all processes, inside `margin` if the picture allows it. `pitch` is the preferred distance, or zero.
+pub fn positions(layout: ArenaLayout, input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
+    let margin = pt(margin.x.min(input.width.max(0.0) / 2.0), margin.y.min(input.height.max(0.0) / 2.0));
+    match layout {
+        ArenaLayout::Columns => columns(input, margin, pitch),
+        ArenaLayout::Grid => grid(input, margin),
+        ArenaLayout::Tree => tree(input, margin),
+        ArenaLayout::Line => line(input, margin, pitch),
+        ArenaLayout::Automatic | ArenaLayout::Free | ArenaLayout::Ring => ring(input, margin, pitch > 0.0),
+    }
+}
+
+/// The links that exist and that the algorithm uses, or `None` if all processes are connected.
+pub fn sparse_links(input: &SceneInput<'_>) -> Option<Vec<(ProcessId, ProcessId)>> {
+    let count = Some(input.process_count()).filter(|count| *count <= MAX_SPARSE_PROCESSES)?;
+    let pairs = || ProcessId::all(count).flat_map(|a| (a.0 + 1..count).map(move |b| (a, ProcessId(b))));
+    let is_linked = |&(a, b): &(ProcessId, ProcessId)| {
+        let is_used = !input.world.algorithm().is_ring() || [1, count - 1].contains(&(b.0 - a.0));
+        is_used && (input.world.has_link(a, b) || input.world.has_link(b, a))
+    };
+    pairs().any(|pair| !is_linked(&pair)).then(|| pairs().filter(is_linked).collect())
+}
 
 /// Least distance between two centres. It takes quadratic time, so large layouts estimate it instead.
 fn min_distance(centres: &[Point]) -> f32 {
@@ -84,7 +68,7 @@ fn min_distance(centres: &[Point]) -> f32 {
 }
 
 /// Positions around an ellipse. With cards, spare width is left at its sides for the details.
-pub(super) fn ring(input: &LayoutInput<'_>, margin: Point, has_cards: bool) -> ProcessPositions {
+fn ring(input: &LayoutInput<'_>, margin: Point, has_cards: bool) -> ProcessPositions {
     let middle = pt(input.width / 2.0, input.height / 2.0);
     let details_width = if has_cards { (input.width - input.height - 100.0 * input.scale).max(0.0) * 0.2 } else { 0.0 };
     let radius = pt((middle.x - margin.x - details_width).max(0.0), (middle.y - margin.y).max(0.0));
@@ -120,67 +104,6 @@ fn ellipse_points(count: u16, rx: f32, ry: f32) -> Vec<Point> {
     points
 }
 
-/// A ring pressed flat, for a wide picture: half of the processes above from left to right, the others below from
-/// right to left, each row a little arched so that no link runs through a process. Details stand outside where they
-/// can, so that the middle is free for messages.
-pub(super) fn two_rows(count: u16, width: f32, height: f32, scale: f32) -> (Vec<Point>, Vec<DetailAnchor>) {
-    let card_radius = 42.0 * scale;
-    let above = if count < 3 { count } else { count.div_ceil(2) };
-    let lower_count = count - above;
-    let side = (width * 0.19).min(215.0 * scale);
-    let (left, right) = (side, width - side);
-    // The lower row is indented, so that links between the rows are long enough for a token.
-    let indent = match lower_count {
-        0 | 1 => 0.0,
-        2 | 3 => width * 0.13,
-        _ => width * 0.07,
-    };
-    let pitch = |row_size: u16, indent: f32| (right - left - 2.0 * indent) / f32::from(row_size.max(2) - 1);
-    let mut centres = Vec::new();
-    let mut anchors = Vec::new();
-    for index in 0..count {
-        let is_lower = index >= above;
-        let (row_size, indent) = if is_lower { (lower_count, indent) } else { (above, 0.0) };
-        let column = if is_lower { lower_count - 1 - (index - above) } else { index };
-        let (x, row_fraction) = if row_size == 1 {
-            (width / 2.0, 0.5)
-        } else {
-            (left + indent + pitch(row_size, indent) * f32::from(column), f32::from(column) / f32::from(row_size - 1))
-        };
-        let arch = if row_size > 2 { height * 0.55 * row_fraction * (1.0 - row_fraction) } else { 0.0 };
-        let y = match (lower_count, is_lower) {
-            (0, _) => height / 2.0,
-            (_, false) => (height * 0.34 - arch).max(CARD_HEADROOM * scale),
-            (_, true) => (height * 0.74 + arch).min(height - 42.0 * scale),
-        };
-        centres.push(pt(x, y));
-        let is_leftmost = column == 0 && row_size > 1;
-        let is_row_end = is_leftmost || column + 1 == row_size;
-        let edge = pt(if is_leftmost { x - card_radius - 4.0 * scale } else { x + card_radius + 4.0 * scale }, y);
-        let available_width = if is_row_end && row_size > 1 {
-            side - card_radius - 8.0 * scale
-        } else {
-            pitch(row_size, indent) - 2.0 * card_radius - 8.0 * scale
-        };
-        let above = match (is_row_end, is_lower) {
-            _ if lower_count == 0 => 0.5,
-            (true, false) => 0.6,
-            (true, true) => 0.25,
-            (false, false) => 0.85,
-            (false, true) => 0.15,
-        };
-        let side = if is_leftmost { DetailSide::Left } else { DetailSide::Right };
-        anchors.push(DetailAnchor {
-            edge,
-            room: available_width.min(MAX_DETAILS_WIDTH * scale),
-            depth: height,
-            side,
-            above,
-        });
-    }
-    (centres, anchors)
-}
-
 /// Number of columns and rows in which neighbours are farthest from each other.
 fn grid_shape(count: u16, width: f32, height: f32) -> (u16, u16) {
     // Up to 16 processes have details beside them, so prefer rows to columns.
@@ -210,7 +133,7 @@ fn slot_pitch(slots: u16, length: f32, margin: f32) -> f32 {
 }
 
 /// Positions in a grid, row by row; the last row is centred.
-pub(super) fn grid(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
+fn grid(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
     let (columns, rows) = grid_shape(count, width, height);
     let position = |index: u16| {
@@ -224,7 +147,7 @@ pub(super) fn grid(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
 }
 
 /// A column for each group, from left to right. The middle of a column bulges outward, so that links along it are seen.
-pub(super) fn columns(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
+fn columns(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
     let LayoutInput { count, width, height, groups, .. } = *input;
     let half_of = |index: u16| u8::from(index >= count.div_ceil(2));
     let group_of = |index: u16| groups.get(usize::from(index)).copied().unwrap_or_else(|| half_of(index));
@@ -346,7 +269,7 @@ fn spanning_tree(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
 }
 
 /// A tree with the first process on top and each process above its children.
-pub(super) fn tree(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
+fn tree(input: &LayoutInput<'_>, margin: Point) -> ProcessPositions {
     let LayoutInput { count, width, height, scale, .. } = *input;
     let (parents, levels) = spanning_tree(input);
     // Each leaf has a column of its own, and each other process stands over the middle of its children.
@@ -438,7 +361,7 @@ fn line_order(input: &LayoutInput<'_>) -> Vec<u16> {
 }
 
 /// Positions on a line from left to right. A line that is too long snakes through several rows.
-pub(super) fn line(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
+fn line(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
     let wanted_pitch = if pitch > 0.0 { pitch } else { MIN_DISC_PITCH * input.scale };
     let (columns, rows) = if slot_pitch(count, width, margin.x) >= wanted_pitch || count < 3 {
@@ -461,54 +384,4 @@ pub(super) fn line(input: &LayoutInput<'_>, margin: Point, pitch: f32) -> Proces
     }
     let pitch = slot_pitch(columns, width, margin.x).min(slot_pitch(rows, height, margin.y));
     ProcessPositions { centres, pitch: pitch.min(width).min(height) }
-}
-
-/// Anchors of the details of all processes: on the outer side if they fit, else on the side with more space, else under
-/// the process.
-pub(super) fn detail_anchors(centres: &[Point], input: &LayoutInput<'_>) -> Vec<DetailAnchor> {
-    let s = input.scale;
-    let card_radius = (TIMER_RADIUS + 6.0) * s;
-    let all = centres.iter().enumerate();
-    let anchor_of = |(index, at): (usize, &Point)| {
-        let others = || centres.iter().enumerate().filter(move |(other, _)| *other != index).map(|(_, other)| *other);
-        // A neighbour in the same row takes half of the gap for its own details.
-        let side_space = |right: bool| {
-            let edge = if right { input.width - at.x - card_radius - 6.0 * s } else { at.x - card_radius - 6.0 * s };
-            let same_row =
-                others().filter(|other| (other.y - at.y).abs() < 1.8 * card_radius && (other.x > at.x) == right);
-            same_row.fold(edge, |space, other| space.min((other.x - at.x).abs() / 2.0 - card_radius - 4.0 * s))
-        };
-        let (left, right) = (side_space(false), side_space(true));
-        let is_in_left_half = at.x < input.width / 2.0 - 1.0;
-        let (outer_space, inner_space) = if is_in_left_half { (left, right) } else { (right, left) };
-        let space_below = || {
-            let column = others().filter(|other| (other.x - at.x).abs() < 1.5 * card_radius && other.y > at.y);
-            column.fold(input.height - at.y - card_radius, |space, other| space.min(other.y - at.y - 2.2 * card_radius))
-        };
-        let beside = if outer_space >= MIN_DETAILS_WIDTH * s || outer_space >= inner_space {
-            (is_in_left_half, outer_space)
-        } else {
-            (!is_in_left_half, inner_space)
-        };
-        let depth = space_below();
-        let row = others().filter(|other| (other.y - at.y).abs() < 2.0 * card_radius);
-        let width_below = row.fold(2.0 * (at.x).min(input.width - at.x) - 8.0, |space, other| {
-            space.min((other.x - at.x).abs() - 10.0 * s)
-        });
-        if beside.1 < MIN_DETAILS_WIDTH * s && depth >= 24.0 * s && width_below > beside.1 {
-            let edge = pt(at.x, at.y + card_radius + 8.0 * s);
-            return DetailAnchor {
-                edge,
-                room: width_below.min(MAX_DETAILS_WIDTH * s),
-                depth,
-                side: DetailSide::Under,
-                above: 0.0,
-            };
-        }
-        let (left, space) = beside;
-        let edge = pt(if left { at.x - card_radius - 4.0 * s } else { at.x + card_radius + 4.0 * s }, at.y);
-        let side = if left { DetailSide::Left } else { DetailSide::Right };
-        DetailAnchor { edge, room: space.min(MAX_DETAILS_WIDTH * s), depth: input.height, side, above: 0.5 }
-    };
-    all.map(anchor_of).collect()
 }

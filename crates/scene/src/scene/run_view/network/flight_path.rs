@@ -1,4 +1,4 @@
-//! The path of a message through the arena: straight, or an arc around the processes in between.
+//! The path of a message through the network: straight, or an arc around the processes in between.
 
 use crate::scene::draw::path::{Point, segment_distance};
 

@@ -1,4 +1,4 @@
-//! The space-time diagram: lanes, events and messages over time.
+//! The released space-time diagram. Its entry points draw the Timeline, and the other functions each paint one layer.
 
 pub mod event;
 pub mod labels;
@@ -16,9 +16,7 @@ pub mod fog;
 pub mod cut;
 pub mod pair;
 pub mod event_slide;
-pub(super) mod density;
 pub mod abandoned;
-mod messages;
 pub mod space_time;
 pub mod compare;
 pub mod turn;

@@ -35,9 +35,6 @@ struct PendingLabel {
     is_fallback: bool,
 }
 
-/// The lengths to which the text of a recorded message is cut, one after the other, until it fits.
-const SHORTENED_CHARS: [usize; 4] = [60, 32, 18, 9];
-
 /// The width of a column without a number.
 const COLUMN_WIDTH: f32 = 6.0;
 
@@ -102,37 +99,6 @@ impl<'a> LabelLayout<'a> {
     pub fn add_beside(&mut self, kind: LabelKind, text: String, at: Point) {
         let y_offsets = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
         self.add_label(kind, (String::new(), text), at, 10.0, &y_offsets, false);
-    }
-
-    /// Adds the name of a message beside its arrow: at `best` if there is room, and otherwise nearer to one end.
-    pub(super) fn add_along(&mut self, name: &str, best: Point, (from, to): (Point, Point)) {
-        let first = self.pending.len();
-        for at in [best, best.lerp(from, 0.4), best.lerp(to, 0.4), best.lerp(from, 0.7), best.lerp(to, 0.7)] {
-            self.add_label(LabelKind::Message, (String::new(), name.to_owned()), at, 8.0, &[0.0], false);
-        }
-        let others: Vec<Rect> = self.pending.drain(first + 1..).flat_map(|label| label.candidates).collect();
-        self.pending[first].candidates.extend(others);
-    }
-
-    /// Like [`LabelLayout::add_along`], but a text that doesn't fit is shortened before it is left out.
-    pub(super) fn add_shortened_along(&mut self, text: &str, best: Point, ends: (Point, Point)) {
-        let shortened = |length: usize| match text.char_indices().nth(length) {
-            Some((end, _)) => format!("{}…", text[..end].trim_end()),
-            None => text.to_owned(),
-        };
-        let mut forms = SHORTENED_CHARS.map(shortened).to_vec();
-        forms.dedup();
-        self.add_first_along(&forms, best, ends);
-    }
-
-    /// Like [`LabelLayout::add_along`], with the first of these texts that fits.
-    pub(super) fn add_first_along(&mut self, forms: &[String], best: Point, ends: (Point, Point)) {
-        for (index, form) in forms.iter().enumerate() {
-            self.add_along(form, best, ends);
-            if let Some(label) = self.pending.last_mut() {
-                label.is_fallback = index > 0;
-            }
-        }
     }
 
     /// Writes beside a point a text that was replaced, struck through, and the text in its place.

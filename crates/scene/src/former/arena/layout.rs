@@ -2,11 +2,12 @@
 //! and the links, never on the moment, so nothing jumps from one step to the next.
 
 use super::flight_path::FlightPath;
-use super::layouts::{self, DetailAnchor, LayoutInput, ProcessPositions, TIMER_RADIUS};
+use super::layouts::{self, DetailAnchor, LayoutInput, TIMER_RADIUS};
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::PRESENTING_SCALE;
 use crate::scene::input::arrangement::{ArenaArrangement, ArenaLayout, ArenaOffset};
+use crate::scene::run_view::network::arranged::{ProcessPositions, positions};
 
 #[doc(hidden)]
 pub use crate::former::items::arena_layout::*;
@@ -203,16 +204,6 @@ fn position_processes(
     margin: Point,
     pitch: f32,
 ) -> (ArenaLayout, ProcessPositions) {
-    let clamped_margin = pt(margin.x.min(input.width.max(0.0) / 2.0), margin.y.min(input.height.max(0.0) / 2.0));
     let resolved = resolve_layout(layout, input);
-    let positions = match resolved {
-        ArenaLayout::Columns => layouts::columns(input, clamped_margin, pitch),
-        ArenaLayout::Grid => layouts::grid(input, clamped_margin),
-        ArenaLayout::Tree => layouts::tree(input, clamped_margin),
-        ArenaLayout::Line => layouts::line(input, clamped_margin, pitch),
-        ArenaLayout::Automatic | ArenaLayout::Free | ArenaLayout::Ring => {
-            layouts::ring(input, clamped_margin, pitch > 0.0)
-        }
-    };
-    (resolved, positions)
+    (resolved, positions(resolved, input, margin, pitch))
 }

@@ -9,11 +9,8 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::symbols::mark::MarkState;
 use crate::sim::{EventKind, EventRow, flags};
 
-/// Length of the tab that shows causal past or future on a mark in crowded lanes, px.
-pub(super) const TAB_LENGTH: f32 = 2.6;
-
 /// The mark of an event.
-pub(in crate::scene) fn glyph_of(row: &EventRow, at: Point, tone: Tone) -> Glyph {
+pub(crate) fn glyph_of(row: &EventRow, at: Point, tone: Tone) -> Glyph {
     let kind = match row.kind {
         EventKind::Crash => return Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)),
         EventKind::Recover => return Glyph::new(GlyphKind::Recover, at, Tone::Hue(Hue::Green)),

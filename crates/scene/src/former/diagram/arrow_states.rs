@@ -84,7 +84,7 @@ pub fn original_arrival(
 }
 
 /// Fraction of a message's path before the first seam (the line between two lanes whose link is cut) that it meets.
-pub(in crate::scene) fn seam_progress(input: &SceneInput<'_>, row: &MessageRow) -> f32 {
+pub(crate) fn seam_progress(input: &SceneInput<'_>, row: &MessageRow) -> f32 {
     let world = input.recording.world_at(row.ended.min(input.recording.last()));
     let mut lanes = input.lanes();
     let index_of = |lanes: &[_], process| lanes.iter().position(|lane| *lane == process).unwrap_or(0);

@@ -1,11 +1,11 @@
 //! An entry of the legend as it is drawn: a message has the color of its kind.
 
 use super::legend::{LegendEntry, LegendMark, SAMPLE_SIZE, arrow_spec};
-use super::page_frame::MARGIN;
 use crate::scene::draw::display_list::{DisplayList, Text};
 use crate::scene::draw::path::pt;
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::overview::page_frame::MARGIN;
 use crate::scene::symbols::arrow::{ArrowFamily, colored_arrow};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -204,7 +204,7 @@ fn draw_title(list: &mut DisplayList, moments: &ComparedMoments<'_>, side: Compa
 }
 
 /// Names of the first and the second run. Letters would look like processes.
-pub(in crate::scene) const RUN_NUMBERS: [&str; 2] = ["1", "2"];
+pub(crate) const RUN_NUMBERS: [&str; 2] = ["1", "2"];
 
 /// Draws the events that both runs share as one strip before the divergence.
 fn draw_shared_prefix(

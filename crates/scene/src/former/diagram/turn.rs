@@ -1,8 +1,11 @@
 //! Turning the diagram: between time that runs right and time that runs down, and time that runs up for paper.
 
-use crate::scene::draw::display_list::{DisplayList, DrawItem, Glyph, Hit, HitShape, ItemGroup};
-use crate::scene::draw::path::{Path, Point, Rect, pt};
+use crate::scene::draw::display_list::{DisplayList, DrawItem};
+use crate::scene::draw::flip::map_points;
+use crate::scene::draw::path::Point;
 use crate::scene::input::geometry::DiagramGeometry;
+
+pub use crate::scene::draw::flip::upward;
 
 #[doc(hidden)]
 pub use crate::former::items::diagram_turn::*;
@@ -54,79 +57,6 @@ fn with_text_opacity(picture: &DisplayList, opacity: f32) -> DisplayList {
 fn hatch_background(item: &DrawItem) -> Option<DrawItem> {
     let DrawItem::Boxes { rects, ground: Some(ground), .. } = item else { return None };
     Some(DrawItem::Boxes { rects: rects.clone(), ground: None, fill: *ground })
-}
-
-/// The item with all its points transformed; `None` for text. Glyphs keep their shape.
-fn map_points(item: &DrawItem, transform: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
-    Some(match item {
-        DrawItem::Line { from, to: end, stroke } => {
-            DrawItem::Line { from: transform(*from), to: transform(*end), stroke: *stroke }
-        }
-        DrawItem::Polyline { points, stroke } => {
-            DrawItem::Polyline { points: points.iter().copied().map(transform).collect(), stroke: *stroke }
-        }
-        DrawItem::Path { path, fill, stroke } => {
-            DrawItem::Path { path: path.map(transform), fill: *fill, stroke: *stroke }
-        }
-        DrawItem::Rect { rect, fill, stroke, .. } => {
-            DrawItem::Path { path: Path::boxes(&[*rect]).map(transform), fill: *fill, stroke: *stroke }
-        }
-        DrawItem::Boxes { rects, fill, .. } => {
-            DrawItem::Path { path: Path::boxes(rects).map(transform), fill: Some(*fill), stroke: None }
-        }
-        DrawItem::Circle { centre, radius, fill, stroke } => {
-            DrawItem::Circle { centre: transform(*centre), radius: *radius, fill: *fill, stroke: *stroke }
-        }
-        DrawItem::Arc { centre, radius, start, sweep, stroke } => {
-            DrawItem::Arc { centre: transform(*centre), radius: *radius, start: *start, sweep: *sweep, stroke: *stroke }
-        }
-        DrawItem::Glyph(glyph) => DrawItem::Glyph(Glyph { centre: transform(glyph.centre), ..*glyph }),
-        DrawItem::Text(_) => return None,
-        // The clipped items move, so the clip is widened to let them.
-        DrawItem::Push(ItemGroup::Clip(rect)) => DrawItem::Push(ItemGroup::Clip(rect.inflate(1.0e4))),
-        DrawItem::Push(group) => DrawItem::Push(*group),
-        DrawItem::Pop => DrawItem::Pop,
-    })
-}
-
-/// The diagram with time running up, as Lamport drew it in 1978, from one in which it runs down. Marks and text stay
-/// upright.
-pub fn upward(picture: &DisplayList) -> DisplayList {
-    let height = picture.height;
-    let flip = |at: Point| pt(at.x, height - at.y);
-    let flip_rect = |rect: &Rect| Rect::new(rect.x, height - rect.bottom(), rect.w, rect.h);
-    let flip_item = |item: &DrawItem| match item {
-        DrawItem::Text(text) => {
-            let mut text = text.clone();
-            text.at.y = height - text.at.y + 2.0 * text.face.baseline_offset();
-            Some(DrawItem::Text(text))
-        }
-        DrawItem::Rect { rect, radius, fill, stroke } => {
-            Some(DrawItem::Rect { rect: flip_rect(rect), radius: *radius, fill: *fill, stroke: *stroke })
-        }
-        DrawItem::Boxes { rects, ground, fill } => {
-            Some(DrawItem::Boxes { rects: rects.iter().map(flip_rect).collect(), ground: *ground, fill: *fill })
-        }
-        DrawItem::Arc { centre, radius, start, sweep, stroke } => Some(DrawItem::Arc {
-            centre: flip(*centre),
-            radius: *radius,
-            start: 0.5 - start,
-            sweep: -sweep,
-            stroke: *stroke,
-        }),
-        DrawItem::Push(ItemGroup::Clip(rect)) => Some(DrawItem::Push(ItemGroup::Clip(flip_rect(rect)))),
-        DrawItem::Push(ItemGroup::Shift(by)) => Some(DrawItem::Push(ItemGroup::Shift(pt(by.x, -by.y)))),
-        other => map_points(other, &flip),
-    };
-    let flip_shape = |flip_shape: &HitShape| match flip_shape {
-        HitShape::Rect(rect) => HitShape::Rect(flip_rect(rect)),
-        HitShape::Segment(a, b) => HitShape::Segment(flip(*a), flip(*b)),
-        HitShape::Circle(centre, radius) => HitShape::Circle(flip(*centre), *radius),
-    };
-    let mut list = DisplayList::new(picture.width, height);
-    list.items = picture.items.iter().filter_map(flip_item).collect();
-    list.hits = picture.hits.iter().map(|hit| Hit { shape: flip_shape(&hit.shape), ..hit.clone() }).collect();
-    list
 }
 
 #[cfg(test)]

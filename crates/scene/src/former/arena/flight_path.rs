@@ -1,0 +1,3 @@
+//! The path of a message through the arena.
+
+pub use crate::scene::run_view::network::flight_path::FlightPath;

@@ -1,0 +1,7 @@
+//! The released minimap, scrubber, legend, and parts of a page.
+
+pub mod minimap;
+pub mod scrubber;
+pub mod legend;
+pub mod legend_item;
+pub mod page_frame;

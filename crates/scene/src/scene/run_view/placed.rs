@@ -1,0 +1,57 @@
+//! The Timeline at the positions of a [`DiagramGeometry`], which the library's `space_time` promises.
+
+use orrery_core::internal::with_process_names;
+
+use super::diagram;
+use super::geometry::Geometry;
+use super::options::{RunOptions, Screen};
+use super::outline::Outline;
+use super::time_axis::TimeAxis;
+use crate::scene::draw::display_list::DisplayList;
+use crate::scene::input::geometry::DiagramGeometry;
+use crate::scene::input::scene_input::SceneInput;
+
+/// With more events in view than this, only an even sample is drawn.
+const MAX_EVENTS: u32 = 2_500;
+/// Only this many of the newest events get captions.
+const MAX_CAPTIONED: u32 = 300;
+/// The number of steps that a typical message takes.
+const STEPS_PER_HOP: f32 = 5.0;
+
+/// Draws the lanes, events, and messages up to the current step.
+pub fn diagram_at(list: &mut DisplayList, input: &SceneInput<'_>, given: &DiagramGeometry) {
+    let screen = match given.view.vertical {
+        true => Screen::Phone,
+        false if given.scale > 1.0 => Screen::Room,
+        false => Screen::Laptop,
+    };
+    let (from, to) = input.time_scale().visible_events(given);
+    let to = to.min(input.event);
+    let along = |moment: f32| given.along(input.time_scale().position_of_event(moment));
+    let stride = to.saturating_sub(from) / MAX_EVENTS + 1;
+    let rows = input.recording.rows(from, to).filter(|(event, row)| {
+        let has_lane = row.at_process().is_none_or(|process| given.has_lane(process.0));
+        let is_folded = input.time_scale().folds.as_ref().is_some_and(|folds| folds.is_folded(*event));
+        (event % stride == 0 || *event == to) && has_lane && input.shows(row) && !is_folded
+    });
+    let events: Vec<(u32, f32)> = rows.map(|(event, _)| (event, along(event as f32))).collect();
+    with_process_names(input.recording.process_names(), || {
+        let options = RunOptions { screen, hides_table: true, ..RunOptions::default() };
+        let outline = Outline::between(input.recording, from.min(to).max(to.saturating_sub(MAX_CAPTIONED)), to);
+        let (usual, _) = Geometry::without_axis(input, &outline, &options, false, (given.width, given.height));
+        // Messages in flight need room beyond the newest event.
+        let hop = STEPS_PER_HOP * given.view.per_step;
+        let newest = events.iter().map(|(_, position)| *position).fold(along(input.moment), f32::max);
+        let now = (newest + 0.6 * hop).min(given.far_edge()).max(newest) + usual.sizes.disc_radius;
+        let geometry = Geometry {
+            lanes: input.lanes().into_iter().map(|process| (process, given.across(process.0))).collect(),
+            others: None,
+            pitch: given.pitch,
+            now,
+            plot: given.plot(),
+            axis: TimeAxis::of_distances(events.iter().map(|(event, at)| (*event, now - at)).collect(), hop),
+            ..usual
+        };
+        diagram::draw(list, input, &outline, &options, &geometry);
+    });
+}
