@@ -71,6 +71,8 @@ pub struct Tools {
     pub top_strip: fn(&App, &Callback<Input>) -> Html,
     /// The contents of the drawer.
     pub drawer: fn(&Session, Tool, &Callback<Input>) -> Html,
+    /// The controls that lie over the Timeline.
+    pub timeline_controls: fn(&Shown, &Callback<Input>) -> Html,
     /// A result that takes the place of the picture.
     pub result: fn(&App, &Callback<Input>) -> Html,
     /// Presenter's controls over the pictures.
@@ -168,13 +170,19 @@ pub fn install_tools() {
     session::enable_tools();
     install_watching();
     sheets::adopt_styles(embedded_text!("static/drawer.css"));
+    sheets::adopt_styles(embedded_text!("static/timeline.css"));
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
     sheets::adopt_styles(embedded_text!("static/guide-links.css"));
-    WATCHING.set(Some(Watching { watch_parts: challenge::watch_parts, ..PLAIN_WATCHING }));
+    WATCHING.set(Some(Watching {
+        watch_parts: challenge::watch_parts,
+        draw_picture: drawer::timeline::draw_picture,
+        ..PLAIN_WATCHING
+    }));
     TOOLS.set(Some(&Tools {
         top_strip: overlays::top_strip,
         drawer: drawer::contents,
+        timeline_controls: drawer::timeline::controls,
         result: super::panels::panels::result,
         presenter_overlay: overlays::presenter_overlay,
         overlays: overlays::overlays,

@@ -2,12 +2,18 @@
 
 use std::rc::Rc;
 
+use orrery_scene::internal::{RunOptions, Screen};
+
 use crate::faults::EventPattern;
 use crate::model::ProcessId;
 use crate::program::{LineTrace, Program};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::input::geometry::DiagramGeometry;
+use crate::scene::input::geometry::Viewport;
 use crate::scene::overview::legend::LegendEntry;
+use crate::session::page::run_picture::timeline_with_tools;
+use crate::session::page::timeline::extent_of;
+use crate::session::watch::outline::outline_at;
 use crate::session::{
     Claim, CodeLineView, CompareView, DiagramExtent, DraftView, EventFilter, EventListView, ExplanationView,
     ExportOptions, FaultTrackView, FieldView, GroupView, InspectorView, LinkCellView, MenuChoice, OptionGroupView,
@@ -27,7 +33,15 @@ impl Shown {
         state: (f32, Option<HitTarget>, f32),
         size: (f32, f32),
     ) -> Option<(DisplayList, DiagramGeometry, DiagramExtent)> {
-        analysis::compare::comparison_picture(self, state, size)
+        let (moment, hover, scale) = state;
+        self.comparison.compare?;
+        let input = self.scene_input(moment, hover, scale);
+        let screen = if scale > 1.0 { Screen::Room } else { Screen::Laptop };
+        let options = RunOptions { screen, ..RunOptions::default() };
+        let picture = timeline_with_tools(self, &input, &outline_at(self, input.event), &options, size);
+        let extent = DiagramExtent { scale, ..extent_of(&picture.geometry, input.event) };
+        let view = Viewport { per_step: extent.view.per_step.max(1e-3), ..extent.view };
+        Some((picture.list, DiagramGeometry::of(&input, view, size.0, picture.geometry.height), extent))
     }
 
     pub fn comparison(&self) -> Option<CompareView> {

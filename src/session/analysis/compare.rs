@@ -2,15 +2,7 @@
 //! could tell.
 
 use crate::model::ProcessId;
-use crate::scene::diagram::compare::{ComparedMoments, FOLD, compare, overlay};
-use crate::scene::draw::display_list::{DisplayList, HitTarget};
-use crate::scene::draw::text::FontTable;
-use crate::scene::input::geometry::{DiagramGeometry, Viewport, follow};
-use crate::scene::input::scene_input::{AbandonedFuture, SceneInput, Selection};
-use crate::scene::input::time_scale::{TimeAxis, TimeScale};
 use crate::scene::words::sentence::{self, with_full_stop};
-use crate::session::DiagramExtent;
-use crate::session::analysis::comparison_scale;
 use crate::session::analysis::divergence::{RUN_NAMES, explain_divergence};
 use crate::session::message::CompareMessage;
 use crate::session::run::other_fork::ComparisonSetup;
@@ -68,87 +60,6 @@ impl CompareView {
     pub fn knowledge(&self) -> &[KnowledgeView] {
         &self.twins
     }
-}
-
-/// Both diagrams as one picture, while forks are compared. The geometry is that of the upper diagram.
-pub(crate) fn comparison_picture(
-    shown: &Shown,
-    (moment, hover, scale): (f32, Option<HitTarget>, f32),
-    (width, height): (f32, f32),
-) -> Option<(DisplayList, DiagramGeometry, DiagramExtent)> {
-    let setup = shown.comparison.compare?;
-    let other = &shown.run.branches.get(setup.other).recording;
-    let cached = shown.comparison_with(setup.other);
-    let other_playhead = shown.other_playhead();
-    let base = cached.comparison.base;
-    let scale = comparison_scale::scale_that_fits(scale, height, &setup, shown.recording().plan().processes);
-    let mut shown_input = shown.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
-    (shown_input.causal, shown_input.ghost) = (None, None);
-    let axis = if setup.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
-    *shown_input.time_scale_mut() = TimeScale::new(shown_input.recording, axis);
-    let mut other_input = SceneInput::at(other, other_playhead, &FontTable);
-    *other_input.time_scale_mut() = shown_input.time_scale().over(other);
-    (other_input.scale, other_input.folded, other_input.selection) =
-        (scale, shown_input.folded, Selection::Event(other_playhead));
-    other_input.hover =
-        hover.and_then(|hit| if let HitTarget::Other(event) = hit { Some(HitTarget::Event(event)) } else { None });
-    if setup.align == Alignment::Match {
-        shown_input.time_scale_mut().columns = Some((base, &cached.columns[0]));
-        other_input.time_scale_mut().columns = Some((base, &cached.columns[1]));
-    }
-    shown_input.tied = Some((base, cached.is_matched[0].clone()));
-    other_input.tied = Some((base, cached.is_matched[1].clone()));
-    let start = shown_input.time_scale().position_of_event(base as f32);
-    let end = shown_input.time_scale().end().max(other_input.time_scale().end());
-    let available_width = (width - (88.0 + FOLD) * scale).max(1.0);
-    let fit_step_px = available_width / (end - start + 3.0);
-    let per_step = shown.zoomed_step_px(fit_step_px, shown.min_step_px() * scale);
-    let fold_steps = FOLD * scale / per_step;
-    let visible_steps = available_width / per_step + fold_steps;
-    let playhead_position = shown_input.time_scale().position_of_event(shown_input.moment.ceil()) - start;
-    let first = shown
-        .diagram
-        .scroll
-        .unwrap_or_else(|| start - fold_steps + follow(playhead_position, end - start, visible_steps - fold_steps));
-    let view = Viewport { first, per_step, vertical: false };
-    let chosen = match hover {
-        Some(HitTarget::Event(event)) => Some((0, event)),
-        Some(HitTarget::Other(event)) => Some((1, event)),
-        _ => Some((0, shown.playback.event)),
-    };
-    let knowledge = setup
-        .twin
-        .map(|process| (process, knowledge_view(shown, process, &cached.comparison, other_playhead).sentence));
-    let titles = [(shown.run.branch, 0), (setup.other, 1)].map(|(branch, side)| {
-        let branch = shown.run.branches.get(branch);
-        let first = sentence::event(&branch.recording, base + 1);
-        let first = if side == 0 || !first.is_empty() { format!("After step {base}: {first}") } else { first };
-        (branch.name.clone(), first)
-    });
-    let compared = ComparedMoments {
-        looks: [shown_input, other_input],
-        titles,
-        comparison: &cached.comparison,
-        twin: knowledge,
-        chosen,
-    };
-    let (list, geometry) = if setup.overlaid {
-        let name = &shown.run.branches.get(setup.other).name;
-        overlay(
-            &compared,
-            &AbandonedFuture { recording: other, name, base, events: cached.unmatched_events.clone() },
-            view,
-            width,
-            height,
-        )
-    } else {
-        compare(&compared, view, width, height)
-    };
-    Some((
-        list,
-        geometry,
-        DiagramExtent { view, places: visible_steps, least: fit_step_px, size: (width, height), scale },
-    ))
 }
 
 /// Comparison of the two forks at the playhead.
@@ -324,7 +235,8 @@ fn begin_comparison(stage: &mut Stage<'_>, other: usize) {
         return stage.refuse("Choose a fork other than the one you're viewing.".to_owned());
     }
     let old = stage.comparison.compare.take();
-    let align = old.map_or(Alignment::Step, |old| old.align);
+    // The page draws both forks on one axis of time.
+    let align = old.map_or(if stage.drawer.is_some() { Alignment::Time } else { Alignment::Step }, |old| old.align);
     let twin = old.and_then(|old| old.twin);
     let (explained, overlaid) = old.map_or((false, false), |old| (old.explained, old.overlaid));
     stage.comparison.compare = Some(ComparisonSetup { other, align, twin, explained, overlaid });

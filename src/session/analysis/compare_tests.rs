@@ -3,7 +3,7 @@
 use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
-use crate::session::analysis::compare::{comparison, comparison_picture};
+use crate::session::analysis::compare::comparison;
 use crate::session::message::{CompareMessage, SessionMessage};
 use crate::session::session::Session;
 use crate::session::{ActMessage, BranchMessage, DiagramMessage, PanelMessage, PlaybackMessage, ViewMessage};
@@ -142,7 +142,7 @@ fn every_act_leaves_a_pair_that_can_be_drawn() {
         session.update(message.clone());
         for size in [(1046.0, 544.0), (10.0, 10.0), (3000.0, 200.0)] {
             let (list, ..) =
-                comparison_picture(&session, (session.playback.event as f32, None, 1.0), size).expect("drawn");
+                session.comparison_picture((session.playback.event as f32, None, 1.0), size).expect("drawn");
             assert!(!list.items.is_empty(), "{message:?}");
         }
     }
@@ -165,7 +165,7 @@ fn two_forks_can_be_paired_and_overlaid() {
     session.update(PlaybackMessage::Newest);
     let other_hits_and_height = |session: &Session| {
         let frame_input = (session.playback.event as f32, None, 1.0);
-        let (list, frame, _) = comparison_picture(session, frame_input, (1046.0, 544.0)).expect("drawn");
+        let (list, frame, _) = session.comparison_picture(frame_input, (1046.0, 544.0)).expect("drawn");
         (list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Other(_))).count(), frame.height)
     };
     let (_, stacked_height) = other_hits_and_height(&session);

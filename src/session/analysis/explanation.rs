@@ -1,5 +1,7 @@
 //! Explanation of one property: its promise, its status and, if it is violated, the few events that show why.
 
+use orrery_scene::internal::MAX_KEPT_AGE;
+
 use crate::scene::words::consequence;
 use crate::session::events::causality::EventLink;
 use crate::session::message::SessionMessage;
@@ -55,7 +57,12 @@ pub(in crate::session) fn toggle_explanation(stage: &mut Stage<'_>, property: u8
     if let PropertyStatus::Broken { event, .. } = stage.world().property_status(property) {
         stage.seek(event);
         // Zoom out if some of the explaining events are out of view.
-        let (from, to) = stage.visible_event_range();
+        // Until the user zooms, the page's Timeline keeps them in view by itself, unless they are very old.
+        let (from, to) = match (stage.drawer, stage.diagram.zoom) {
+            (None, _) => stage.visible_event_range(),
+            (Some(_), Zoom::Usual) => (event.saturating_sub(MAX_KEPT_AGE), event),
+            (Some(_), _) => (event.saturating_sub(stage.last_extent().map_or(0, |extent| extent.places as u32)), event),
+        };
         if stage.explained_events().iter().any(|event| *event < from || *event > to) {
             (stage.diagram.zoom, stage.diagram.scroll) = (Zoom::Whole, None);
         }

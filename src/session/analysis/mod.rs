@@ -6,7 +6,6 @@ pub(in crate::session) mod client_history;
 pub(crate) mod compare;
 #[cfg(test)]
 mod compare_tests;
-pub(in crate::session) mod comparison_scale;
 pub(in crate::session) mod divergence;
 pub(crate) mod explanation;
 pub(in crate::session) mod history;

@@ -418,7 +418,8 @@ pub(in crate::session) fn update_causality(stage: &mut Stage<'_>, message: Causa
         return;
     }
     if message == CausalityMessage::Cone {
-        stage.view.looks.cone = !stage.view.looks.cone;
+        // On the page, this opens Causality, which always shows the causal past and future.
+        stage.view.looks.cone = !stage.view.looks.cone || stage.drawer.is_some();
         stage.feedback.spoken = match stage.view.looks.cone {
             true => stage.causality().sentence,
             false => "The causal past and future now appear only when you hover over an event.".to_owned(),

@@ -1,7 +1,9 @@
 //! Timestamps at the events and folded quiet stretches, and their caches between frames.
 
-use std::cell::RefCell;
+use std::cell::{Ref, RefCell};
 use std::rc::Rc;
+
+use orrery_scene::internal::{ColumnChoice, Outline};
 
 use crate::model::Set;
 use crate::scene::input::folded_stretches::FoldedStretches;
@@ -18,6 +20,8 @@ pub struct DiagramCache {
     key: RefCell<Option<(usize, usize, Rc<Plan>)>>,
     timestamps: RefCell<TimestampCache>,
     folds: RefCell<Rc<FoldedStretches>>,
+    /// The outline of the fork that is compared with this one, keyed by its index and its number of decisions.
+    other_outline: RefCell<(Option<(usize, usize)>, Outline)>,
     /// Events that match the filter of the event list.
     pub(in crate::session) found_events: RefCell<FoundEventsCache>,
 }
@@ -33,10 +37,29 @@ impl Shown {
         if !is_current {
             *key = Some((self.run.branch, recording.decisions().len(), plan.clone()));
             cache.timestamps.take();
+            cache.other_outline.take();
             cache.found_events.take();
             cache.folds.replace(Rc::new(FoldedStretches::new(self.view.looks.unfolded.clone())));
         }
         cache
+    }
+
+    /// The outline of another fork, which covers this event.
+    pub(in crate::session) fn outline_of_fork(
+        &self,
+        fork: usize,
+        choice: &ColumnChoice,
+        event: u32,
+    ) -> Ref<'_, Outline> {
+        let (cache, recording) = (&self.diagram_cache().other_outline, &self.run.branches.get(fork).recording);
+        {
+            let ((cached_key, outline), key) = (&mut *cache.borrow_mut(), Some((fork, recording.decisions().len())));
+            if std::mem::replace(cached_key, key) != key || outline.choice() != choice {
+                *outline = Outline::of(recording, choice, 0);
+            }
+            outline.cover(recording, event, event);
+        }
+        Ref::map(cache.borrow(), |(_, outline)| outline)
     }
 
     /// The folded stretches of the step axis, if folding is on.

@@ -21,6 +21,7 @@ pub(in crate::session) mod speaker;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod spoken_state;
+pub(crate) mod timeline;
 #[cfg(test)]
 #[path = "simple_view/tests.rs"]
 mod simple_view_tests;

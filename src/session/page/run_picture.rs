@@ -5,6 +5,7 @@ use orrery_scene::internal::{Outline, QuestionMarks, RunOptions, RunPicture, Scr
 use crate::faults::Fault;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::session::page::calm_picture::{answer_target, is_playhead_away_from, lesson_cut, question_cut};
+pub(crate) use crate::session::page::timeline::timeline_with_tools;
 use crate::session::questions::exercise;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -33,18 +34,19 @@ impl Shown {
             .as_ref()
             .is_some_and(|it| it.cut.is_some() || it.answers.iter().any(|it| answer_target(it).is_some()));
         match chosen {
+            _ if self.compared_fork().is_some() => Picture::Timeline,
             None if needs_diagram => Picture::Timeline,
             None if self.live.is_some() => Picture::Network,
-            Some(_) if needs_diagram && !self.has_picture_switch() => Picture::Timeline,
+            Some(_) if needs_diagram && self.reveal_limit().is_some() => Picture::Timeline,
             Some(picture) => picture,
             None if has_shape() || is_large && self.incident().is_none() => Picture::Network,
             None => Picture::Timeline,
         }
     }
 
-    /// Whether the user can choose the picture. An open question decides by itself.
+    /// Whether the user can choose the picture. An open question decides by itself, and so does a comparison.
     pub(crate) fn has_picture_switch(&self) -> bool {
-        self.reveal_limit().is_none()
+        self.reveal_limit().is_none() && self.comparison.compare.is_none()
     }
 
     /// Whether a line through the Network picture partitions the processes.
@@ -74,19 +76,6 @@ impl Shown {
             Picture::Network | Picture::Timeline => run_view(input, outline, options, size),
         }
     }
-}
-
-/// Draws the Timeline with everything that the user has chosen in the tools. The page calls this through a table,
-/// because a link's download doesn't have it.
-#[allow(dead_code)]
-pub(crate) fn timeline_with_tools(
-    _shown: &Shown,
-    input: &SceneInput<'_>,
-    outline: &Outline,
-    options: &RunOptions,
-    size: (f32, f32),
-) -> RunPicture {
-    run_view(input, outline, options, size)
 }
 
 /// The options for the picture of [`Session::calm_run`].

@@ -7,7 +7,7 @@ use crate::scene::input::scene_input::AbandonedFuture;
 use crate::scene::words::sentence;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
+use crate::trace::{Alignment, EventMatch, RunComparison};
 
 /// Beginning of the notice after a fork. The outcome of the change replaces it, if that is known.
 pub(in crate::session) const PAST_CHANGED_NOTICE: &str = "You changed the past.";
@@ -53,35 +53,24 @@ pub(in crate::session) struct ComparisonCache {
     branches: (usize, usize),
     lengths: (u32, u32),
     pub comparison: RunComparison,
-    /// For each run, whether each event after the fork point has an equal in the other run.
-    pub is_matched: [Rc<Vec<bool>>; 2],
     /// Events of the second run that have no equal in the first.
     pub unmatched_events: Rc<Vec<u32>>,
-    pub columns: [Rc<Vec<u32>>; 2],
 }
 
 impl ComparisonCache {
     fn new(pair: (usize, usize), lengths: (u32, u32), comparison: RunComparison) -> ComparisonCache {
-        let pairings = |side: ComparedSide| {
-            let same = |event| matches!(comparison.pairing(side, event), EventMatch::Same(_));
-            (comparison.base + 1..=comparison.last(side)).map(same).collect::<Vec<bool>>()
-        };
-        let same = [pairings(0), pairings(1)];
-        let unmatched_events =
-            (comparison.base + 1..).zip(&same[1]).filter(|(_, same)| !**same).map(|(event, _)| event).collect();
-        let columns = comparison.columns().map(Rc::new);
-        ComparisonCache {
-            branches: pair,
-            lengths,
-            is_matched: same.map(Rc::new),
-            unmatched_events: Rc::new(unmatched_events),
-            columns,
-            comparison,
-        }
+        let is_unmatched = |event: &u32| !matches!(comparison.pairing(1, *event), EventMatch::Same(_));
+        let unmatched_events = Rc::new((comparison.base + 1..=comparison.last(1)).filter(is_unmatched).collect());
+        ComparisonCache { branches: pair, lengths, unmatched_events, comparison }
     }
 }
 
 impl Shown {
+    /// The comparison that the picture shows. The other fork could give the answer to an open question away.
+    pub(crate) fn compared_fork(&self) -> Option<ComparisonSetup> {
+        self.comparison.compare.filter(|_| self.reveal_limit().is_none())
+    }
+
     /// Index of the shown branch's parent, or else of its newest child.
     pub(in crate::session) fn parent_or_newest_child(&self) -> Option<usize> {
         let parent = self.run.branches.get(self.run.branch).parent.map(|(parent, _)| parent);

@@ -196,9 +196,9 @@ impl Session {
     /// Applies zooming and scrolling to the truncated run while the future is hidden. Returns whether the message was
     /// handled.
     pub(in crate::session) fn apply_to_past(&mut self, message: &SessionMessage) -> bool {
-        let (SessionMessage::Diagram(message), Some(past), true) =
-            (message, &mut self.visible_past, message.handling().moves_diagram)
-        else {
+        // The page draws the whole run up to the current step, and not the truncated one.
+        let moves_past = message.handling().moves_diagram && self.drawer.is_none();
+        let (SessionMessage::Diagram(message), Some(past), true) = (message, &mut self.visible_past, moves_past) else {
             return false;
         };
         past.update_diagram(message.clone());

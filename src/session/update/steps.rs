@@ -27,6 +27,7 @@ impl Session {
     }
 
     fn apply_and_refresh(&mut self, message: SessionMessage) {
+        let message = self.calm_run().scrolling_as_playback(message);
         let (old_position, old_lens) = ((self.playback.event, self.run.branch), self.lens.process);
         let is_manual = !matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
         let Handling { is_act, is_ignored_while_blank, .. } = message.handling();

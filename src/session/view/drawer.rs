@@ -99,9 +99,23 @@ pub(in crate::session) fn follow_with_drawer(stage: &mut Stage<'_>, message: &Se
     if let Some(tool) = tool_of_effect(stage, message) {
         open_tool(stage, tool);
     }
+    if is_about_timeline(message) && stage.reveal_limit().is_none() {
+        update_pins(stage, PinMessage::Picture(Picture::Timeline));
+    }
     if stage.open_tool() != Some(Tool::Causality) {
         stage.causality.pinned = None;
     }
+}
+
+/// Whether only the Timeline shows what this message does.
+fn is_about_timeline(message: &SessionMessage) -> bool {
+    use ViewMessage::{Lane, NextAxis, NextTimestamps, SetAxis, Turn};
+    matches!(
+        message,
+        SessionMessage::Diagram(_)
+            | SessionMessage::View(Lane(_) | NextAxis | NextTimestamps | SetAxis(_) | Turn)
+            | SessionMessage::Causality(CausalityMessage::CutHere | CausalityMessage::State(_))
+    )
 }
 
 /// The tool that has the contents of a released panel, or the button that leads to it.

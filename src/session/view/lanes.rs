@@ -70,10 +70,7 @@ pub(in crate::session) fn update_lanes(stage: &mut Stage<'_>, message: LaneMessa
                 _ if order.lanes(process_count).len() < 2 => {
                     return stage.refuse("You can't hide the last visible lane.".to_owned());
                 }
-                _ => {
-                    let text = format!("{process} is hidden. Dashed arrows show the messages that pass through it.");
-                    (order.without(process, process_count), text)
-                }
+                _ => (order.without(process, process_count), format!("{process}'s lane and its messages are hidden.")),
             }
         }
     };

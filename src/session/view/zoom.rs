@@ -5,7 +5,7 @@ use std::cell::Cell;
 use crate::model::ProcessId;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport, follow};
 use crate::scene::input::scene_input::SceneInput;
-use crate::session::message::DiagramMessage;
+use crate::session::message::{DiagramMessage, PlaybackMessage, SessionMessage};
 use crate::session::shown::Shown;
 use crate::session::state::looks::{MAX_STEP_PX, Zoom};
 
@@ -268,8 +268,47 @@ fn next_zoom_level(step_px: f32, larger: bool) -> f32 {
 }
 
 impl Shown {
+    /// On the page, the now line stays put, so scrolling the Timeline means moving through the run.
+    pub(in crate::session) fn scrolling_as_playback(&self, message: SessionMessage) -> SessionMessage {
+        let (SessionMessage::Diagram(scroll), Some(_)) = (&message, self.drawer) else { return message };
+        let (steps, length) = self.last_extent().map_or((0.0, 1.0), |extent| (extent.places, extent.size.0));
+        match *scroll {
+            DiagramMessage::Page(quarters) => {
+                PlaybackMessage::Step(quarters.saturating_mul((steps as i32 / 4).max(1))).into()
+            }
+            DiagramMessage::Pan(pixels) => PlaybackMessage::Step((pixels / length * steps) as i32).into(),
+            DiagramMessage::Centre(event) => PlaybackMessage::Seek(event).into(),
+            _ => message,
+        }
+    }
+
+    /// Changes the scale of the page's Timeline, which zooms around the now line and no further out than the whole run.
+    fn zoom_timeline(&mut self, change: impl Fn(f32) -> f32) {
+        let (drawn, fitting) =
+            self.last_extent().map_or((MIN_STEP_PX, 0.0), |extent| (extent.view.per_step, extent.least));
+        let current = match self.diagram.zoom {
+            Zoom::At(pixels) => pixels,
+            Zoom::Whole if fitting > 0.0 => fitting,
+            Zoom::Usual | Zoom::Whole => drawn,
+        };
+        let wanted = change(current).min(MAX_STEP_PX);
+        if wanted > current.min(fitting) {
+            self.diagram.zoom = Zoom::At(wanted);
+        } else if current > fitting {
+            self.diagram.zoom = Zoom::Whole;
+        }
+    }
+
     pub(in crate::session) fn update_diagram(&mut self, message: DiagramMessage) {
         match message {
+            DiagramMessage::Zoom(by) if self.drawer.is_some() => {
+                self.zoom_timeline(|pixels| {
+                    (0..by.unsigned_abs().min(64)).fold(pixels, |it, _| next_zoom_level(it, by > 0))
+                });
+            }
+            DiagramMessage::ZoomAt { times, .. } if self.drawer.is_some() && times > 0.0 => {
+                self.zoom_timeline(|pixels| pixels * times);
+            }
             DiagramMessage::Zoom(by) => self.zoom_by(by),
             DiagramMessage::ZoomAt { times, at: anchor } => self.zoom_at(times, anchor),
             DiagramMessage::Pan(pixels) => self.pan(pixels),

@@ -13,6 +13,7 @@ mod switch;
 mod top;
 mod vote;
 
+pub use answers::cut_handle_id;
 pub use fit::{TIMELINE_ID, fit_text};
 pub use foot::playback_button;
 pub use heading::{Terms, heading, heading_under, with_names};
@@ -101,6 +102,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                         { marks::container(link.callback(|_| AppMessage::CalmFocus), dispatch) }
                     </div>
                     if let Some(watching) = tools::watching() { { (watching.picture_switch)(session.calm_run(), dispatch) } }
+                    if let Some(tools) = tools { { (tools.timeline_controls)(session.calm_run(), dispatch) } }
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
                     { state::hidden_table(&state) }
                     if let Some(card) = question.as_ref().and_then(|question| vote::vote_card(question, dispatch)) { { card } }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_scene::internal::{LiveClock, RunOptions, RunPicture, Screen, run_view};
+use orrery_scene::internal::{Geometry, LiveClock, RunOptions, RunPicture, Screen, run_view};
 use web_sys::HtmlCanvasElement;
 
 use super::answers::cut_handle_id;
@@ -22,6 +22,7 @@ use crate::session::{Picture, Session, Shown};
 use crate::ui::browser::browser;
 use crate::ui::canvas::motion::Motion;
 use crate::ui::canvas::surface::Surface;
+use crate::ui::input::listeners::Listener;
 use crate::ui::tools;
 
 /// Media query for windows in which time runs down. `static/calm.css` has the same.
@@ -60,12 +61,16 @@ pub struct CalmPicture {
     just_painted: Option<Option<HitTarget>>,
     /// The step whose lane was last scrolled into view.
     followed_event: Option<u32>,
-    /// The message under the pointer, which gets a full label.
+    /// The layout that was painted last.
+    geometry: Option<Geometry>,
+    /// These listen to the canvas for as long as it is shown.
+    _listeners: Vec<Listener>,
+    /// The message under the pointer, which gets a full label, or the event whose causal past and future are marked.
     pub hover: Option<HitTarget>,
 }
 
 impl CalmPicture {
-    pub fn new(canvas: HtmlCanvasElement) -> Option<CalmPicture> {
+    pub fn new(canvas: HtmlCanvasElement, listeners: Vec<Listener>) -> Option<CalmPicture> {
         Some(CalmPicture {
             surface: Surface::new(canvas)?,
             motion: Motion::default(),
@@ -77,6 +82,8 @@ impl CalmPicture {
             needs_fitting: true,
             just_painted: None,
             followed_event: None,
+            geometry: None,
+            _listeners: listeners,
             hover: None,
         })
     }
@@ -134,7 +141,9 @@ impl CalmPicture {
         (self.playhead_px, self.is_vertical) = (geometry.now, geometry.is_vertical());
         self.surface.show(list, &self.colours, Tone::Panel, browser::pixel_ratio());
         let min_width = if self.is_vertical { min_width } else { 0.0 };
-        let lengths = [("--now", geometry.now), ("--picture-width", min_width)];
+        // The controls that end at the now line end at the edge of a Timeline that is rotated in a wide window.
+        let is_rotated = self.is_vertical && !browser::matches_media(NARROW_WINDOW_QUERY);
+        let lengths = [("--now", if is_rotated { size.0 } else { geometry.now }), ("--picture-width", min_width)];
         browser::set_style(SHEET_ID, &lengths.map(|(name, length)| (name, format!("{length}px"))));
         self.move_popover(shown, size);
         self.update_description();
@@ -146,6 +155,7 @@ impl CalmPicture {
         let acting = shown.recording().row(shown.playback.event).and_then(|row| row.at_process());
         let lane = geometry.lanes.iter().find(|(process, _)| Some(*process) == acting).map(|(_, lane)| *lane);
         let event = Some(shown.playback.event);
+        self.geometry = Some(geometry);
         if self.is_vertical
             && size.0 >= min_width.floor()
             && std::mem::replace(&mut self.followed_event, event) != event
@@ -187,7 +197,7 @@ impl CalmPicture {
 
     /// Positions the popover beside the selected mark, over the diagram. On a phone, the style sheet places it.
     fn move_popover(&self, shown: &Shown, (width, height): (f32, f32)) -> Option<()> {
-        let target = shown.selection.selection.hit().filter(|_| !self.is_vertical)?;
+        let target = shown.selection.selection.hit().filter(|_| !browser::matches_media(NARROW_WINDOW_QUERY))?;
         let popover = browser::element(POPOVER_ID)?.get_bounding_client_rect();
         let (popover_width, popover_height) = (popover.width() as f32, popover.height() as f32);
         let hits = self.surface.list.hits.iter().filter(|hit| hit.id == target);
@@ -206,7 +216,7 @@ impl CalmPicture {
         let mark = nearest.unwrap_or(pt(self.playhead_px, 0.5 * height));
         let rightmost = (self.playhead_px - POPOVER_GAP).min(width) - popover_width;
         // There it is better to cover some of the table than the mark itself.
-        let rightmost = if is_network { width - popover_width - POPOVER_MARGIN } else { rightmost };
+        let rightmost = if is_network || self.is_vertical { width - popover_width - POPOVER_MARGIN } else { rightmost };
         let before_mark = mark.x - POPOVER_GAP - popover_width;
         let after_gap = if is_network { POPOVER_GAP } else { 3.0 * POPOVER_GAP };
         let left = if before_mark >= POPOVER_MARGIN { before_mark } else { mark.x + after_gap };
@@ -310,6 +320,13 @@ impl CalmPicture {
             _ => None,
         });
         Some((lane, before.max().unwrap_or(0)))
+    }
+
+    /// How many of a lane's events stand before this position along time. They must be in order.
+    pub fn count_before(&self, events: &[u32], position: f32) -> u32 {
+        let is_before =
+            |event: &u32| self.geometry.as_ref().is_some_and(|it| it.position(*event) <= position.max(it.start()));
+        events.partition_point(is_before) as u32
     }
 
     /// Says in words what has happened, for those who do not see the picture.

@@ -11,6 +11,7 @@ mod schedule;
 pub mod settings;
 mod source;
 mod steps;
+pub mod timeline;
 
 pub use check::status_icon;
 

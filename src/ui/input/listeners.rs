@@ -6,6 +6,7 @@ use web_sys::HtmlCanvasElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
+use super::pinch::zoom_listeners;
 use crate::recorded::MAX_RECORD_BYTES;
 use crate::session::{
     Input, PanelMessage, PlayButton, PlayMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage,
@@ -157,7 +158,10 @@ impl App {
             }
             self.size_observer = Some((observer, on_resize));
         }
-        *self.calm_picture.borrow_mut() = canvas.and_then(CalmPicture::new);
+        let dispatch = ctx.link().callback(AppMessage::Session);
+        let listeners =
+            canvas.as_ref().map(|canvas| zoom_listeners(canvas, &self.session, dispatch)).unwrap_or_default();
+        *self.calm_picture.borrow_mut() = canvas.and_then(|canvas| CalmPicture::new(canvas, listeners));
     }
 
     /// Reads a file that the person chose, unless it is too large to be one of ours.

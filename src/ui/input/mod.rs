@@ -4,3 +4,4 @@ pub mod listeners;
 mod partition;
 pub mod pointer;
 pub mod pull;
+mod pinch;

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{CausalityMessage, QuestionMessage, SelectionMessage, SessionMessage, Tool};
+use crate::session::{CausalityMessage, CompareMessage, QuestionMessage, SelectionMessage, SessionMessage, Tool};
 use crate::ui::app::App;
 use crate::ui::audience::screen;
 use crate::ui::browser::browser;
@@ -26,9 +26,12 @@ impl App {
         self.show_mark_tooltip(mark, event);
     }
 
-    /// Gives the message under the pointer its full label in the Simple view.
+    /// Gives the message under the pointer its full label. With Causality open, an event gets its causal marks.
     fn label_hovered_message(&self, mark: Option<HitTarget>) {
-        let message = mark.filter(|mark| matches!(mark, HitTarget::Message(_)));
+        let follows_events = mark.is_some() && self.session.borrow().open_tool() == Some(Tool::Causality);
+        let message = mark.filter(|mark| {
+            matches!(mark, HitTarget::Message(_)) || follows_events && matches!(mark, HitTarget::Event(_))
+        });
         let mut picture = self.calm_picture.borrow_mut();
         let has_changed =
             picture.as_mut().is_some_and(|picture| std::mem::replace(&mut picture.hover, message) != message);
@@ -38,7 +41,7 @@ impl App {
     }
 
     /// Mark of the calm view under the pointer, with its sentence. A touch has a larger hit area.
-    fn mark_at(&self, event: &MouseEvent) -> Option<(HitTarget, String)> {
+    pub(super) fn mark_at(&self, event: &MouseEvent) -> Option<(HitTarget, String)> {
         let is_finger =
             wasm_bindgen::JsCast::dyn_ref::<PointerEvent>(event).is_some_and(|event| event.pointer_type() == "touch");
         self.calm_picture.borrow().as_ref()?.hit_test(event.offset_x() as f32, event.offset_y() as f32, is_finger)
@@ -47,7 +50,8 @@ impl App {
     /// Shows a tooltip that says what an event or a message is, and what its symbol means.
     fn show_mark_tooltip(&self, mark: Option<(HitTarget, String)>, event: &MouseEvent) {
         let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
-        let mark = mark.filter(|(id, _)| matches!(id, HitTarget::Event(_) | HitTarget::Message(_)));
+        let mark =
+            mark.filter(|(id, _)| matches!(id, HitTarget::Event(_) | HitTarget::Other(_) | HitTarget::Message(_)));
         let text = mark.map(|(id, label)| match sign_meaning(self.session.borrow().calm_run().recording(), id) {
             Some(meaning) => format!("{label} {meaning}"),
             None => label,
@@ -69,6 +73,7 @@ impl App {
         let (tool, may_split) = (self.session.borrow().open_tool(), self.session.borrow().may_split());
         match hit {
             Some(HitTarget::Event(picked)) if tool == Some(Tool::Causality) => return self.pick_event(ctx, picked),
+            Some(HitTarget::Other(event)) => return self.perform(ctx, CompareMessage::Other(event).into()),
             Some(HitTarget::Process(process)) if event.shift_key() && may_split => {
                 return self.perform(ctx, SelectionMessage::ToggleGroup(ProcessId(process)).into());
             }

@@ -1,9 +1,11 @@
-//! Dragging through time in the calm view: the diagram, or the playhead over it, follows the pointer step by step.
+//! Dragging through time in the calm view: the diagram, the now line, or a handle of a cut follows the pointer.
 
 use web_sys::{PointerEvent, WheelEvent};
 use yew::prelude::*;
 
-use crate::session::{PlaybackMessage, SessionMessage};
+use crate::model::ProcessId;
+use crate::scene::draw::hit::HitTarget;
+use crate::session::{CausalityMessage, PlaybackMessage, QuestionMessage, SessionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 
@@ -23,6 +25,8 @@ pub struct TimeDrag {
     start_event: u32,
     /// Whether the playhead is dragged, and not the diagram.
     drags_playhead: bool,
+    /// The process whose handle of a cut is dragged instead of either.
+    handle: Option<ProcessId>,
     /// Whether the drag has covered at least one step, so that its release is not a click.
     pub has_moved: bool,
 }
@@ -40,7 +44,12 @@ impl App {
         let Some(picture) = picture.as_ref().filter(|_| event.button() == 0) else { return };
         let start_px = picture.axis_position(event.offset_x() as f32, event.offset_y() as f32);
         let drags_playhead = (start_px - picture.playhead_px()).abs() < PLAYHEAD_GRAB_PX;
+        let handle = match self.mark_at(event) {
+            Some((HitTarget::Handle(process), _)) => Some(ProcessId(process as u16)),
+            _ => None,
+        };
         self.time_drag = Some(TimeDrag {
+            handle,
             start_px,
             start_event: session.visible().playback.event,
             drags_playhead,
@@ -56,6 +65,13 @@ impl App {
             .borrow()
             .as_ref()
             .map(|picture| picture.axis_position(event.offset_x() as f32, event.offset_y() as f32));
+        if let Some((process, position)) = drag.handle.zip(pointer_px) {
+            self.time_drag = Some(TimeDrag { has_moved: true, ..drag });
+            self.move_cut_to(process, position)
+                .into_iter()
+                .for_each(|it| ctx.link().send_message(AppMessage::Session(it.into())));
+            return true;
+        }
         let steps = pointer_px.map_or(0.0, |pointer_px| (pointer_px - drag.start_px) / DRAG_PX_PER_STEP).round() as i64;
         drag.has_moved |= steps != 0;
         self.time_drag = Some(drag);
@@ -71,6 +87,21 @@ impl App {
         };
         seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek.into())));
         drag.has_moved
+    }
+
+    /// The message that moves a question's cut, or else the user's own, to this position on a lane, if it isn't there.
+    fn move_cut_to(&self, process: ProcessId, position: f32) -> Option<SessionMessage> {
+        let session = self.session.borrow();
+        let order = session.recording().causal_order();
+        let events = order.events_of(process);
+        let past = &events[..events.partition_point(|event| *event <= session.playback.event)];
+        let count = self.calm_picture.borrow().as_ref()?.count_before(past, position).max(1);
+        match session.question_view().and_then(|question| question.cut) {
+            Some(cut) => (cut.lanes.get(process.index()) != Some(&count))
+                .then(|| QuestionMessage::MoveCut(process, count).into()),
+            None => (session.causality.cut.as_ref()?.of(process) != count)
+                .then(|| CausalityMessage::Cut(process, count).into()),
+        }
     }
 
     /// One notch of the wheel is one step, where the page itself cannot scroll.

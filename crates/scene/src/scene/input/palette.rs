@@ -31,15 +31,22 @@ pub struct Palette<'a> {
 impl<'a> Palette<'a> {
     /// The colors of the messages that have been sent by now.
     pub fn of(input: &SceneInput<'a>) -> Palette<'a> {
-        Palette::up_to(input.recording, input.event)
+        Palette::up_to(input.recording, input.event, None)
     }
 
     /// The colors for a picture that also shows the future. Those of earlier messages are the same as in [`Palette::of`].
     pub fn of_run(recording: &'a Recording) -> Palette<'a> {
-        Palette::up_to(recording, recording.last())
+        Palette::up_to(recording, recording.last(), None)
     }
 
-    fn up_to(recording: &'a Recording, event: u32) -> Palette<'a> {
+    /// The colors of two forks, each up to its event. A kind of message has the same color in both.
+    pub(crate) fn of_forks([(one, event), other]: [(&'a Recording, u32); 2]) -> [Palette<'a>; 2] {
+        let first = Palette::up_to(one, event, Some(other));
+        let second = Palette { recording: other.0, kinds: first.kinds.clone() };
+        [first, second]
+    }
+
+    fn up_to(recording: &'a Recording, event: u32, fork: Option<(&'a Recording, u32)>) -> Palette<'a> {
         let algorithm = recording.algorithm();
         let style = |(index, kind): (usize, &MessageKind<&str>)| {
             let label = algorithm.view_spec().message(kind.name);
@@ -63,9 +70,10 @@ impl<'a> Palette<'a> {
             requests.for_each(|style| style.hue = Some(Hue::Slate));
         }
         let mut hues = HUES.into_iter().cycle();
-        for row in
-            recording.sent_between(0, event).take(MAX_READ as usize).filter_map(|serial| recording.message(serial))
-        {
+        let sent = |(run, last): (&'a Recording, u32)| {
+            run.sent_between(0, last).take(MAX_READ as usize).filter_map(|serial| run.message(serial))
+        };
+        for row in [(recording, event)].into_iter().chain(fork).flat_map(sent) {
             let Some(index) = kinds.get(usize::from(row.kind)).map(|style| style.colored_like) else { continue };
             if kinds[index].hue.is_none() && !kinds[index].is_reply {
                 kinds[index].hue = hues.next();

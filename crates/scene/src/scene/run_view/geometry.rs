@@ -57,6 +57,20 @@ pub struct Geometry {
     pub table: Rect,
     pub(super) shape: Option<Rect>,
     pub(super) axis: TimeAxis,
+    /// The room at the end of the legend that the page's zoom control takes.
+    pub(super) legend_inset: f32,
+    /// Only a Timeline with tools measures this.
+    pub span: VisibleSpan,
+}
+
+/// How much of the run a Timeline shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct VisibleSpan {
+    /// The oldest event in view.
+    pub first: u32,
+    /// The length of a unit of the time axis, and the length at which the whole run would fit, px.
+    pub unit: f32,
+    pub fitting_unit: f32,
 }
 
 impl Geometry {
@@ -116,6 +130,8 @@ impl Geometry {
             table: Rect::default(),
             shape: None,
             axis: TimeAxis::default(),
+            legend_inset: if options.has_zoom_control { sizes.zoom_control } else { 0.0 },
+            span: VisibleSpan::default(),
         };
         let columns =
             if screen == Screen::Card || options.hides_table { Vec::new() } else { wanted_columns(input, outline) };
@@ -190,7 +206,13 @@ impl Geometry {
         plan
     }
 
-    fn axis_at(&self, input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, event: u32) -> TimeAxis {
+    pub(super) fn axis_at(
+        &self,
+        input: &SceneInput<'_>,
+        outline: &Outline,
+        options: &RunOptions,
+        event: u32,
+    ) -> TimeAxis {
         let has_lane = |process: ProcessId| self.lane(process).is_some();
         let room = self.now - self.start() - 16.0 * self.sizes.scale;
         AxisPlanner {
@@ -207,6 +229,10 @@ impl Geometry {
 
     /// The geometry while the diagram scrolls to make room for the newest event.
     pub(super) fn scrolled(&self, input: &SceneInput<'_>, outline: &Outline, options: &RunOptions) -> Geometry {
+        if let Some(shift) = self.axis.shift {
+            let axis = self.axis.shifted(shift, self.disc_radius() + 8.0);
+            return Geometry { axis, time: options.clock.map(|clock| clock.now), ..self.clone() };
+        }
         if let Some(clock) = options.clock.filter(|_| options.is_scrolling_live()) {
             return Geometry {
                 axis: self.axis.at_time(input.recording, clock.now),
@@ -266,7 +292,7 @@ impl Geometry {
     }
 
     /// The position along time at which the lanes start.
-    pub(super) fn start(&self) -> f32 {
+    pub fn start(&self) -> f32 {
         self.along(pt(self.plot.x, self.plot.y))
     }
 

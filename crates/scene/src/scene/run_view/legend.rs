@@ -27,6 +27,10 @@ pub enum Symbol {
     Blocked,
     /// An event's symbol, with its meaning.
     Event(GlyphKind, Tone, &'static str),
+    /// The symbol for the events that stand in some relation to another event or run.
+    Relation(GlyphKind, Tone, String),
+    /// The bars that count events.
+    Bars,
     /// A thick lane, with the condition that it stands for, such as "locked".
     Holder(&'static str),
     ThisStep,
@@ -61,6 +65,8 @@ impl Symbol {
                 return format!("{name} timer");
             }
             Symbol::Capsule { name, .. } | Symbol::Timer(_, name) | Symbol::Note(name) => name,
+            Symbol::Relation(_, _, meaning) => meaning,
+            Symbol::Bars => "number of events",
             Symbol::Event(_, _, meaning) | Symbol::Zigzag(meaning) | Symbol::Line(_, meaning) => *meaning,
             Symbol::Reply => "reply",
             Symbol::Rejection => "rejection",
@@ -105,7 +111,13 @@ impl Symbol {
             _ => None,
         };
         match self {
-            Symbol::Event(kind, tone, _) => {
+            Symbol::Bars => {
+                for (x, height) in [(-4.0, 8.0), (0.0, 14.0), (4.0, 10.0)] {
+                    let bar = Rect::centred(center + pt(x * scale, 0.0), 3.0 * scale, height * scale);
+                    list.fill_rect(bar, Fill::Solid(Tone::Ink2));
+                }
+            }
+            Symbol::Event(kind, tone, _) | Symbol::Relation(kind, tone, _) => {
                 list.glyph(Glyph::new(*kind, center, *tone).size(16.0 * scale).on(Tone::Panel))
             }
             Symbol::ThisStep => list.rect(area, 3.0, Some(Fill::Solid(Tone::Selection)), None),
@@ -212,7 +224,7 @@ pub fn draw(
     let line_count: u8 = if geometry.is_vertical() { 2 } else { 1 };
     let line_height = (area.h - 4.0) / f32::from(line_count);
     let more = TextBlock::line([Span::new("More", sizes.small().weight(FontWeight::Strong), Tone::TextHue(Hue::Blue))]);
-    let (gap, end) = (14.0 * sizes.scale, area.right() - sizes.margin);
+    let (gap, end) = (14.0 * sizes.scale, area.right() - sizes.margin.max(geometry.legend_inset));
     let (mut x, mut line, mut left_out) = (sizes.margin, 0, Vec::new());
     for symbol in &symbols {
         let entry = symbol.entry(sizes);

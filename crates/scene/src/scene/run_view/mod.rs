@@ -22,7 +22,7 @@ pub mod table;
 
 pub mod news;
 
-mod time_axis;
+pub mod time_axis;
 
 pub mod geometry;
 
@@ -39,6 +39,8 @@ mod legend;
 pub mod heading;
 
 pub mod moments;
+
+pub mod tools;
 
 pub mod figure;
 
@@ -78,22 +80,34 @@ pub struct RunPicture {
 
 /// Draws the run up to the current step at this width and height. The outline must cover that step.
 pub fn run_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
-    with_process_names(input.recording.process_names(), || draw(input, outline, options, size))
+    with_process_names(input.recording.process_names(), || {
+        let layout = Geometry::new(input, outline, options, false, size);
+        draw_around(input, outline, options, layout, size, &|list, geometry| {
+            diagram::draw(list, input, outline, options, geometry)
+        })
+    })
 }
 
-fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width, height): (f32, f32)) -> RunPicture {
-    let (geometry, plan) = Geometry::new(input, outline, options, false, (width, height));
+/// Draws the whole picture. `draw_diagram` adds the diagram, and returns the symbols that the legend has to explain.
+fn draw_around(
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    (geometry, plan): (Geometry, TablePlan),
+    (width, height): (f32, f32),
+    draw_diagram: &dyn Fn(&mut DisplayList, &Geometry) -> Vec<legend::Symbol>,
+) -> RunPicture {
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
     let min_width = geometry.min_width(outline, &plan);
     if options.screen == Screen::Card {
-        diagram::draw(&mut list, input, outline, options, &geometry);
+        draw_diagram(&mut list, &geometry);
         let (table, legend) = (StateTable::default(), Vec::new());
         return RunPicture { list, geometry, table, legend, min_width, is_cut: false };
     }
     let (table, is_cut) = draw_table(&mut list, input, outline, options, &geometry, &plan);
-    let symbols = diagram::draw(&mut list, input, outline, options, &geometry);
+    let symbols = draw_diagram(&mut list, &geometry);
     discs::draw(&mut list, input, options, &geometry, &table);
     if let Some(fault) = &options.preview {
         diagram::preview::draw(&mut list, input, &geometry.scrolled(input, outline, options), fault);

@@ -58,6 +58,8 @@ pub struct RunOptions {
     pub scroll_lag: f32,
     /// Whether the page puts the switch between Timeline and Network at the end of the phase strip.
     pub has_switch: bool,
+    /// Whether the page puts the zoom control at the end of the legend.
+    pub has_zoom_control: bool,
     /// For a figure, the first event. The diagram then shows everything from there on, and nothing earlier.
     pub first_event: Option<u32>,
     /// Messages that a figure leaves out, by serial.
@@ -99,9 +101,9 @@ pub struct QuestionMarks {
 }
 
 impl RunOptions {
-    /// Whether the diagram follows a playground's clock. It doesn't while it highlights older events.
+    /// Whether the diagram follows a playground's clock. It doesn't while older events have to stay in view.
     pub(super) fn is_scrolling_live(&self) -> bool {
-        self.clock.is_some() && self.highlighted.is_empty()
+        self.clock.is_some() && self.highlighted.is_empty() && self.kept_in_view.is_empty()
     }
 
     pub(super) fn open_question(&self) -> Option<&QuestionMarks> {

@@ -14,7 +14,7 @@ use super::rows::Reading;
 use super::table::model::former_role;
 use super::table::plan::live_width;
 use super::table::samples::Samples;
-use crate::model::{Map, ProcessId, ReplyVerdict, RoleStyle, Value, interned};
+use crate::model::{Map, ProcessId, ReplyVerdict, RoleStyle, Set, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
 use crate::scene::words::moves::is_wait;
 use crate::scene::words::narration::narrate_replayed;
@@ -78,6 +78,7 @@ struct FinishedQuorums {
     cells: Vec<(u32, StateCell)>,
 }
 
+type CutLinks = Rc<Set<(ProcessId, ProcessId)>>;
 pub type Fields = Rc<Vec<(&'static str, Value)>>;
 
 #[derive(Clone, Default)]
@@ -93,6 +94,8 @@ pub struct Outline {
     /// The fields of the messages that were labeled, by serial.
     pub(super) fields: RefCell<Map<u32, Fields>>,
     pub(super) timestamps: RefCell<TimestampCache>,
+    /// The links that are cut after some events, so that a zoomed-out diagram replays each of these only once.
+    pub(super) cut_links: RefCell<Map<u32, CutLinks>>,
 }
 
 impl Outline {
@@ -120,7 +123,7 @@ impl Outline {
             quorums.cells.truncate(quorums.cells.partition_point(|(at, _)| *at <= event));
         }
         self.crashes.retain(|(at, _)| *at <= event);
-        (self.fields, self.timestamps, self.reporter) = Default::default();
+        (self.fields, self.timestamps, self.cut_links, self.reporter) = Default::default();
     }
 
     pub fn choice(&self) -> &ColumnChoice {

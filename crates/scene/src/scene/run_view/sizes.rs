@@ -16,6 +16,8 @@ pub struct Sizes {
     /// The height of the phase strip and the column headings.
     pub header: f32,
     pub legend: f32,
+    /// The width of the page's zoom control. `static/timeline.css` has the same.
+    pub zoom_control: f32,
     pub disc_radius: f32,
     pub min_lane_pitch: f32,
     pub max_lane_pitch: f32,
@@ -35,6 +37,7 @@ const LAPTOP: Sizes = Sizes {
     margin: 24.0,
     header: 42.0,
     legend: 28.0,
+    zoom_control: 230.0,
     disc_radius: 20.0,
     min_lane_pitch: 30.0,
     max_lane_pitch: 150.0,
@@ -49,6 +52,7 @@ const PHONE: Sizes = Sizes {
     margin: 10.0,
     header: 32.0,
     legend: 42.0,
+    zoom_control: 132.0,
     disc_radius: 17.0,
     min_lane_pitch: 68.0,
     max_lane_pitch: 190.0,
@@ -68,6 +72,7 @@ const PROJECTOR: Sizes = Sizes {
     margin: 28.0,
     header: 60.0,
     legend: 44.0,
+    zoom_control: 400.0,
     disc_radius: 26.0,
     min_lane_pitch: 42.0,
     max_lane_pitch: 220.0,

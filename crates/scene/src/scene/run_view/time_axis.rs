@@ -20,7 +20,7 @@ use crate::trace::{MessageRow, Recording};
 
 /// The diagram looks this many events back, or up to `MAX_KEPT_AGE` for one that has to stay in view.
 const LOOKBACK: u32 = 160;
-const MAX_KEPT_AGE: u32 = 2_000;
+pub const MAX_KEPT_AGE: u32 = 2_000;
 /// Older messages get this share of the room that recent ones get.
 const OLD_HOP_SHARE: f32 = 0.5;
 /// A short figure is stretched to at most this many times its natural length.
@@ -65,6 +65,12 @@ pub struct TimeAxis {
     pub folds: Vec<(f32, u32)>,
     /// The room that a recent message has.
     pub hop: f32,
+    /// On an axis that is drawn to scale, how far it has scrolled on since its newest event.
+    pub shift: Option<f32>,
+    /// Whether only the key events are listed, because there is no room for the others.
+    pub is_dense: bool,
+    /// Whether there is room to label every message.
+    pub is_magnified: bool,
 }
 
 /// What an axis is laid out from.
@@ -82,7 +88,7 @@ pub struct AxisPlanner<'a> {
 impl TimeAxis {
     /// An axis whose events have been given their distances already.
     pub fn of_distances(events: Vec<(u32, f32)>, hop: f32) -> TimeAxis {
-        TimeAxis { events, folds: Vec::new(), hop }
+        TimeAxis { events, hop, ..TimeAxis::default() }
     }
 
     /// An event that isn't drawn counts as the one before it.
@@ -106,8 +112,13 @@ impl TimeAxis {
     pub fn at_time(&self, recording: &Recording, now: Time) -> TimeAxis {
         let newest = self.events.last().and_then(|(event, _)| recording.row(*event));
         let shift = newest.map_or(0.0, |row| self.length_of(recording, now.since(row.at)));
-        let events = self.events.iter().map(|(event, distance)| (*event, distance + shift)).collect();
-        TimeAxis::of_distances(events, self.hop)
+        self.shifted(shift, 0.0)
+    }
+
+    /// The axis with every event this much further from the now line, but no nearer than `least`.
+    pub fn shifted(&self, shift: f32, least: f32) -> TimeAxis {
+        let events = self.events.iter().map(|(event, distance)| (*event, (distance + shift).max(least))).collect();
+        TimeAxis { events, folds: Vec::new(), ..*self }
     }
 
     /// The distance between two events of a playground that are this many microseconds apart.
@@ -122,7 +133,7 @@ impl TimeAxis {
             let earlier = if event > newest { entry } else { before.distance(event) };
             (event, distance + (earlier - distance) * lag.min(1.0))
         };
-        TimeAxis { events: self.events.iter().map(moved).collect(), folds: Vec::new(), hop: self.hop }
+        TimeAxis::of_distances(self.events.iter().map(moved).collect(), self.hop)
     }
 }
 
@@ -132,6 +143,14 @@ pub fn arriving<'a>(recording: &'a Recording, event: u32, row: &EventRow) -> Opt
         message.ended == event && message.sent < event && message.fate != DeliveryStatus::InFlight
     };
     recording.message(row.message).filter(is_arrival)
+}
+
+/// Whether an event has a place in the diagram.
+pub fn is_on_a_lane(input: &SceneInput<'_>, event: u32, row: &EventRow, has_lane: &dyn Fn(ProcessId) -> bool) -> bool {
+    // Only in a counterexample is it worth pointing out that time passes.
+    let is_unmarked =
+        row.kind == EventKind::CrashArmed || input.incident().is_none() && is_wait(input.recording, event);
+    !is_unmarked && input.shows(row) && row.at_process().is_none_or(has_lane)
 }
 
 impl AxisPlanner<'_> {
@@ -146,7 +165,8 @@ impl AxisPlanner<'_> {
         let rows = self.input.recording.rows(first, now);
         let events: Vec<(u32, &EventRow)> = rows
             .filter(|(event, row)| {
-                named.contains(event) && self.is_on_a_lane(*event, row) || self.is_drawn(*event, row)
+                named.contains(event) && is_on_a_lane(self.input, *event, row, self.has_lane)
+                    || self.is_drawn(*event, row)
             })
             .collect();
         let fits = |axis: &TimeAxis, event: u32| {
@@ -179,13 +199,6 @@ impl AxisPlanner<'_> {
         })
     }
 
-    fn is_on_a_lane(&self, event: u32, row: &EventRow) -> bool {
-        // Only in a counterexample is it worth pointing out that time passes.
-        let is_unmarked = row.kind == EventKind::CrashArmed
-            || self.input.incident().is_none() && is_wait(self.input.recording, event);
-        !is_unmarked && self.input.shows(row) && row.at_process().is_none_or(self.has_lane)
-    }
-
     /// Replies to heartbeats that change nothing are left out, except where a cut has to pass between all events.
     fn is_drawn(&self, event: u32, row: &EventRow) -> bool {
         let is_hidden = arriving(self.input.recording, event, row).is_some_and(|message| {
@@ -195,7 +208,7 @@ impl AxisPlanner<'_> {
             is_idle_reply && self.options.cuts.is_empty()
                 || is_hidden(row.message) && self.input.recording.sent_between(event, event).all(is_hidden)
         });
-        self.is_on_a_lane(event, row) && !is_hidden
+        is_on_a_lane(self.input, event, row, self.has_lane) && !is_hidden
     }
 
     fn is_omitted(&self, event: u32, row: &EventRow, omission: Omission, now: u32) -> bool {

@@ -134,6 +134,9 @@ pub fn lay_out(
     palette: &Palette<'_>,
     step_progress: f32,
 ) -> Vec<Arrow> {
+    if geometry.axis.is_dense {
+        return Vec::new();
+    }
     let first = geometry.axis.events().first().map_or(input.event, |(event, _)| *event);
     let arrow = |serial: u32| {
         let row = input.recording.message(serial)?;

@@ -17,12 +17,12 @@ fn lane_crossings(input: &SceneInput<'_>, geometry: &Geometry, cut: &Cut) -> Vec
     let margin = 20.0 * geometry.sizes.scale;
     let allowed_range = |process: ProcessId| {
         let last = cut.last.get(process.index()).copied().unwrap_or(0);
-        let low = if last == 0 { geometry.start() } else { geometry.position(last) };
+        let low = if last == 0 { geometry.start() } else { geometry.position(last).max(geometry.start()) };
         let lane = causal_order.events_of(process);
         let next =
             lane.get(lane.partition_point(|event| *event <= last)).filter(|next| **next <= input.event && **next > 0);
         let high = next.map_or(geometry.now - geometry.disc_radius(), |next| geometry.position(*next));
-        (low, high)
+        (low, high.max(low))
     };
     let lanes: Vec<_> =
         geometry.lanes.iter().map(|&(process, across)| (process, across, allowed_range(process))).collect();

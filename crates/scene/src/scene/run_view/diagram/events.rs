@@ -90,6 +90,9 @@ pub fn lay_out(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry
             recording.message(row.message).or_else(|| recording.message(row.first_sent).filter(|_| row.sent > 0));
         let (shape, tone) = shape_of(input, event, row);
         let tone = tone.unwrap_or(message.map_or(Tone::Ink1, |message| Tone::Hue(palette.hue(message))));
+        // Among density bars, results stand beside the lane.
+        let is_raised = geometry.axis.is_dense && matches!(shape, Shape::Glyph(GlyphKind::Star, _));
+        let across = if is_raised { across - (0.36 * geometry.pitch).min(22.0 * scale) } else { across };
         let is_highlighted = Some(event) == input.focus()
             || options.highlighted.contains(&event)
             || input.hover == Some(HitTarget::Event(event));
@@ -100,6 +103,10 @@ pub fn lay_out(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry
 }
 
 impl Mark {
+    pub fn is_dot(&self) -> bool {
+        matches!(self.shape, Shape::Dot | Shape::HollowDot)
+    }
+
     pub fn radius(&self, scale: f32) -> f32 {
         scale
             * match self.shape {

@@ -104,7 +104,8 @@ impl<'a> Labeler<'a> {
                 self.placer.avoid_at_cost(arrow.tip, end, 0.4);
             }
         }
-        let is_crowded = self.geometry.lanes.len() >= CROWDED_LANES;
+        let is_magnified = self.geometry.axis.is_magnified;
+        let is_crowded = self.geometry.lanes.len() >= CROWDED_LANES && !is_magnified;
         let least = if is_crowded { Relevance::New } else { Relevance::Related };
         let by_importance = || arrows.iter().rev();
         let mut labeled: Vec<(u32, &MessageRow)> = Vec::new();
@@ -126,11 +127,12 @@ impl<'a> Labeler<'a> {
         // A counterexample labels every message that changes something.
         let (least, count) = match self.input.incident() {
             Some(_) => (Relevance::Old, usize::MAX),
+            None if is_magnified => (Relevance::Idle, usize::MAX),
             None => (Relevance::Idle, MAX_NAMES),
         };
         let named =
             by_importance().filter(|arrow| (least..Relevance::Related).contains(&arrow.relevance) && !is_crowded);
-        let label = |arrow| self.label_message(arrow, arrows, &mut labeled, (false, false));
+        let label = |arrow| self.label_message(arrow, arrows, &mut labeled, (is_magnified, false));
         labels.extend(named.take(6 * MAX_NAMES).filter_map(label).take(count));
         labels
     }

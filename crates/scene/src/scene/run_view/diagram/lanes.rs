@@ -79,7 +79,7 @@ pub fn draw(
     }
 }
 
-fn draw_stretch(
+pub fn draw_stretch(
     list: &mut DisplayList,
     geometry: &Geometry,
     ends: (f32, f32),

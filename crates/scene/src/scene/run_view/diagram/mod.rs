@@ -4,13 +4,13 @@
 
 pub mod message_text;
 
-mod placer;
+pub(super) mod placer;
 
-mod lanes;
+pub(super) mod lanes;
 
 pub mod arrows;
 
-mod events;
+pub(super) mod events;
 
 mod labels;
 
@@ -35,6 +35,20 @@ use crate::scene::words::sentence;
 use arrows::{Arrow, Ending};
 use placer::Placer;
 
+/// Something that is drawn with the diagram. Each method returns the symbols that the legend has to explain.
+pub(super) trait Overlay {
+    /// Draws under the lanes and the arrows. On a dense axis, it draws instead of them.
+    fn draw_under(&self, list: &mut DisplayList, geometry: &Geometry, placer: &mut Placer) -> Vec<Symbol>;
+    /// Draws over the events, before any label is placed.
+    fn draw_over(
+        &self,
+        list: &mut DisplayList,
+        geometry: &Geometry,
+        marks: &[events::Mark],
+        placer: &mut Placer,
+    ) -> Vec<Symbol>;
+}
+
 /// Draws the diagram, and returns the symbols that the legend has to explain.
 pub fn draw(
     list: &mut DisplayList,
@@ -55,14 +69,30 @@ pub fn draw_noting_labels(
     options: &RunOptions,
     at_rest: &Geometry,
 ) -> (Vec<Symbol>, Vec<(HitTarget, usize)>) {
-    let (palette, geometry) = (Palette::of(input), at_rest.scrolled(input, outline, options));
-    let arrows = arrows::lay_out(input, options, &geometry, &palette, input.moment.fract());
-    let marks = events::lay_out(input, options, &geometry, &palette);
+    draw_layered(list, input, outline, options, at_rest, (&Palette::of(input), None))
+}
+
+/// Like [`draw_noting_labels`], in these colors and with an overlay.
+pub(super) fn draw_layered(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    at_rest: &Geometry,
+    (palette, overlay): (&Palette<'_>, Option<&dyn Overlay>),
+) -> (Vec<Symbol>, Vec<(HitTarget, usize)>) {
+    let geometry = at_rest.scrolled(input, outline, options);
+    let arrows = arrows::lay_out(input, options, &geometry, palette, input.moment.fract());
+    let marks = events::lay_out(input, options, &geometry, palette);
+    let mut added = Vec::new();
     let mut placer = Placer::new(at_rest);
     let first_hit = list.hits.len();
     list.group(ItemGroup::Clip(geometry.plot), |list| {
         cuts::tint_past(list, input, options, &geometry);
-        lanes::draw(list, input, options, &geometry, &mut placer);
+        added.extend(overlay.map(|overlay| overlay.draw_under(list, &geometry, &mut placer)).unwrap_or_default());
+        if !geometry.axis.is_dense {
+            lanes::draw(list, input, options, &geometry, &mut placer);
+        }
         arrows.iter().for_each(|arrow| arrow.draw_highlight(list, geometry.sizes.scale));
         arrows.iter().for_each(|arrow| arrow.draw(list, geometry.sizes.scale));
         marks.iter().for_each(|mark| mark.draw(list, geometry.sizes.scale));
@@ -83,11 +113,12 @@ pub fn draw_noting_labels(
         );
     }
     cuts::draw(list, input, options, &geometry, &mut placer);
+    added.extend(overlay.map(|overlay| overlay.draw_over(list, &geometry, &marks, &mut placer)).unwrap_or_default());
     choices::draw(list, options, (&arrows, &marks), &geometry, &mut placer);
     // Labels are placed for the picture at rest and then move with it, so that they don't jump during a step.
     let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0 || geometry.time.is_some();
     let resting = is_moving.then(|| {
-        (arrows::lay_out(input, options, at_rest, &palette, 0.0), events::lay_out(input, options, at_rest, &palette))
+        (arrows::lay_out(input, options, at_rest, palette, 0.0), events::lay_out(input, options, at_rest, palette))
     });
     let (resting_arrows, resting_marks) = resting.as_ref().map_or((&arrows, &marks), |(arrows, marks)| (arrows, marks));
     let placed =
@@ -100,7 +131,13 @@ pub fn draw_noting_labels(
     let uncaptioned =
         marks.iter().filter(|mark| !placed.iter().any(|label| label.target == HitTarget::Event(mark.event)));
     let holder = holder_symbol(input, &geometry, &marks);
-    (symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(|mark| mark.symbol(input)))), starts)
+    let mut usual =
+        symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(|mark| mark.symbol(input))));
+    // One symbol can't have two meanings, and the overlay's is the one that the user has asked for.
+    let is_taken = |kind: &GlyphKind| added.iter().any(|it| matches!(it, Symbol::Relation(taken, ..) if taken == kind));
+    usual.retain(|symbol| !matches!(symbol, Symbol::Event(kind, ..) if is_taken(kind)));
+    added.append(&mut usual);
+    (added, starts)
 }
 
 /// The legend's entry for a thick lane, if there is one.
@@ -113,7 +150,8 @@ fn holder_symbol(input: &SceneInput<'_>, geometry: &Geometry, marks: &[events::M
     };
     let now = geometry.lanes.iter().find_map(|(process, _)| input.world.role(*process).filter(is_holder));
     let at_start = || {
-        let world = input.recording.world_at(marks.first()?.event.saturating_sub(1));
+        let world =
+            input.recording.world_at(marks.first().filter(|_| !geometry.axis.is_dense)?.event.saturating_sub(1));
         geometry.lanes.iter().find_map(|(process, _)| world.role(*process).filter(is_holder))
     };
     now.or_else(earlier).or_else(at_start).map(|role| Symbol::Holder(role.name))

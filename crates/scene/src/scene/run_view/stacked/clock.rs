@@ -31,8 +31,9 @@ struct Place {
 #[derive(Clone, Debug)]
 pub struct SharedClock {
     instants: Vec<Instant>,
-    /// For each run, by event.
+    /// For each run, by event, from its first one that is placed.
     places: [Vec<Place>; 2],
+    pub(super) firsts: [u32; 2],
 }
 
 /// The lengths of a typical message delay and of a slot, in pixels.
@@ -45,11 +46,16 @@ pub(super) struct Scale {
 impl SharedClock {
     /// Places all recorded events of both runs. Their outlines must cover them.
     pub fn of(runs: [StackedRun<'_>; 2]) -> SharedClock {
-        let rows = runs.iter().flat_map(|run| run.recording.rows(0, run.recording.last()));
+        SharedClock::between(runs, runs.map(|run| (0, run.recording.last())))
+    }
+
+    /// Places the events of each run from a first one to a last one.
+    pub(in crate::scene) fn between(runs: [StackedRun<'_>; 2], ranges: [(u32, u32); 2]) -> SharedClock {
+        let rows = runs.iter().zip(ranges).flat_map(|(run, (first, last))| run.recording.rows(first, last));
         let mut times: Vec<Time> = rows.map(|(_, row)| row.at).collect();
         times.sort();
         times.dedup();
-        let places = runs.map(|run| places_of(run, &times));
+        let places = [0, 1].map(|run| places_of(runs[run], ranges[run], &times));
         let mut last_slots: Vec<Option<u32>> = vec![None; times.len()];
         for place in places.iter().flatten().filter(|place| place.is_drawn) {
             last_slots[place.instant] = last_slots[place.instant].max(Some(place.slot));
@@ -64,29 +70,33 @@ impl SharedClock {
             instants.push(Instant { at, hops, slots });
             slots += last_slot.unwrap_or(0);
         }
-        SharedClock { instants, places }
+        SharedClock { instants, places, firsts: ranges.map(|(first, _)| first) }
+    }
+
+    fn place(&self, run: usize, event: u32) -> Option<&Place> {
+        self.places[run].get(event.checked_sub(self.firsts[run])? as usize)
     }
 
     /// The distance of an event from the start.
     pub(super) fn offset(&self, run: usize, event: u32, scale: Scale) -> f32 {
-        let Some(place) = self.places[run].get(event as usize) else { return 0.0 };
+        let Some(place) = self.place(run, event) else { return 0.0 };
         let instant = self.instants[place.instant];
         instant.hops * scale.hop + (instant.slots + place.slot) as f32 * scale.slot
     }
 
     /// The greatest distance from the start that these events, or earlier ones, have reached.
     pub(super) fn reach(&self, events: [u32; 2], scale: Scale) -> f32 {
-        let of_run = |run: usize| (0..=events[run]).map(move |event| self.offset(run, event, scale));
+        let of_run = |run: usize| (self.firsts[run]..=events[run]).map(move |event| self.offset(run, event, scale));
         of_run(0).chain(of_run(1)).fold(0.0, f32::max)
     }
 
     /// The length of the whole axis.
     pub(super) fn length(&self, scale: Scale) -> f32 {
-        self.reach([0, 1].map(|run| self.places[run].len().saturating_sub(1) as u32), scale)
+        self.reach([0, 1].map(|run| self.firsts[run] + self.places[run].len().saturating_sub(1) as u32), scale)
     }
 
     pub(super) fn is_drawn(&self, run: usize, event: u32) -> bool {
-        self.places[run].get(event as usize).is_some_and(|place| place.is_drawn)
+        self.place(run, event).is_some_and(|place| place.is_drawn)
     }
 
     /// Each instant with its distance from the start.
@@ -95,12 +105,12 @@ impl SharedClock {
     }
 }
 
-fn places_of(run: StackedRun<'_>, times: &[Time]) -> Vec<Place> {
+fn places_of(run: StackedRun<'_>, (first, last): (u32, u32), times: &[Time]) -> Vec<Place> {
     let (recording, palette) = (run.recording, Palette::of_run(run.recording));
     let mut places: Vec<Place> = Vec::new();
     // Within the current instant: the first free slot of each lane, and the first one after a fault of the network.
     let (mut free_slots, mut first_slot) = (Map::<ProcessId, u32>::new(), 0);
-    for (event, row) in recording.rows(0, recording.last()) {
+    for (event, row) in recording.rows(first, last) {
         let instant = times.partition_point(|time| *time < row.at);
         if places.last().is_some_and(|earlier| earlier.instant != instant) {
             (free_slots, first_slot) = (Map::new(), 0);
@@ -111,7 +121,7 @@ fn places_of(run: StackedRun<'_>, times: &[Time]) -> Vec<Place> {
             places.push(Place { instant, slot: 0, is_drawn: false });
             continue;
         }
-        let sending = message.and_then(|message| places.get(message.sent as usize));
+        let sending = message.and_then(|message| places.get(message.sent.checked_sub(first)? as usize));
         let after_sending = sending.filter(|sending| sending.instant == instant).map_or(0, |sending| sending.slot + 2);
         let slot = match row.at_process() {
             Some(process) => free_slots.get(&process).copied().unwrap_or(0),

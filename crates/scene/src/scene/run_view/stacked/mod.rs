@@ -22,13 +22,14 @@ use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitTarget, Strok
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::FontTable;
 use crate::scene::draw::theme::Tone;
+use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::StateColumn;
 use crate::trace::Recording;
 use clock::{Scale, SharedClock};
 
 /// A picture that is narrower than this has no roles and no state table.
-const MIN_FULL_WIDTH: f32 = 640.0;
+pub(super) const MIN_FULL_WIDTH: f32 = 640.0;
 /// The tables are sized as for a single run in this share of the width, which leaves more room for the diagrams.
 const TABLE_PLANNING_SHARE: f32 = 0.6;
 /// On a laptop: the range of lengths for a typical message delay, and the distance between simultaneous events.
@@ -41,7 +42,7 @@ const INDENT: f32 = 18.0;
 const LEAD: f32 = 34.0;
 /// A legend is drawn only if that leaves each lane this much room.
 const MIN_PITCH_WITH_LEGEND: f32 = 44.0;
-const RULER_HEIGHT: f32 = 26.0;
+pub(super) const RULER_HEIGHT: f32 = 26.0;
 
 /// One of the two runs.
 #[derive(Clone, Copy)]
@@ -77,14 +78,29 @@ pub fn stacked_runs(
     clock: &SharedClock,
     events: [u32; 2],
     screen: Screen,
-    (width, height): (f32, f32),
+    size: (f32, f32),
 ) -> StackedPicture {
+    stacked_inputs(runs, clock, events, (screen, size), (None, &|_| {})).0
+}
+
+/// Like [`stacked_runs`], optionally in these colors, and with each run's input passed through `arrange`. It also
+/// returns the geometry of the first run.
+pub(super) fn stacked_inputs(
+    runs: [StackedRun<'_>; 2],
+    clock: &SharedClock,
+    events: [u32; 2],
+    (screen, (width, height)): (Screen, (f32, f32)),
+    (palettes, arrange): (Option<[Palette<'_>; 2]>, &dyn Fn(&mut SceneInput<'_>)),
+) -> (StackedPicture, Geometry) {
     let screen = if screen == Screen::Room { screen } else { Screen::Laptop };
     let (sizes, is_compact) = (Sizes::of(screen), width < MIN_FULL_WIDTH);
     let options = RunOptions { screen, first_event: Some(0), ..RunOptions::default() };
     // An event that has no place of its own, such as the reply to a heartbeat, can't be highlighted.
-    let last_drawn = |run: usize| (0..=events[run]).rev().find(|event| clock.is_drawn(run, *event)).unwrap_or(0);
-    let inputs = [0, 1].map(|run| SceneInput::at(runs[run].recording, last_drawn(run), &FontTable));
+    let last_drawn =
+        |run: usize| (clock.firsts[run]..=events[run]).rfind(|event| clock.is_drawn(run, *event)).unwrap_or(0);
+    let mut inputs = [0, 1].map(|run| SceneInput::at(runs[run].recording, last_drawn(run), &FontTable));
+    inputs.iter_mut().for_each(arrange);
+    let palettes = palettes.unwrap_or_else(|| inputs.each_ref().map(Palette::of));
     let lane_count = runs.iter().map(|run| run.recording.plan().processes).max().unwrap_or(1);
     let pitch_with_legend = (height - sizes.header - sizes.legend) / f32::from(lane_count);
     let has_legend = !is_compact && pitch_with_legend >= MIN_PITCH_WITH_LEGEND * sizes.scale;
@@ -94,14 +110,22 @@ pub fn stacked_runs(
     let planning_width = (TABLE_PLANNING_SHARE * width).max(MIN_FULL_WIDTH * sizes.scale);
     let layouts = [0, 1].map(|run| {
         with_process_names(runs[run].recording.process_names(), || {
-            Geometry::new(&inputs[run], runs[run].outline, &options, false, (planning_width, full_height))
+            Geometry::without_axis(&inputs[run], runs[run].outline, &options, false, (planning_width, full_height))
         })
     });
     let frame = Frame::new([&layouts[0].0, &layouts[1].0], clock, events, width);
+    let geometries =
+        [0, 1].map(|run| frame.apply(&layouts[run].0, frame.axis(&layouts[run].0, clock, run, &inputs[run])));
     let pictures = [0, 1].map(|run| {
-        let geometry = frame.apply(&layouts[run].0, frame.axis(&layouts[run].0, clock, run, &inputs[run]));
         let picture = with_process_names(runs[run].recording.process_names(), || {
-            draw_run(&inputs[run], runs[run].outline, &options, (&geometry, &layouts[run].1), &frame)
+            draw_run(
+                &inputs[run],
+                runs[run].outline,
+                &options,
+                (&geometries[run], &layouts[run].1),
+                &frame,
+                &palettes[run],
+            )
         });
         let mut list = DisplayList::new(width, height);
         list.place(picture, pt(0.0, -above));
@@ -110,7 +134,8 @@ pub fn stacked_runs(
     let ticks = clock.ticks(frame.scale).map(|(at, offset)| (at, frame.origin + offset));
     let ticks: Vec<_> = ticks.filter(|(_, along)| (frame.start..frame.tables_start).contains(along)).collect();
     let now = (0..2).filter_map(|run| Some(runs[run].recording.row(events[run])?.at)).max().unwrap_or(Time::ZERO);
-    StackedPicture { ruler: ruler(&frame, &ticks, now, sizes), runs: pictures, tables_start: frame.tables_start, ticks }
+    let (ruler, [geometry, _]) = (ruler(&frame, &ticks, now, sizes), geometries);
+    (StackedPicture { ruler, runs: pictures, tables_start: frame.tables_start, ticks }, geometry)
 }
 
 impl Frame {
@@ -138,7 +163,7 @@ impl Frame {
             let process = input.recording.row(event).and_then(|row| row.at_process());
             process.is_none_or(|process| geometry.lane(process).is_some())
         };
-        let drawn = (0..=input.event).filter(|event| clock.is_drawn(run, *event) && has_lane(*event));
+        let drawn = (clock.firsts[run]..=input.event).filter(|event| clock.is_drawn(run, *event) && has_lane(*event));
         let distances = drawn.map(|event| (event, self.now - self.origin - clock.offset(run, event, self.scale)));
         // Messages that were sent shortly before the left edge still reach into the picture.
         let max_distance = self.now - self.start + 4.0 * self.scale.hop;
@@ -167,6 +192,7 @@ fn draw_run(
     options: &RunOptions,
     (geometry, plan): (&Geometry, &TablePlan),
     frame: &Frame,
+    palette: &Palette<'_>,
 ) -> DisplayList {
     let (sizes, bottom) = (geometry.sizes, geometry.table.h);
     let mut list = DisplayList::new(frame.width, geometry.height);
@@ -184,7 +210,7 @@ fn draw_run(
         let table_frame = TableFrame { area: geometry.table, left, rows: &rows, pitch: geometry.pitch, sizes };
         beside::draw(&mut list, &table, plan, &table_frame);
     }
-    let mut symbols = diagram::draw(&mut list, input, outline, options, geometry);
+    let mut symbols = diagram::draw_layered(&mut list, input, outline, options, geometry, (palette, None)).0;
     // The page writes the narration above the lanes, so the line leaves that strip free.
     let top = if frame.now < frame.tables_start && !frame.is_compact { geometry.plot.y } else { 0.0 };
     list.line(pt(frame.now, top), pt(frame.now, bottom), Stroke::new(Tone::Ink0, 2.0));

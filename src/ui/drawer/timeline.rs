@@ -1,0 +1,105 @@
+//! The Timeline once the tools have arrived, and its controls: the zoom control and the handles of a cut.
+
+use orrery_scene::internal::{Outline, RunOptions, RunPicture};
+use yew::prelude::*;
+
+use crate::history::counted;
+use crate::model::{ProcessId, Time};
+use crate::scene::input::scene_input::SceneInput;
+use crate::session::page::timeline::{extent_of, timeline_with_tools};
+use crate::session::{CausalityMessage, DiagramMessage, Input, Picture, Shown, Zoom};
+use crate::ui::browser::browser;
+use crate::ui::calm::cut_handle_id;
+use crate::ui::widgets::buttons::on_click_send;
+
+/// The id of the text that says how much of the run is in view.
+const SPAN_ID: &str = "visible-span";
+/// With more processes than this, only the process that the keys move has a slider.
+const MAX_SLIDERS: usize = 9;
+
+/// Draws the picture in effect, and notes its layout for the next zoom.
+pub fn draw_picture(
+    shown: &Shown,
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    size: (f32, f32),
+) -> RunPicture {
+    if shown.picture() == Picture::Network {
+        return shown.draw_picture(input, outline, options, size);
+    }
+    let options = RunOptions { has_zoom_control: has_zoom_control(shown), ..options.clone() };
+    let picture = timeline_with_tools(shown, input, outline, &options, size);
+    if !is_stacked(shown) {
+        shown.set_last_extent(extent_of(&picture.geometry, input.event));
+    }
+    if options.has_zoom_control {
+        let first = picture.geometry.span.first;
+        let micros = input.world.now().since(input.recording.row(first).map_or(Time::ZERO, |row| row.at));
+        let duration =
+            if micros < 2_000_000 { format!("{} ms", micros / 1_000) } else { format!("{} s", micros / 1_000_000) };
+        let steps = counted((input.event + 1 - first.max(1)) as usize, "step", "steps");
+        browser::set_text(SPAN_ID, &format!("{duration}, {steps}"));
+    }
+    picture
+}
+
+fn is_stacked(shown: &Shown) -> bool {
+    shown.compared_fork().is_some_and(|setup| !setup.overlaid)
+}
+
+fn has_zoom_control(shown: &Shown) -> bool {
+    (shown.open_tool().is_some() || shown.diagram.zoom != Zoom::Usual) && !is_stacked(shown)
+}
+
+/// The controls that lie over the Timeline.
+pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    if shown.picture() != Picture::Timeline || is_stacked(shown) {
+        return html! {};
+    }
+    let send = |message: DiagramMessage| on_click_send(dispatch, message);
+    html! {
+        <>
+            { cut_handles(shown, dispatch) }
+            if has_zoom_control(shown) {
+                <div class="zoom-control" role="group" aria-label="Zoom">
+                    <button type="button" aria-label="Zoom out" onclick={send(DiagramMessage::Zoom(-1))}>{ "−" }</button>
+                    <button type="button" class="visible-span" title="Go back to the usual zoom" onclick={send(DiagramMessage::Follow)}>
+                        <span id={SPAN_ID}></span><span class="unseen">{ " in view. Go back to the usual zoom" }</span>
+                    </button>
+                    <button type="button" aria-label="Zoom in" onclick={send(DiagramMessage::Zoom(1))}>{ "+" }</button>
+                    <button type="button" aria-pressed={(shown.diagram.zoom == Zoom::Whole).to_string()} onclick={send(DiagramMessage::Fit)}>{ "Fit" }</button>
+                </div>
+            }
+        </>
+    }
+}
+
+/// A slider over each handle of the cut, for the keyboard.
+fn cut_handles(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let is_asked = shown.withholds_tools() || shown.question_view().is_some_and(|question| question.cut.is_some());
+    let Some(cut) = shown.causality.cut.as_ref().filter(|_| !is_asked) else { return html! {} };
+    let lanes = shown.view.looks.lanes.lanes(shown.recording().plan().processes);
+    let lanes = if lanes.len() > MAX_SLIDERS { vec![shown.cut_handle_process()] } else { lanes };
+    let order = shown.recording().causal_order();
+    let slider = |process: ProcessId| {
+        let (events, dispatch) = (order.events_of(process), dispatch.clone());
+        let most = events.partition_point(|event| *event <= shown.playback.event).max(1);
+        let inside = (cut.of(process) as usize).clamp(1, most);
+        let position = match events.get(inside - 1) {
+            None | Some(0) => "before its first event".to_owned(),
+            Some(last) => format!("after step {last}"),
+        };
+        let oninput = Callback::from(move |event: InputEvent| {
+            if let Some(count) = browser::field_number(&event) {
+                dispatch.emit(CausalityMessage::Cut(process, count).into());
+            }
+        });
+        let id = cut_handle_id(u32::from(process.0));
+        html! {
+            <input key={id.clone()} id={id.clone()} class="handle of-tool" type="range" min="1" max={most.to_string()} value={inside.to_string()}
+                aria-label={format!("The cut at process {process}")} aria-valuetext={position} {oninput} />
+        }
+    };
+    lanes.into_iter().map(slider).collect()
+}
