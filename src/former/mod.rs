@@ -10,6 +10,7 @@ mod renamed;
 
 pub mod document;
 pub mod items;
+pub mod lecture;
 pub mod lesson;
 pub mod session;
 pub mod sweep;

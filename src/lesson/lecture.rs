@@ -33,12 +33,12 @@ const MAX_TEXT_CHARS: usize = 1_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Lecture {
+pub struct LecturePlan {
     pub title: String,
     /// Opening question, to be asked aloud before anything is projected.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub ask: String,
-    pub steps: Vec<LectureStep>,
+    pub steps: Vec<PlannedStep>,
     /// Closing sentence that the audience is to remember.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub remember: String,
@@ -47,8 +47,11 @@ pub struct Lecture {
 /// Step of a lecture.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct LectureStep {
+pub struct PlannedStep {
     pub show: LectureItem,
+    /// The name that the speaker has given it. Without one, it is named after what it shows.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub title: String,
     /// What to ask before a run plays.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub ask: String,
@@ -58,6 +61,12 @@ pub struct LectureStep {
     /// What to say: only the speaker sees it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub note: String,
+}
+
+impl PlannedStep {
+    pub fn new(show: LectureItem, minutes: u16) -> PlannedStep {
+        PlannedStep { show, title: String::new(), ask: String::new(), minutes, note: String::new() }
+    }
 }
 
 /// What a step shows.
@@ -112,21 +121,21 @@ pub enum LectureError {
     Link(#[from] PackedError),
 }
 
-impl Lecture {
+impl LecturePlan {
     /// Reads a file with one lecture.
-    pub fn read(text: &str) -> Result<Lecture, LectureError> {
+    pub fn read(text: &str) -> Result<LecturePlan, LectureError> {
         if text.len() > MAX_FILE_BYTES {
             return Err(LectureError::LongFile);
         }
-        let lecture: Lecture =
+        let lecture: LecturePlan =
             serde_json::from_str(strip_bom(text)).map_err(|error| LectureError::Json { problem: error.to_string() })?;
         lecture.validate()
     }
 
     /// Reads the file with the lectures that ship, or those that a browser has kept. What cannot be read is left out.
-    pub fn read_all(text: &str) -> Vec<Lecture> {
+    pub fn read_all(text: &str) -> Vec<LecturePlan> {
         let entries: Vec<serde_json::Value> = serde_json::from_str(text).unwrap_or_default();
-        entries.iter().filter_map(|entry| Lecture::deserialize(entry).ok()?.validate().ok()).collect()
+        entries.iter().filter_map(|entry| LecturePlan::deserialize(entry).ok()?.validate().ok()).collect()
     }
 
     pub fn to_json(&self) -> String {
@@ -156,19 +165,14 @@ impl Lecture {
         pack_link(LINK_PREFIX, self)
     }
 
-    pub fn from_link(text: &str) -> Result<Lecture, LectureError> {
-        unpack_link::<Lecture>(LINK_PREFIX, text)?.validate()
+    pub fn from_link(text: &str) -> Result<LecturePlan, LectureError> {
+        unpack_link::<LecturePlan>(LINK_PREFIX, text)?.validate()
     }
 
     /// Lecture that presents the steps of a lesson in their order.
-    pub fn of_lesson(lesson: &Lesson) -> Lecture {
-        let step = |number: usize| LectureStep {
-            show: LectureItem::Lesson(format!("{}/{number}", lesson.id)),
-            ask: String::new(),
-            minutes: 0,
-            note: String::new(),
-        };
-        Lecture {
+    pub fn of_lesson(lesson: &Lesson) -> LecturePlan {
+        let step = |number: usize| PlannedStep::new(LectureItem::Lesson(format!("{}/{number}", lesson.id)), 0);
+        LecturePlan {
             title: lesson.title.clone(),
             ask: String::new(),
             steps: lesson.beat_order().into_iter().map(|index| step(index + 1)).collect(),
@@ -189,12 +193,13 @@ impl Lecture {
         })
     }
 
-    fn validate(self) -> Result<Lecture, LectureError> {
+    fn validate(self) -> Result<LecturePlan, LectureError> {
         if self.steps.is_empty() || self.steps.len() > MAX_STEPS {
             return Err(LectureError::Steps { given: self.steps.len() });
         }
         let is_long = |text: &String| text.chars().count() > MAX_TEXT_CHARS;
-        let long_step = self.steps.iter().position(|long_step| is_long(&long_step.ask) || is_long(&long_step.note));
+        let long_step =
+            self.steps.iter().position(|step| [&step.title, &step.ask, &step.note].into_iter().any(is_long));
         let is_head_long = [&self.title, &self.ask, &self.remember].into_iter().any(is_long);
         match long_step.or(is_head_long.then_some(0)) {
             Some(index) => Err(LectureError::LongText { step: index + 1 }),
@@ -216,27 +221,27 @@ mod tests {
 
     #[test]
     fn lectures_round_trip_through_link_and_file() {
-        let all = Lecture::read_all(include_str!("lectures.json"));
+        let all = LecturePlan::read_all(include_str!("lectures.json"));
         assert_eq!(all.len(), 12);
         for lecture in all {
             assert_eq!(lecture.total_minutes(), 14, "{}: one minute is left for the last sentence", lecture.title);
             let link = lecture.to_link().expect("short enough");
-            assert_eq!(Lecture::from_link(&link), Ok(lecture.clone()));
-            assert!(Lecture::is_file(&lecture.to_json()));
-            assert_eq!(Lecture::read(&lecture.to_json()), Ok(lecture));
+            assert_eq!(LecturePlan::from_link(&link), Ok(lecture.clone()));
+            assert!(LecturePlan::is_file(&lecture.to_json()));
+            assert_eq!(LecturePlan::read(&lecture.to_json()), Ok(lecture));
         }
-        assert_eq!(Lecture::from_link("#own-lecture=AAAA"), Err(LectureError::Link(PackedError::Damaged)));
+        assert_eq!(LecturePlan::from_link("#own-lecture=AAAA"), Err(LectureError::Link(PackedError::Damaged)));
     }
 
     #[test]
     fn invalid_lectures_give_readable_errors() {
-        let no_steps_error = Lecture::read(r#"{"title": "x", "steps": []}"#).unwrap_err();
+        let no_steps_error = LecturePlan::read(r#"{"title": "x", "steps": []}"#).unwrap_err();
         assert_eq!(no_steps_error.to_string(), "a lecture must have 1 to 60 steps, but this one has 0");
         let long = format!(
             r#"{{"title": "x", "steps": [{{"show": {{"lesson": "raft/1"}}, "note": "{}"}}]}}"#,
             "n".repeat(1_001)
         );
-        assert_eq!(Lecture::read(&long), Err(LectureError::LongText { step: 1 }));
-        assert!(matches!(Lecture::read("{}"), Err(LectureError::Json { .. })));
+        assert_eq!(LecturePlan::read(&long), Err(LectureError::LongText { step: 1 }));
+        assert!(matches!(LecturePlan::read("{}"), Err(LectureError::Json { .. })));
     }
 }

@@ -28,6 +28,7 @@ mod mail;
 mod part;
 mod table;
 
+pub use crate::former::lecture::{Lecture, LectureStep};
 #[doc(hidden)]
 pub use crate::former::lesson::*;
 pub use beat::{Beat, Exercise, Lesson};
@@ -47,7 +48,8 @@ pub use grading::{Grade, Work};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use homework::HOMEWORK_LINK_PREFIX;
 pub(crate) use homework::{Homework, HomeworkError};
-pub use lecture::{Lecture, LectureError, LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
+pub use lecture::{LectureError, LectureItem, RunExcerpt, parse_lesson_step};
+pub(crate) use lecture::{LecturePlan, PlannedStep};
 pub use lessons::{ALL_LESSON_IDS, ALL_LESSON_TITLES, Lessons};
 pub use packed::PackedError;
 pub(crate) use packed::{pack_link, unpack_link};

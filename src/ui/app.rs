@@ -27,8 +27,8 @@ use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::watch::playground::clock::shows_load;
 use crate::session::{
-    Density, Drawer, ExploreMessage, Input, Keymap, OpenMessage, Panel, PanelMessage, PinMessage, PlayMessage,
-    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, SessionMessage, Tool,
+    Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, Panel, PanelMessage, PinMessage,
+    PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, SessionMessage, Tool,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -77,6 +77,8 @@ pub struct App {
     pub(super) rendered_at: f64,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
     pub(super) waiting_for_tools: Vec<Input>,
+    /// Whether the address asks for its lecture to be presented, and that lecture has yet to be opened.
+    awaits_lecture: bool,
     is_store_connected: bool,
     jobs: BackgroundJobs,
     /// Listeners on the document; dropped with the component, never before.
@@ -173,6 +175,7 @@ impl Component for App {
             address,
             rendered_at: 0.0,
             waiting_for_tools: Vec::new(),
+            awaits_lecture: browser::query_parameter("present").as_deref() == Some("1"),
             is_store_connected: parts::is_complete(),
             jobs: BackgroundJobs::default(),
             _listeners: listeners,
@@ -201,6 +204,10 @@ impl Component for App {
         }
         if self.session.borrow().view.panel != Panel::None || self.session.borrow().open_tool().is_some() {
             browser::sync_selects();
+        }
+        if let Some(lecture) = self.session.borrow().workspace.lectures.selected_id().filter(|_| self.awaits_lecture) {
+            self.awaits_lecture = false;
+            ctx.link().send_message(AppMessage::Session(LectureMessage::Present(lecture).into()));
         }
         self.focus.follow(&self.session.borrow());
         browser::scroll_to_active_code();

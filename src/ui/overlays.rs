@@ -7,6 +7,7 @@ use super::audience::{self, screen};
 use super::browser::{browser, clipboard};
 use super::canvas::export::{self, ExportCommand};
 use super::canvas::film::Film;
+use super::canvas::slides;
 use super::charts::Charts;
 use super::input::listeners;
 use super::panels::panels;
@@ -99,6 +100,16 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
         AppMessage::OpenFiles(files) => {
             listeners::open_files(files, ctx.link().callback(AppMessage::Session));
             false
+        }
+        AppMessage::PrintSlides => {
+            let is_filled = slides::fill_sheet(&app.session.borrow()).is_some();
+            if !is_filled || web_sys::window().is_none_or(|window| window.print().is_err()) {
+                app.perform(
+                    ctx,
+                    PanelMessage::Say("The browser didn't allow the slides to be printed.".to_owned()).into(),
+                );
+            }
+            true
         }
         AppMessage::SaveRun => {
             let notice = export::save_file(&app.session.borrow());

@@ -14,8 +14,9 @@ use super::browser::{address, browser, texts};
 use super::input::listeners::open_files;
 use super::panels::share;
 use super::widgets::icon::icon;
-use crate::lesson::Lecture;
+use crate::lesson::LecturePlan;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::address::PRESENT_QUERY;
 use crate::session::{Input, PanelMessage, Session};
 
 const SINGLE_FILE: &str = "orrery.html";
@@ -45,10 +46,11 @@ impl Opens {
         Opens { address, ..Opens::default() }
     }
 
-    pub fn lecture(lecture: &Lecture) -> Opens {
-        lecture.to_link().map(Opens::address).unwrap_or_else(|| {
+    /// A lecture, at its title slide.
+    pub fn lecture(lecture: &LecturePlan) -> Opens {
+        lecture.to_link().map(|link| Opens::address(format!("{PRESENT_QUERY}{link}"))).unwrap_or_else(|| {
             let file = NamedText { name: "lecture.json".to_owned(), text: lecture.to_json() };
-            Opens { files: vec![file], ..Opens::default() }
+            Opens { files: vec![file], ..Opens::address(PRESENT_QUERY.to_owned()) }
         })
     }
 

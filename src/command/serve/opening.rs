@@ -13,9 +13,10 @@ use crate::command::files::{self, STANDARD_INPUT};
 use crate::command::subject::{is_address, is_link};
 use crate::command::{link, source};
 use crate::document::{Document, Exercise, MAX_FILE_BYTES};
-use crate::lesson::{ALL_LESSON_IDS, Homework, Lecture, LessonWork};
+use crate::lesson::{ALL_LESSON_IDS, Homework, LecturePlan, LessonWork};
 use crate::model::strip_bom;
 use crate::program::{MAX_SOURCE_BYTES, is_program};
+use crate::session::address::PRESENT_QUERY;
 
 /// The query that opens a run in the simple view.
 const SIMPLE_VIEW: &str = "?view=watch";
@@ -79,6 +80,16 @@ impl Opening {
         Ok(Opening { address: query.to_owned(), files })
     }
 
+    /// The same opening, except that a lecture begins at its title slide instead of showing its notes.
+    pub fn presenting_lectures(mut self) -> Opening {
+        let is_lecture =
+            LecturePlan::is_link(&self.address) || self.files.iter().any(|file| LecturePlan::is_file(&file.text));
+        if is_lecture && !self.address.starts_with('?') {
+            self.address.insert_str(0, PRESENT_QUERY);
+        }
+        self
+    }
+
     /// Opens a subject that isn't a run, such as a lecture, a lesson, or the links that a class has submitted.
     fn of_teaching(plan: &PlanArguments) -> Result<Option<Opening>, CommandError> {
         if let Some(text) = only_file(plan) {
@@ -100,10 +111,10 @@ impl Opening {
 
 /// Whether a text is a lecture or a lesson. It is an error if it is one but can't be read.
 fn check_teaching(name: &str, text: &str) -> Result<bool, ServeError> {
-    let problem = if Lecture::is_file(text) {
-        Lecture::read(text).err().map(|error| error.to_string())
-    } else if Lecture::is_link(text) && !text.trim().contains(char::is_whitespace) {
-        Lecture::from_link(text.trim()).err().map(|error| error.to_string())
+    let problem = if LecturePlan::is_file(text) {
+        LecturePlan::read(text).err().map(|error| error.to_string())
+    } else if LecturePlan::is_link(text) && !text.trim().contains(char::is_whitespace) {
+        LecturePlan::from_link(text.trim()).err().map(|error| error.to_string())
     } else if let Some(homework) = Homework::read(text) {
         homework.err().map(|error| error.to_string())
     } else {

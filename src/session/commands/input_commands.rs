@@ -34,6 +34,11 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Pin(PinMessage::Picture(Picture::Timeline)),
         },
         InputCommand {
+            name: "Export the key events as slides",
+            synonyms: &["PDF", "slide deck", "PowerPoint", "Keynote"],
+            input: PanelMessage::Show(Panel::Picture).into(),
+        },
+        InputCommand {
             name: "Open the Causality tool",
             synonyms: &["vector timestamps of an event", "consistent cut", "happened before"],
             input: Input::Tool(Tool::Causality),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::lesson::Lecture;
+use crate::lesson::LecturePlan;
 use crate::session::lecture::edit::StepSources;
 use crate::session::lecture::place::{PausedLecture, RunIdentity, StepProgress};
 use crate::session::lecture::votes::Votes;
@@ -14,7 +14,7 @@ use crate::session::shown::Shown;
 /// Lecture that is being given. A slide with its question precedes the steps, and one with its takeaway follows them.
 #[derive(Clone, Debug)]
 pub(in crate::session) struct OpenLecture {
-    pub lecture: Rc<Lecture>,
+    pub lecture: Rc<LecturePlan>,
     /// 0 for the opening slide; the steps are numbered from 1.
     pub step_number: usize,
     /// Set while the step isn't shown yet, as when its files are loading: the point at which it will continue.
@@ -24,7 +24,7 @@ pub(in crate::session) struct OpenLecture {
 }
 
 impl OpenLecture {
-    pub fn new(lecture: Rc<Lecture>, step_number: usize) -> OpenLecture {
+    pub fn new(lecture: Rc<LecturePlan>, step_number: usize) -> OpenLecture {
         OpenLecture { lecture, step_number, waiting: None, step_run: None }
     }
 }
@@ -32,10 +32,10 @@ impl OpenLecture {
 /// Lectures of the person, and those that ship.
 #[derive(Default)]
 pub struct LectureLibrary {
-    pub(in crate::session) shipped: Vec<Lecture>,
+    pub(in crate::session) shipped: Vec<LecturePlan>,
     /// Whether fetching the shipped lectures failed.
     pub(in crate::session) has_load_failed: bool,
-    pub(in crate::session) own: Vec<Lecture>,
+    pub(in crate::session) own: Vec<LecturePlan>,
     /// Number of changes to the person's own lectures, by which the page knows when to store them.
     pub revision: u32,
     pub(in crate::session) selected: Option<LectureId>,
@@ -43,14 +43,14 @@ pub struct LectureLibrary {
     /// Lecture that was left before its end.
     pub(in crate::session) interrupted: Option<PausedLecture>,
     /// The lecture that was deleted last and its index, for undo.
-    pub(in crate::session) last_deleted: Option<(usize, Lecture)>,
+    pub(in crate::session) last_deleted: Option<(usize, LecturePlan)>,
     pub(in crate::session) votes: Votes,
 }
 
 /// The shipped lectures, compiled into native builds and parsed on first use.
 #[cfg(not(target_arch = "wasm32"))]
-static BUILT_IN: std::sync::LazyLock<Vec<Lecture>> =
-    std::sync::LazyLock::new(|| Lecture::read_all(include_str!("../../lesson/lectures.json")));
+static BUILT_IN: std::sync::LazyLock<Vec<LecturePlan>> =
+    std::sync::LazyLock::new(|| LecturePlan::read_all(include_str!("../../lesson/lectures.json")));
 
 impl LectureLibrary {
     /// The person's own lectures, for the browser to keep.
@@ -59,12 +59,12 @@ impl LectureLibrary {
     }
 
     /// Replaces the person's own lectures by those from the store, and keeps the same lecture selected.
-    pub(in crate::session) fn load_own(&mut self, lectures: Vec<Lecture>) {
+    pub(in crate::session) fn load_own(&mut self, lectures: Vec<LecturePlan>) {
         let old = std::mem::replace(&mut self.own, lectures);
         let Some(LectureId::Own(index)) = self.selected else { return };
         let new_index = old.get(usize::from(index)).and_then(|selected| {
             // If another tab has edited it, it is a new item that still has the same title or the same steps.
-            let is_edited = |lecture: &Lecture| {
+            let is_edited = |lecture: &LecturePlan| {
                 !old.contains(lecture) && (lecture.title == selected.title || lecture.steps == selected.steps)
             };
             self.own.iter().position(|lecture| lecture == selected).or_else(|| self.own.iter().position(is_edited))
@@ -77,7 +77,7 @@ impl LectureLibrary {
     }
 
     /// Shipped lectures; empty in the page until they are loaded.
-    pub(in crate::session) fn shipped(&self) -> &[Lecture] {
+    pub(in crate::session) fn shipped(&self) -> &[LecturePlan] {
         #[cfg(not(target_arch = "wasm32"))]
         if self.shipped.is_empty() {
             return &BUILT_IN;
@@ -93,13 +93,13 @@ impl LectureLibrary {
     ) -> Response {
         match message {
             LectureMessage::Loaded(text) => {
-                let all = text.map(|text| Lecture::read_all(&text)).unwrap_or_default();
+                let all = text.map(|text| LecturePlan::read_all(&text)).unwrap_or_default();
                 self.has_load_failed = all.is_empty();
                 self.shipped = all;
                 Response::default()
             }
             LectureMessage::RestoreSaved(text) => {
-                self.own = Lecture::read_all(&text);
+                self.own = LecturePlan::read_all(&text);
                 Response::default()
             }
             LectureMessage::Import(text) => self.import_lecture(&text),
@@ -122,11 +122,11 @@ impl LectureLibrary {
         }
     }
 
-    pub(in crate::session) fn lecture(&self, lecture_id: &LectureId, learning: &Learning) -> Option<Lecture> {
+    pub(in crate::session) fn lecture(&self, lecture_id: &LectureId, learning: &Learning) -> Option<LecturePlan> {
         match lecture_id {
             LectureId::Shipped(index) => self.shipped().get(usize::from(*index)).cloned(),
             LectureId::Own(index) => self.own.get(usize::from(*index)).cloned(),
-            LectureId::Lesson(id) => learning.lessons().get(id).map(Lecture::of_lesson),
+            LectureId::Lesson(id) => learning.lessons().get(id).map(LecturePlan::of_lesson),
         }
     }
 
@@ -136,10 +136,10 @@ impl LectureLibrary {
     }
 
     pub(in crate::session) fn import_lecture(&mut self, text: &str) -> Response {
-        let parsed = if Lecture::is_link(text) && !Lecture::is_file(text) {
-            Lecture::from_link(text)
+        let parsed = if LecturePlan::is_link(text) && !LecturePlan::is_file(text) {
+            LecturePlan::from_link(text)
         } else {
-            Lecture::read(text)
+            LecturePlan::read(text)
         };
         match parsed {
             Ok(lecture) => {
@@ -150,7 +150,7 @@ impl LectureLibrary {
     }
 
     /// Puts a lecture at the beginning of the person's own, and shows its steps.
-    pub(in crate::session) fn add_own_lecture(&mut self, lecture: Lecture) -> Response {
+    pub(in crate::session) fn add_own_lecture(&mut self, lecture: LecturePlan) -> Response {
         self.own.retain(|own| *own != lecture);
         self.own.insert(0, lecture);
         self.selected = Some(LectureId::Own(0));

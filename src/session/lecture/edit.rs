@@ -1,6 +1,6 @@
 //! Putting a lecture together: its steps, their order, and what the speaker writes beside them.
 
-use crate::lesson::{Lecture, LectureItem, LectureStep, RunExcerpt};
+use crate::lesson::{LectureItem, LecturePlan, PlannedStep, RunExcerpt};
 use crate::session::drawing::draw::DrawingPanel;
 use crate::session::drawing::saved::SavedDrawing;
 use crate::session::lecture::desk::LectureLibrary;
@@ -80,8 +80,16 @@ impl LectureLibrary {
         }
     }
 
+    pub(super) fn rename_step(&mut self, index: u16, title: &str) -> Response {
+        self.with_selected_lecture(|lecture| {
+            if let Some(step) = lecture.steps.get_mut(usize::from(index)) {
+                step.title = title.chars().take(MAX_FIELD_CHARS).collect();
+            }
+        })
+    }
+
     /// Changes the selected lecture, or refuses if the user doesn't have one.
-    fn with_selected_lecture(&mut self, change: impl FnOnce(&mut Lecture)) -> Response {
+    fn with_selected_lecture(&mut self, change: impl FnOnce(&mut LecturePlan)) -> Response {
         let own = match self.selected {
             Some(LectureId::Own(index)) => self.own.get_mut(usize::from(index)),
             _ => self.own.first_mut(),
@@ -107,14 +115,14 @@ impl LectureLibrary {
         learning: &Learning,
     ) -> Response {
         let step = match item {
-            Ok(item) => LectureStep { show: item, ask: String::new(), minutes: 2, note: String::new() },
+            Ok(item) => PlannedStep::new(item, 2),
             Err(why) => return Response::refuse(why.to_owned()),
         };
         if is_new_lecture || self.own.is_empty() {
-            return self.add_own_lecture(Lecture {
+            return self.add_own_lecture(LecturePlan {
                 title: DEFAULT_TITLE.to_owned(),
                 steps: vec![step],
-                ..Lecture::default()
+                ..LecturePlan::default()
             });
         }
         let title = step_title(shown, learning, &step);
@@ -122,7 +130,7 @@ impl LectureLibrary {
         _ = self.with_selected_lecture(|lecture| {
             lecture.steps.push(step);
             // A lecture that fails to parse again would be lost at the next visit.
-            match Lecture::read(&lecture.to_json()) {
+            match LecturePlan::read(&lecture.to_json()) {
                 Ok(_) => success_notice = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
                 Err(_) => _ = lecture.steps.pop(),
             }
@@ -171,7 +179,7 @@ fn current_lecture_item(shown: &Shown, sources: &StepSources<'_>) -> Result<Lect
     }
 }
 
-fn set_field(lecture: &mut Lecture, field: LectureField, text: &str) {
+fn set_field(lecture: &mut LecturePlan, field: LectureField, text: &str) {
     let text: String = text.chars().take(MAX_FIELD_CHARS).collect();
     let index = match field {
         LectureField::Title => return lecture.title = text,

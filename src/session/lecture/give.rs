@@ -1,8 +1,8 @@
 //! Giving a lecture: from one step to the next, with the two keys of a remote control.
 
 use crate::catalog;
-use crate::lesson::{LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
-use crate::question::QuestionRef;
+use crate::lesson::{LectureItem, PlannedStep, RunExcerpt, parse_lesson_step};
+use crate::question::{Question, QuestionRef};
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
 use crate::session::lecture::place::{RunIdentity, StepProgress};
 use crate::session::lecture::presentation::{begin_presentation, change_presentation};
@@ -27,7 +27,7 @@ pub struct SlideView {
 
 impl LectureLibrary {
     /// The step that is shown; none before the first and after the last one.
-    pub(in crate::session) fn lecture_step(&self) -> Option<&LectureStep> {
+    pub(in crate::session) fn lecture_step(&self) -> Option<&PlannedStep> {
         let open = self.open.as_ref()?;
         open.lecture.steps.get(open.step_number.checked_sub(1)?)
     }
@@ -181,18 +181,12 @@ impl LectureLibrary {
                 .then(|| self.go_to_lecture_step(next_step, shown))
                 .into();
         }
-        let Some(step) = self.lecture_step().filter(|_| self.lecture_drawing_link().is_none()) else {
+        if self.lecture_step().is_none() || self.lecture_drawing_link().is_some() {
             return self.go_to_lecture_step(next_step, shown);
-        };
-        let end = match &step.show {
-            LectureItem::Run(RunExcerpt { to: Some(to), .. }) => *to,
-            _ => shown.story_end(),
-        };
+        }
         let active = shown.questions.active.as_ref();
-        let own_question = active.filter(|active| active.question.scenario.is_empty() && !shown.is_in_lesson());
-        let next_own_question = own_question.and_then(|_| next_question(shown)).filter(|next| next.scenario.is_empty());
-        // Unless the speaker's own question says where it ends, the audience also sees the rest of its run.
-        let plays_to_end = active.is_none() || own_question.is_some_and(|own| own.question.decides.is_none());
+        let next_own_question =
+            own_question(shown).and_then(|_| next_question(shown)).filter(|next| next.scenario.is_empty());
         match (active.map(|active| (active.phase, active.stop_event)), next_own_question) {
             (Some((Phase::Coming | Phase::Running, _)), _) => Response::forward(QuestionMessage::Arrive),
             // The steps before the question are told one by one.
@@ -200,7 +194,7 @@ impl LectureLibrary {
             (Some((Phase::Open, _)), _) => QuestionChange::FrameOrReveal.into(),
             (_, Some(next)) => QuestionChange::GoToOwn(next.index).into(),
             _ if has_open_blanks(shown, learning) => LessonContinuation::RevealBlanks.into(),
-            _ if plays_to_end && event < end => {
+            _ if let Some(end) = self.end_still_to_come(shown) => {
                 let next = remote_control_stops(shown).into_iter().find(|step| *step > event && *step <= end);
                 Response::of(PlaybackChange::RecordThrough(end))
                     .and(PlaybackChange::JumpTo(next.unwrap_or(end)))
@@ -209,6 +203,18 @@ impl LectureLibrary {
             }
             _ => self.go_to_lecture_step(next_step, shown),
         }
+    }
+
+    /// The event at which the current step's run ends, if the audience has yet to see the run up to there.
+    pub(in crate::session) fn end_still_to_come(&self, shown: &Shown) -> Option<u32> {
+        let end = match &self.lecture_step()?.show {
+            LectureItem::Run(RunExcerpt { to: Some(to), .. }) => *to,
+            _ => shown.story_end(),
+        };
+        // Unless the speaker's own question says where it ends, the audience also sees the rest of its run.
+        let plays_to_end =
+            shown.questions.active.is_none() || own_question(shown).is_some_and(|own| own.decides.is_none());
+        (plays_to_end && shown.playback.event < end).then_some(end)
     }
 
     /// Goes back in the lecture. Without one, or after the answer to a question, it goes back in the run.
@@ -238,6 +244,12 @@ impl LectureLibrary {
         }
         step_number.checked_sub(1).map(|previous| self.go_to_lecture_step(previous, shown)).into()
     }
+}
+
+/// The current question, if the speaker has written it.
+fn own_question(shown: &Shown) -> Option<&Question> {
+    let question = &*shown.questions.active.as_ref()?.question;
+    (question.scenario.is_empty() && !shown.is_in_lesson()).then_some(question)
 }
 
 /// Shows the content of a step. If that fails, a notice says why.

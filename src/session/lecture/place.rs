@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::lesson::Lecture;
+use crate::lesson::LecturePlan;
 use crate::session::Phase;
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
 use crate::session::lecture::presentation::change_presentation;
@@ -67,7 +67,7 @@ pub(in crate::session) struct PausedLecture {
 
 impl PausedLecture {
     /// Takes over an edit of the lecture, and stays with the same step if that was moved.
-    pub fn follow_edit(&mut self, edited: &Lecture) {
+    pub fn follow_edit(&mut self, edited: &LecturePlan) {
         let index = self.open.step_number.saturating_sub(1);
         let item = self.open.lecture.steps.get(index).map(|step| &step.show);
         let matches = edited.steps.iter().enumerate().filter(|(_, step)| Some(&step.show) == item);
@@ -85,7 +85,7 @@ impl PausedLecture {
 /// Everything that a tab needs to continue a lecture after a reload.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bookmark {
-    lecture: Rc<Lecture>,
+    lecture: Rc<LecturePlan>,
     place: Place,
 }
 
@@ -128,7 +128,7 @@ impl Bookmark {
 
     fn read(text: &str) -> Option<Bookmark> {
         let (place, lecture): (Place, serde_json::Value) = serde_json::from_str(text).ok()?;
-        let lecture = Lecture::read(&lecture.to_string()).ok()?;
+        let lecture = LecturePlan::read(&lecture.to_string()).ok()?;
         (place.step_number <= lecture.steps.len() + 1).then(|| Bookmark { lecture: Rc::new(lecture), place })
     }
 }
@@ -155,6 +155,7 @@ impl LectureLibrary {
                 });
                 Response::send(LectureMessage::Resume)
             }
+            SpeakerMessage::RenameStep(index, title) => self.rename_step(index, &title),
             SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
                 Some(bookmark) => self.restore_bookmark(bookmark, shown),
                 None => Response::refuse(

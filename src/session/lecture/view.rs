@@ -1,7 +1,7 @@
 //! Lectures as the page shows them.
 
 use crate::catalog;
-use crate::lesson::{Lecture, LectureItem, LectureStep, parse_lesson_step};
+use crate::lesson::{Lecture, LectureItem, LecturePlan, PlannedStep, parse_lesson_step};
 use crate::question::QuestionRef;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
@@ -45,7 +45,7 @@ pub struct SpeakerView {
 impl LectureLibrary {
     /// The lectures of the person's own, then those that ship.
     pub(crate) fn lecture_list(&self) -> (Vec<LectureRow>, Vec<LectureRow>) {
-        let row = |lecture: &Lecture, id: LectureId| LectureRow {
+        let row = |lecture: &LecturePlan, id: LectureId| LectureRow {
             id,
             title: lecture.title.clone(),
             question: lecture.ask.clone(),
@@ -63,7 +63,19 @@ impl LectureLibrary {
         let lecture = self.lecture(&id, learning)?;
         let titles = lecture.steps.iter().map(|step| step_title(shown, learning, step)).collect();
         let link = lecture.to_link();
-        Some(LectureView { id, lecture, step_titles: titles, link })
+        Some(LectureView { id, lecture: lecture.into(), step_titles: titles, link })
+    }
+
+    /// The same lecture with everything that a [`LectureView`] has no place for.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn selected_lecture(&self, learning: &Learning) -> Option<LecturePlan> {
+        self.lecture(self.selected.as_ref()?, learning)
+    }
+
+    /// The lecture whose steps are looked at, as it is after one was opened from a link or a file.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn selected_id(&self) -> Option<LectureId> {
+        self.selected.clone()
     }
 
     /// Title of the lecture that was left before its end, and the step at which it was left.
@@ -75,7 +87,7 @@ impl LectureLibrary {
 
     /// The lecture that is being given, or else the one that is paused.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn current_lecture(&self) -> Option<&Lecture> {
+    pub(crate) fn current_lecture(&self) -> Option<&LecturePlan> {
         self.open.as_ref().or(self.interrupted.as_ref().map(|paused| &paused.open)).map(|open| &*open.lecture)
     }
 
@@ -114,7 +126,10 @@ impl LectureLibrary {
 }
 
 /// Title of a step. The text of a question is known only once its file is loaded.
-pub(in crate::session) fn step_title(shown: &Shown, learning: &Learning, step: &LectureStep) -> String {
+pub(in crate::session) fn step_title(shown: &Shown, learning: &Learning, step: &PlannedStep) -> String {
+    if !step.title.trim().is_empty() {
+        return step.title.clone();
+    }
     let scenario_title = |path: &str| {
         let target = QuestionRef::parse(path)?;
         let entry = catalog::find(target.algorithm.as_deref()?)?;

@@ -14,6 +14,9 @@ const HOW_TO_BREAK: &str = "To break this run, click a process to crash it, clic
 /// Prefix of a fragment that only names a question: `#question=two-phase-commit/both-voted-yes/1`.
 pub const QUESTION_PREFIX: &str = "#question=";
 
+/// The query with which the lecture in an address or a file is presented at once, from its title slide.
+pub const PRESENT_QUERY: &str = "?present=1";
+
 /// The page where programs are written.
 pub const WRITE_FRAGMENT: &str = "#write";
 

@@ -86,6 +86,8 @@ pub enum LectureField {
 pub enum SpeakerMessage {
     /// Presents a lecture from the step with this index.
     PresentFrom(LectureId, u16),
+    /// Names the step with this index of the selected lecture. Empty text restores its usual name.
+    RenameStep(u16, String),
     /// Restores the `Bookmark` that the tab stored before it was reloaded.
     Restore(String),
     /// The notes window was closed, or the browser refused to open it.

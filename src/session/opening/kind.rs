@@ -1,6 +1,6 @@
 //! The one place that decides what kind of file or link a text is.
 
-use crate::lesson::{Homework, Lecture, LessonWork};
+use crate::lesson::{Homework, LecturePlan, LessonWork};
 use crate::program::is_program;
 use crate::session::drawing::draw::DrawingPanel;
 use crate::store::is_backup;
@@ -30,10 +30,10 @@ impl TextKind {
         match text {
             _ if is_backup(text) => TextKind::Backup,
             _ if is_program(text) => TextKind::Program,
-            _ if Lecture::is_file(text) => TextKind::LectureFile,
+            _ if LecturePlan::is_file(text) => TextKind::LectureFile,
             _ if Homework::is_file(text) => TextKind::LessonFile,
             _ if LessonWork::is_link(text) => TextKind::Submissions,
-            _ if Lecture::is_link(text) => TextKind::LectureLink,
+            _ if LecturePlan::is_link(text) => TextKind::LectureLink,
             _ if Homework::read(text).is_some() => TextKind::Homework,
             _ if DrawingPanel::is_link(text) => TextKind::Worksheet,
             _ => TextKind::Run,

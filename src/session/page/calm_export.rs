@@ -25,7 +25,7 @@ const MIN_RUN_HEIGHT: f32 = 120.0;
 /// Fraction of a step in which its message travels.
 const TRAVEL_FRACTION: f32 = 0.4;
 /// The names of at most this many processes are set in bold.
-const MAX_BOLD_NAMES: u16 = 128;
+pub(super) const MAX_BOLD_NAMES: u16 = 128;
 
 /// The title, the headline, and the second line above a picture.
 type Heading = [String; 3];

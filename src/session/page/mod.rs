@@ -17,6 +17,9 @@ pub(crate) mod parameters;
 pub(crate) mod popover;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod slides;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(in crate::session) mod speaker;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]

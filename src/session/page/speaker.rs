@@ -118,6 +118,7 @@ fn right_answer(session: &Session) -> Option<(String, String)> {
     Some((answers.join(", or "), active.turn_consequence.clone().unwrap_or(judgement.sentence)))
 }
 
+const TO_KEY_EVENT: &str = "Moves to the next key event in this run.";
 const MOVES_ON: &str = "Goes to the next step.";
 
 /// What Page Down does in the run that is shown.
@@ -132,6 +133,8 @@ fn next_press(session: &Session) -> &'static str {
         None if session.workspace.lectures.is_improvising(session) => {
             "Moves to the next key event in the run that you changed."
         }
+        None if session.workspace.lectures.open.is_none() => TO_KEY_EVENT,
+        _ if session.workspace.lectures.end_still_to_come(session).is_some() => TO_KEY_EVENT,
         Some((Phase::Told, _)) | None => MOVES_ON,
     }
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::lesson::{Lecture, Progress, clean_learner_name};
+use crate::lesson::{LecturePlan, Progress, clean_learner_name};
 use crate::model::digest_of;
 use crate::session::drawing::saved::SavedDrawing;
 use crate::session::lesson::blanks::TypedBlanks;
@@ -103,7 +103,7 @@ fn read_item<Item: Serialize + DeserializeOwned>(item: &Value) -> Option<Value> 
 }
 
 fn read_lecture(item: &Value) -> Option<Value> {
-    Some(json!(Lecture::read_all(&format!("[{item}]")).pop()?))
+    Some(json!(LecturePlan::read_all(&format!("[{item}]")).pop()?))
 }
 
 fn set_programs(session: &mut Session, value: &Value) {

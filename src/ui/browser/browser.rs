@@ -204,7 +204,7 @@ pub fn address_with(fragment: &str) -> String {
     let search = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();
     // The fragment names the run from now on. Only a frame has views to choose from.
     let is_replaced = |pair: &str| {
-        ["algorithm=", "scenario=", "page="].iter().any(|name| pair.starts_with(name))
+        ["algorithm=", "scenario=", "page=", "present="].iter().any(|name| pair.starts_with(name))
             || pair.starts_with("view=") && !is_embedded()
     };
     let parameters: Vec<&str> =

@@ -9,7 +9,7 @@ use super::paper;
 use crate::paint::colours::Colours;
 use crate::recorded::{CountingRule, Edit, LogicalClock};
 use crate::scene::drawing::Blanks;
-use crate::session::{DrawMessage, DrawingForm, DrawingPanel, Input, ItemKind, Session};
+use crate::session::{DrawMessage, DrawingForm, DrawingPanel, Input, ItemKind, LectureMessage, Session};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::text_button;
@@ -67,7 +67,7 @@ pub fn sidebar(session: &Session, shared: &SharedSession, colours: &Rc<Colours>,
                 if panel.blanks != Blanks::None {
                     <button type="button" class="boxed" onclick={paper::copy_link_callback(shared, dispatch)}>{ "Copy the link to this worksheet" }</button>
                 }
-                { text_button(dispatch, DrawMessage::Step.into(), "boxed", html! { "Step through it" }) }
+                { text_button(dispatch, LectureMessage::AddDrawing.into(), "boxed", html! { "Add it to your lecture" }) }
                 { text_button(dispatch, DrawMessage::Ask.into(), "boxed", html! { "Write a question about it" }) }
             </div>
             { work::item_list(session, ItemKind::Drawing, dispatch) }

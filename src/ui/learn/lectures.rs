@@ -3,7 +3,7 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::lesson::{LectureItem, LectureStep};
+use crate::lesson::{LectureItem, LecturePlan, PlannedStep};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, MAX_FIELD_CHARS, Session,
@@ -70,8 +70,12 @@ fn row(lecture: &LectureRow, dispatch: &Callback<Input>) -> Html {
 }
 
 /// The steps of a lecture with the speaker's notes. In the person's own lectures they can be edited and reordered.
-pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
-    let lecture = &view.lecture;
+pub fn lecture_details(
+    view: &LectureView,
+    lecture: &LecturePlan,
+    link: &Scope<App>,
+    dispatch: &Callback<Input>,
+) -> Html {
     let own_index = match view.id {
         LectureId::Own(index) => Some(index),
         _ => None,
@@ -116,7 +120,7 @@ pub fn lecture_details(view: &LectureView, link: &Scope<App>, dispatch: &Callbac
     }
 }
 
-fn step_row(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, dispatch: &Callback<Input>) -> Html {
+fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, dispatch: &Callback<Input>) -> Html {
     let title = view.step_titles.get(usize::from(index)).cloned().unwrap_or_default();
     let (last_index, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
     let kind = match &step.show {
@@ -142,6 +146,7 @@ fn step_row(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, di
             </li>
         };
     }
+    let rename = dispatch.reform(move |title: String| Input::Speaker(SpeakerMessage::RenameStep(index, title)));
     let icon_button = |message: LectureMessage, label: String, glyph: GlyphKind, disabled: bool| {
         html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={on_click_send(dispatch, message)}>{ icon(glyph) }</button> }
     };
@@ -153,6 +158,7 @@ fn step_row(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, di
                 { icon_button(LectureMessage::MoveStep(index, 1), format!("Move step {number} down"), GlyphKind::IconNext, index == last_index) }
                 { icon_button(LectureMessage::RemoveStep(index), format!("Remove step {number}"), GlyphKind::IconClose, last_index == 0) }
             </span>
+            <TextField label="Your own name for this step" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} kind={TextKind::Line} />
             if matches!(step.show, LectureItem::Run(_)) {
                 { text_field("Question to ask before it plays", &step.ask, LectureField::StepQuestion(index), dispatch) }
             }

@@ -22,11 +22,12 @@ use crate::session::{Input, Session};
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
 pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let submissions = &session.workspace.learning.submissions;
-    match (session.lecture_view(), session.workspace.learning.lesson_end()) {
+    let lecture = session.workspace.lectures.selected_lecture(&session.workspace.learning);
+    match (session.lecture_view().zip(lecture), session.workspace.learning.lesson_end()) {
         (None, Some(view)) => summary::lesson_summary(session, &view, link, dispatch),
         _ if !submissions.rows.is_empty() => gradebook::submissions(submissions, dispatch),
-        (Some(view), _) => html! {
-            <>{ lectures::continue_button(session, dispatch) }{ lectures::lecture_details(&view, link, dispatch) }</>
+        (Some((view, lecture)), _) => html! {
+            <>{ lectures::continue_button(session, dispatch) }{ lectures::lecture_details(&view, &lecture, link, dispatch) }</>
         },
         (None, None) if session.workspace.challenges.is_list_shown => {
             html! { <>{ challenges::tabs(session, dispatch) }{ challenges::challenges(session, dispatch) }</> }

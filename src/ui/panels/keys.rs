@@ -9,8 +9,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lecture::presentation::presenter_key;
 use crate::session::view::arena;
 use crate::session::{
-    Command, ExploreMessage, Input, KeymapMessage, Panel, PanelMessage, Session, SessionMessage, Shown, commands,
-    key_name,
+    Command, ExploreMessage, Input, KeymapMessage, LectureMessage, Panel, PanelMessage, Session, SessionMessage, Shown,
+    commands, key_name,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
@@ -53,6 +53,15 @@ impl App {
         let open_search = Input::from(PanelMessage::Show(Panel::Search));
         if is_character && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
             return Some(ExploreMessage::Type(key).into());
+        }
+        if session.view.panel == Panel::Draw && !is_character {
+            // Either key for adding to a lecture means the drawing here, because the run isn't on screen.
+            let adds_step = arena::key(&session, &key, event.shift_key()).is_some_and(|message| {
+                matches!(message, SessionMessage::Lecture(LectureMessage::AddShown | LectureMessage::AddDrawing))
+            });
+            if adds_step {
+                return Some(LectureMessage::AddDrawing.into());
+            }
         }
         if session.view.panel.is_modal() && key != "Escape" {
             return None;

@@ -11,7 +11,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::interfere::fault_form::{fault_form_groups, target_field};
 use crate::session::write::change::has_program;
 use crate::session::{Input, Panel, PanelMessage, Session, Shown, WriteMessage};
-use crate::ui::app::{App, SharedSession};
+use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::canvas::export;
 use crate::ui::drawer::{self, code, settings};
 use crate::ui::widgets::buttons::on_click_send;
@@ -52,7 +52,9 @@ pub fn panel(
         Panel::Keys => ("Keyboard shortcuts", keys::panel(session, link, uses_single_keys, shows_all_keys)),
         Panel::Exercise => ("Write a question", exercise::panel(session, dispatch)),
         Panel::Share => ("Share or save this run", share::panel(session, canvas_inputs.0, link)),
-        Panel::Picture => ("Export or print", export::panel(visible, link, film_progress)),
+        Panel::Picture => {
+            ("Export or print", html! { <>{ export::panel(visible, link, film_progress) }{ slides_section(link) }</> })
+        }
         Panel::Legend => ("Legend", crate::ui::watch::legend_panel(session)),
         Panel::Learn => ("Learn", learn::panel(session, link, dispatch)),
     };
@@ -102,6 +104,16 @@ pub fn result(app: &App, dispatch: &Callback<Input>) -> Html {
             </div>
             <div class="panel-body">{ content }</div>
         </section>
+    }
+}
+
+fn slides_section(link: &Scope<App>) -> Html {
+    html! {
+        <div class="output">
+            <h3>{ "Slides" }</h3>
+            <p class="hint">{ "Each key event gets one 16:9 page, and the picture stays in place from page to page. In the print dialog, choose “Save as PDF.”" }</p>
+            <div class="verbs"><button type="button" class="boxed" onclick={link.callback(|_| AppMessage::PrintSlides)}>{ "Save the slides as a PDF" }</button></div>
+        </div>
     }
 }
 

@@ -96,6 +96,40 @@ impl<'a> Figure<'a> {
         })
     }
 
+    /// Draws one picture of this size for each step. Everything stays in its place, and what comes later is left out.
+    pub fn slides(&self, screen: Screen, size: (f32, f32)) -> Vec<DisplayList> {
+        with_process_names(self.recording.process_names(), || {
+            let (input, options) = (self.input(self.last_event()), self.options(screen));
+            let (geometry, plan) = Geometry::new(&input, self.outline, &options, false, size);
+            let mut base = DisplayList::new(size.0, size.1);
+            base.fill_rect(Rect::new(0.0, 0.0, size.0, size.1), Fill::Solid(Tone::Panel));
+            base.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
+            let (symbols, starts) = diagram::draw_noting_labels(&mut base, &input, self.outline, &options, &geometry);
+            let mut labels: Vec<_> =
+                starts.into_iter().rev().map(|(target, start)| (target, base.items.split_off(start))).collect();
+            labels.reverse();
+            let slide = |(index, event): (usize, &u32)| {
+                let (mut list, input) = (base.clone(), self.input(*event));
+                cover_later_events(&mut list, &input, &geometry);
+                // A message's label may be anywhere along its arrow, so it waits until the whole arrow is there.
+                let is_complete = |target: HitTarget| match target {
+                    HitTarget::Message(serial) if *event < self.last_event() => {
+                        self.recording.message(serial).is_some_and(|message| message.ended <= *event)
+                    }
+                    _ => self.first_step_with(target) <= index,
+                };
+                let shown = labels.iter().filter(|(target, _)| is_complete(*target));
+                list.items.extend(shown.flat_map(|(_, items)| items.iter().cloned()));
+                let (table, _) = draw_table(&mut list, &input, self.outline, &options, &geometry, &plan);
+                discs::draw(&mut list, &input, &options, &geometry, &table);
+                phases::draw(&mut list, &self.outline.phases(*event), &geometry, false, true);
+                legend::draw(&mut list, symbols.clone(), (&table, &plan), &geometry);
+                list
+            };
+            self.steps.iter().enumerate().map(slide).collect()
+        })
+    }
+
     fn is_complete(&self, drawn: &FigurePictures) -> bool {
         drawn.steps.iter().all(|step| step.table.columns.len() >= self.outline.choice().only.len())
     }
@@ -224,8 +258,28 @@ fn draw_veil(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry
         if geometry.is_vertical() { (plot.centre().x, plot.w) } else { (plot.centre().y, plot.h) };
     let later = geometry.band((along + 5.0, geometry.now), middle, thickness);
     list.faded(VEIL_OPACITY, |list| list.fill_rect(later, Fill::Solid(Tone::Canvas)));
+    draw_ring(list, input, geometry);
+}
+
+/// Hides everything after the current event, except for the lanes, and puts a ring around that event.
+fn cover_later_events(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry) {
+    let (from, plot) = (geometry.position(input.event) + 12.0 * geometry.sizes.scale, geometry.plot);
+    if from < geometry.now {
+        list.fill_rect(geometry.band((from, geometry.now), plot.centre().y, plot.h), Fill::Solid(Tone::Canvas));
+        for (_, across) in &geometry.lanes {
+            list.line(
+                geometry.point(from, *across),
+                geometry.point(geometry.now, *across),
+                Stroke::new(Tone::Hairline, 1.0),
+            );
+        }
+    }
+    draw_ring(list, input, geometry);
+}
+
+fn draw_ring(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry) {
     if let Some(across) = input.acting_process().and_then(|process| geometry.lane(process)) {
-        let at = geometry.point(along, across);
+        let at = geometry.point(geometry.position(input.event), across);
         list.circle(at, 10.0, None, Some(Stroke::new(Tone::Selection, 4.0)));
         list.circle(at, 12.0, None, Some(Stroke::new(Tone::Ink0, 1.25)));
     }
