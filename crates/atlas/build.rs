@@ -22,9 +22,10 @@ fn main() -> Result<(), Box<dyn Error>> {
             let Algorithm { id, family, module, type_name, .. } = algorithm;
             let names = algorithm.other_names.as_ref().map(|names| format!("{names:?}")).unwrap_or_default();
             if let Some(program) = &algorithm.program {
-                let Program { text, takeaway, next, playground, network, .. } = program;
+                let Program { text, takeaway, next, playground, network, settings, .. } = program;
                 let (card, former) = (card(id, program), former_programs(program));
-                let view = format!("ViewSpec::new(){network}.playground(PlaygroundSpec::new(){playground})");
+                let playground = format!("PlaygroundSpec::new(){playground}");
+                let view = format!("ViewSpec::new(){network}.settings({settings:?}).playground({playground})");
                 writeln!(programs, "    {module} = ({card}, {text:?}, {takeaway:?}, {next:?}, {former}, {view});")?;
                 let parts = format!("programs::{module}::ENTRY, Some(&programs::{module}::PROGRAM)");
                 writeln!(list, "        {id:?} = {module}({parts}) [{names}] [];")?;

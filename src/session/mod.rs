@@ -17,6 +17,7 @@ mod explore;
 mod field;
 pub(crate) mod interfere;
 mod lab;
+pub(crate) mod labels;
 pub(crate) mod lecture;
 pub(crate) mod lesson;
 mod lookup;

@@ -24,6 +24,8 @@ pub struct Program {
     pub playground: String,
     /// The call on `ViewSpec` that declares its Network picture, if there is one.
     pub network: String,
+    /// The text of `settings.tsv`, if there is one.
+    pub settings: String,
     pub assumes: String,
     pub cost: String,
     pub sources: Vec<String>,
@@ -91,6 +93,7 @@ impl Program {
         };
         let program = Program {
             network,
+            settings: read(&folder.join("settings.tsv"))?.unwrap_or_default(),
             idea: required("idea")?,
             takeaway: required("takeaway")?,
             next: required("next")?,

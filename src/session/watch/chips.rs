@@ -10,6 +10,7 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence::capital;
 use crate::session::interfere::sides::has_partition;
+use crate::session::labels::rule_name;
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::{
     ActMessage, CausalityMessage, CompareMessage, LaneMessage, LensMessage, Picture, SessionMessage, ViewMessage,
@@ -67,7 +68,7 @@ pub(crate) fn chips(shown: &Shown) -> Vec<Chip> {
 pub(crate) fn setting_chips(shown: &Shown) -> Vec<Chip> {
     let disabled = shown.card().variants.iter().filter(|variant| shown.has_variant(variant.id));
     let rules = disabled.map(|variant| Chip {
-        label: format!("Without “{}”", variant.rule.trim_end_matches('.')),
+        label: format!("{} off", rule_name(shown, variant)),
         remedy: "Enable the rule".to_owned(),
         icon: GlyphKind::Ignored,
         kind: ChipKind::Rule,

@@ -31,6 +31,9 @@ pub struct ViewSpec {
     /// The stored variables that a variant keeps only in memory, as in `("volatile-vote", "votedFor")`.
     pub unsaved: &'static [(&'static str, &'static str)],
     pub playground: PlaygroundSpec,
+    /// The names of the rules and parameters in Settings, as a table with tabs and a header. Each row has an id and a
+    /// short name. For a parameter, it can go on with a unit, the word `switch`, or choices such as `Pull | Push`.
+    pub settings: &'static str,
 }
 
 impl ViewSpec {
@@ -50,6 +53,7 @@ impl ViewSpec {
             plain_role: "process",
             unsaved: &[],
             playground: PlaygroundSpec::new(),
+            settings: "",
         }
     }
 
@@ -95,6 +99,10 @@ impl ViewSpec {
 
     pub const fn playground(self, playground: PlaygroundSpec) -> ViewSpec {
         ViewSpec { playground, ..self }
+    }
+
+    pub const fn settings(self, settings: &'static str) -> ViewSpec {
+        ViewSpec { settings, ..self }
     }
 
     pub const fn unsaved(self, unsaved: &'static [(&'static str, &'static str)]) -> ViewSpec {

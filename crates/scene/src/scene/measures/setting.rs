@@ -73,6 +73,21 @@ impl SettingStyle {
         }
     }
 
+    /// The word that follows a value, or an empty string.
+    pub fn unit_name(&self) -> &str {
+        match &self.unit {
+            Unit::Milliseconds => "ms",
+            Unit::Microseconds => "µs",
+            Unit::Words { plural, .. } if !self.is_named_by_unit() => plural,
+            _ => "",
+        }
+    }
+
+    /// The name of each value, if the values have names.
+    pub fn value_names(&self) -> &[String] {
+        if let Unit::Names { names, .. } = &self.unit { names } else { &[] }
+    }
+
     /// Whether the label already says what the values count, as "Requests" does.
     pub fn is_named_by_unit(&self) -> bool {
         matches!(&self.unit, Unit::Words { plural, .. } if capitalized(plural) == self.label())

@@ -8,6 +8,7 @@ pub const DECIDING: &str = "Phase 3: Commit or abort";
 pub const TERMINATING: &str = "Termination protocol";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["coordinator"], &["participant"]])
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
     .columns(&[

@@ -7,6 +7,7 @@ pub const DECIDING: &str = "Phase 2: Commit or abort";
 pub const RECOVERING: &str = "Recovery";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["coordinator"], &["participant"]])
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
     .columns(&[

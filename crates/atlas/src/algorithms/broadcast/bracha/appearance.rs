@@ -9,6 +9,7 @@ impl Appearance for Bracha {
         "With 3f + 1 processes, ECHO and READY quorums prevent a Byzantine sender from causing a split.";
     const NEXT: &'static str = "pbft";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "broadcast")]))
         .columns(&[
             StateColumn::new("echoes").note("value from each").slots(),

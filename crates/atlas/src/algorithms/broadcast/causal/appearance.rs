@@ -8,6 +8,7 @@ impl Appearance for Causal {
         "Vector clocks let a process hold a message back until its causes have been delivered.";
     const NEXT: &'static str = "total-order-sequencer";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().every(3))
         .columns(&[
             StateColumn::new("V").note("vector clock").slots(),

@@ -9,6 +9,7 @@ impl Appearance for Isis {
     const NEXT: &'static str = "zab";
     const CHARTED: &'static [&'static str] = &["clock"];
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().every(4))
         .columns(&[
             StateColumn::new("queue").shown_as("hold-back queue").short("queue").note("dashed until agreed").queue(),

@@ -7,6 +7,7 @@ impl<P: Payload> Appearance for Reliable<P> {
     const TAKEAWAY: &'static str = "Relaying lets every correct process deliver a message, even if its sender crashes.";
     const NEXT: &'static str = "uniform-reliable-broadcast";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .columns(&[
             StateColumn::new("delivered").queue(),
             StateColumn::new("Relayed").queue(),

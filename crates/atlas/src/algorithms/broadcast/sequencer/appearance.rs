@@ -9,6 +9,7 @@ impl Appearance for TotalOrder {
         "A sequencer is a simple way to get a total order, but it is a single point of failure.";
     const NEXT: &'static str = "isis-total-order";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().in_turn().every(3))
         .columns(&[
             StateColumn::new("delivered").log(),

@@ -8,6 +8,7 @@ impl Appearance for Uniform {
         "Waiting until a majority has a message ensures that it survives any minority of crashes.";
     const NEXT: &'static str = "causal-broadcast";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .columns(&[
             StateColumn::new("ack").note("known to have it").counts(&["DATA"]),
             StateColumn::new("delivered").queue(),

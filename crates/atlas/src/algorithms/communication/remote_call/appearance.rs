@@ -8,6 +8,7 @@ impl Appearance for RemoteCall {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["idle"], &["server"]])
         .playground(PlaygroundSpec::new().values(RequestValues::Default).every(5))
         .columns(&[

@@ -7,6 +7,7 @@ pub const PROPOSING: &str = "Propose";
 pub const ENDING: &str = "Decide, adopt, or flip";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .columns(&[
         StateColumn::new("x").shown_as("estimate"),
         StateColumn::new("decided"),

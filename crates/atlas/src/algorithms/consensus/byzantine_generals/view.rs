@@ -7,6 +7,7 @@ pub const RELAYING: &str = "Relay";
 pub const DECIDING: &str = "Take the majority";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["commander"]])
     .columns(&[
         StateColumn::new("val").shown_as("Orders heard").short("Orders").note("according to each general"),

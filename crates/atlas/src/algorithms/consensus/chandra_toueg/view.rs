@@ -8,6 +8,7 @@ pub const ACKNOWLEDGING: &str = "Acknowledge";
 pub const DECIDING: &str = "Decide";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().processes(5))
     .columns(&[
         StateColumn::new("x").shown_as("estimate").note("and round adopted"),

@@ -6,6 +6,7 @@ pub const FLOODING: &str = "Exchange values";
 pub const DECIDING: &str = "Decide";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .columns(&[
         StateColumn::new("W").note("known values"),
         StateColumn::new("decided"),

@@ -9,6 +9,7 @@ pub(super) const CERTIFYING: &str = "Form QC";
 pub(super) const VIEW_CHANGE: &str = "View change";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .columns(&[
         StateColumn::new("view"),
         StateColumn::new("voted").shown_as("blocks").log(),

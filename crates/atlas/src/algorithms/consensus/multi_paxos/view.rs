@@ -8,6 +8,7 @@ pub(super) const ACCEPTING: &str = "Phase 2: Accept";
 pub(super) const COMMITTING: &str = "Commit";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).processes(5).every(15))
     .columns(&[
         StateColumn::new("promised").note("highest ballot"),

@@ -19,6 +19,7 @@ const FLEXIBLE: &[&str] = &[
 const FAST: &[&str] = &["fast-paxos", "collision", "forced-pick", "no-fast-quorum", "fast-majority", "pick-any"];
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().processes(5).manual().opening(&[(1, A, "propose")]))
     .columns(&[
         StateColumn::new("own").shown_as("Own value").short("Own"),

@@ -12,6 +12,7 @@ pub(super) const VIEW_CHANGE: &str = "View change";
 pub(super) const CHECKPOINT: &str = "Checkpoint";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["client"]])
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(12))
     .columns(&[

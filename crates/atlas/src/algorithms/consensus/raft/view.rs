@@ -14,6 +14,7 @@ pub(super) const READ: &str = "Read";
 const LOG_BLOCK: u32 = 16;
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().manual().delay_ms(20).every(20))
     .columns(&[
         StateColumn::new("currentTerm").short("term"),

@@ -7,6 +7,7 @@ pub const ACKNOWLEDGING: &str = "Acknowledge";
 pub const DECIDING: &str = "Decide";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "propose")]).values(RequestValues::Default))
     .columns(&[
         StateColumn::new("got").shown_as("Messages received").short("Received"),

@@ -11,6 +11,7 @@ pub(super) const RECOVERY: &str = "Recovery";
 pub(super) const STATE_TRANSFER: &str = "State transfer";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["client"]])
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(15))
     .columns(&[

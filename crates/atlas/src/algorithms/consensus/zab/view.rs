@@ -8,6 +8,7 @@ pub(super) const SYNCHRONIZATION: &str = "Synchronization";
 pub(super) const BROADCAST: &str = "Broadcast";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).processes(5).every(15))
     .columns(&[
         StateColumn::new("current epoch").shown_as("currentEpoch").short("epoch"),

@@ -9,6 +9,7 @@ impl Appearance for Echo {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "start a wave")]))
         .plain_role("node")
         .columns(&[

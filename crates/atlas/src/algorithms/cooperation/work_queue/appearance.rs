@@ -8,6 +8,7 @@ impl Appearance for WorkQueue {
     const NEXT: &'static str = "primary-backup";
     const CHARTED: &'static [&'static str] = &["open tasks"];
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["supervisor"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().every(3).target(C))
         .columns(&[

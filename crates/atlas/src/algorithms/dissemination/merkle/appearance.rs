@@ -12,6 +12,7 @@ impl Appearance for Merkle {
         "Comparing Merkle trees from the root down finds a differing key range in O(log N) steps.";
     const NEXT: &'static str = "crdt-counters";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["write", "compare"]).values(RequestValues::Scattered))
         .columns(&[
             StateColumn::new("root").shown_as("root hash").short("root"),

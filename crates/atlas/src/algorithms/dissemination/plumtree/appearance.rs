@@ -7,6 +7,7 @@ impl Appearance for Plumtree {
         "Eager push along a spanning tree is cheap, and lazy push on the other links repairs it.";
     const NEXT: &'static str = "swim";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .plain_role("node")
         .columns(&[
             StateColumn::new("eager").shown_as("eager peers").short("eager").note("get GOSSIP"),

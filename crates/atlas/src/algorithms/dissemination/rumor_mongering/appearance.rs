@@ -6,6 +6,7 @@ impl Appearance for RumorMongering {
     const TAKEAWAY: &'static str = "Gossip reaches most processes in O(log N) rounds, but it can miss a few of them.";
     const NEXT: &'static str = "plumtree";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().processes(20).parameters(&[("k", 3)]).every(60))
         .columns(&[
             StateColumn::new("known").note("rumors"),

@@ -8,6 +8,7 @@ impl Appearance for Bully {
     const HAS_LEADER: bool = true;
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "start an election")]))
         .columns(&[
             StateColumn::new("ID").on_disk(),

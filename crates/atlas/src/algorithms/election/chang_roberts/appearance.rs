@@ -10,6 +10,7 @@ impl Appearance for ChangRoberts {
     const HAS_LEADER: bool = true;
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "start an election")]))
         .columns(&[
             StateColumn::new("id").shown_as("ID").on_disk(),

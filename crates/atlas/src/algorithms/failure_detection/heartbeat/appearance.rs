@@ -7,6 +7,7 @@ impl Appearance for Heartbeat {
     const NEXT: &'static str = "phi-accrual";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .columns(&[
             StateColumn::new("suspected"),
             StateColumn::new("alive").shown_as("heard from").short("heard").note("this round"),

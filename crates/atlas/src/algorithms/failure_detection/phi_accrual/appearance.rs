@@ -8,6 +8,7 @@ impl Appearance for PhiAccrual {
     const NEXT: &'static str = "swim";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .columns(&[
             StateColumn::new("φ").note("highest"),
             StateColumn::new("Silence").note("of that process"),

@@ -10,6 +10,7 @@ impl Appearance for Swim {
     const CHARTED: &'static [&'static str] = &["suspected"];
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .plain_role("member")
         .columns(&[
             StateColumn::new("target").note("this period"),

@@ -10,6 +10,7 @@ pub const EXECUTING: &str = "Execute";
 pub const RECOVERING: &str = "Recovery";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().requests(&["transfer", "deposit"]).values(RequestValues::Default).in_turn())
     .columns(&[
         StateColumn::new("balance"),

@@ -9,6 +9,7 @@ pub const COMMITTING_SECONDARY: &str = "Commit secondary";
 pub const RESOLVING: &str = "Resolve a lock";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["oracle"], &["client"], &["row"]])
     .playground(
         PlaygroundSpec::new().requests(&["transfer", "read"]).values(RequestValues::Scattered).every(20).target(D),

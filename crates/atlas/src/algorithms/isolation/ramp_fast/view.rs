@@ -9,6 +9,7 @@ pub const READING: &str = "Round 1: Read";
 pub const REPAIRING: &str = "Round 2: Repair";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["client"], &["partition"]])
     .playground(PlaygroundSpec::new().requests(&["write all", "read all"]).every(4))
     .columns(&[

@@ -7,6 +7,7 @@ pub const DECIDING: &str = "Decide";
 pub const VALIDATING: &str = "Validate and commit";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
+    .settings(include_str!("settings.tsv"))
     .tiers(&[&["database"], &["on call"]])
     .playground(PlaygroundSpec::new().requests(&["sign off", "sign off", "sign on"]))
     .columns(&[

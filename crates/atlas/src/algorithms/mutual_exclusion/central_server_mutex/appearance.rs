@@ -10,6 +10,7 @@ impl Appearance for CentralServerMutex {
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["server"], &["released"]])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[

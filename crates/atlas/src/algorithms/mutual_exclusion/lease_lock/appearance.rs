@@ -9,6 +9,7 @@ impl Appearance for LeaseLock {
     const NEXT: &'static str = "work-queue";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["lock service"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().in_turn().every(12))
         .columns(&[

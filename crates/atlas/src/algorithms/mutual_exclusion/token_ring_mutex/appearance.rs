@@ -10,6 +10,7 @@ impl Appearance for TokenRingMutex {
     const IN_RING: bool = true;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("state"),

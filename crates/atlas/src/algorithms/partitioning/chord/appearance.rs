@@ -6,6 +6,7 @@ impl Appearance for Chord {
     const TAKEAWAY: &'static str = "Finger tables let any node find the owner of a key in O(log N) hops.";
     const NEXT: &'static str = "dynamo-quorum";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().values(RequestValues::Scattered))
         .columns(&[
             StateColumn::new("successors").short("succ.").note("nearest first"),

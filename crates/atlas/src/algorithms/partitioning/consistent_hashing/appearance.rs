@@ -7,6 +7,7 @@ impl Appearance for ConsistentHashing {
         "When a node joins or leaves the hash ring, only about 1/N of the keys have to move.";
     const NEXT: &'static str = "chord";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().values(RequestValues::Scattered).every(4))
         .plain_role("node")
         .columns(&[

@@ -6,6 +6,7 @@ impl Appearance for Abd {
     const TAKEAWAY: &'static str = "Any two majorities overlap, so a read always finds the last completed write.";
     const NEXT: &'static str = "dynamo-quorum";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["write", "read"]))
         .columns(&[
             StateColumn::new("val").note("value"),

@@ -8,6 +8,7 @@ impl Appearance for Dynamo {
         "With R + W > N, every read quorum overlaps the quorum of the last successful write.";
     const NEXT: &'static str = "merkle-anti-entropy";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["other node"]])
         // A round of 13 lets each of up to 12 nodes read, however many are up. Siblings pile up at one that only writes.
         .playground(

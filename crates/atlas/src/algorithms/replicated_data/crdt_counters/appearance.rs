@@ -7,6 +7,7 @@ impl Appearance for CrdtCounters {
         "If merging is commutative, associative, and idempotent, the replicas always converge.";
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["increment", "increment", "decrement"]))
         .columns(&[
             StateColumn::new("P").shown_as("increments (P)").short("P").slots(),

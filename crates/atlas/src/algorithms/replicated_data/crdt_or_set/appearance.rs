@@ -7,6 +7,7 @@ impl Appearance for CrdtOrSet {
         "In an OR-Set, a remove affects only the adds it has observed, so a concurrent add wins.";
     const NEXT: &'static str = "crdt-rga";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["add", "add", "remove"]).values(RequestValues::Scattered))
         .columns(&[
             StateColumn::new("S").shown_as("added").note("S, with tags"),

@@ -9,6 +9,7 @@ impl Appearance for CrdtRga {
         "When edits refer to unique IDs instead of positions, all replicas converge on the same text.";
     const NEXT: &'static str = "dynamo-quorum";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(
             PlaygroundSpec::new()
                 .requests(&["insert at", "insert at", "delete at"])

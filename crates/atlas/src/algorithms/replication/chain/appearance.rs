@@ -9,6 +9,7 @@ impl Appearance for Chain {
         "Every update at the tail is on all the servers, so the tail alone can answer reads.";
     const NEXT: &'static str = "craq";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["client", "master"]])
         .chain()
         .overlay("successor")

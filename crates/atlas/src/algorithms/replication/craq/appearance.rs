@@ -8,6 +8,7 @@ impl Appearance for Craq {
         "Every server can answer reads, as long as it checks with the tail when its data is dirty.";
     const NEXT: &'static str = "abd-register";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["client"]])
         .chain()
         .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(4).target(A))

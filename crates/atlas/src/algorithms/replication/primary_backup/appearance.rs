@@ -8,6 +8,7 @@ impl Appearance for PrimaryBackup {
         "If every backup has a write before the client gets its reply, a failover can’t lose it.";
     const NEXT: &'static str = "chain-replication";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["client", "view service"]])
         .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(12))
         .columns(&[

@@ -7,6 +7,7 @@ impl Appearance for SessionGuarantees {
         "With version vectors, a client can switch servers without losing what it wrote or saw.";
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["client"], &["server"]])
         .playground(PlaygroundSpec::new().requests(&["write", "read", "change the server", "read", "read"]))
         .columns(&[

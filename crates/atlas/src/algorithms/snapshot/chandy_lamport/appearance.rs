@@ -8,6 +8,7 @@ impl Appearance for ChandyLamport {
     const NEXT: &'static str = "dijkstra-scholten";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().manual().opening(&[(25, A, "snapshot")]).parameters(&[("payments", 8)]))
         .columns(&[
             StateColumn::new("balance"),

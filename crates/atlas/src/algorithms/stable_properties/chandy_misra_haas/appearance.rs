@@ -8,6 +8,7 @@ impl Appearance for ChandyMisraHaas {
     const NEXT: &'static str = "two-phase-commit";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().manual().opening(&[
             (1, A, "wait for B"),
             (15, B, "wait for C"),

@@ -10,6 +10,7 @@ impl Appearance for DijkstraScholten {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "begin")]).values(RequestValues::Default))
         .columns(&[
             StateColumn::new("deficit").note("signals due"),

@@ -10,6 +10,7 @@ impl Appearance for Berkeley {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["master"], &["client"]])
         .playground(PlaygroundSpec::new().processes(4).manual().clocks(&[
             (0, 0),

@@ -9,6 +9,7 @@ impl Appearance for Cristian {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["server"], &["client"]])
         .playground(PlaygroundSpec::new().processes(3).manual().clocks(&[
             (0, 0),

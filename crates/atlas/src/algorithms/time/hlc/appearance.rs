@@ -10,6 +10,7 @@ impl Appearance for HybridClock {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Hybrid);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["send to A", "send to A", "local event"]).every(2).clocks(&[
             (0, 0),
             (8_000, 0),

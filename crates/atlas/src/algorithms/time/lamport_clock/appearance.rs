@@ -10,6 +10,7 @@ impl Appearance for LamportClock {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Lamport);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["send to A", "send to A", "local event"]).every(2))
         .columns(&[StateColumn::new("L").shown_as("clock").note("last timestamp")])
         .messages(&[MessageLabel::new("MESSAGE", "ts {ts}").phase(SEND)])

@@ -10,6 +10,7 @@ impl Appearance for NtpOffset {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .tiers(&[&["client without the time"], &["server"]])
         .playground(PlaygroundSpec::new().manual().clocks(&[(40_000, 50)]).parameters(&[("period", 200)]))
         .columns(&[

@@ -10,6 +10,7 @@ impl Appearance for VectorClocks {
     const CLOCK: Option<ClockKind> = Some(ClockKind::Vector);
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["send to A", "send to A", "local event"]).every(2))
         .columns(&[StateColumn::new("V").shown_as("vector clock").short("V").slots()])
         .messages(&[MessageLabel::new("MESSAGE", "{vt}").phase(SEND)])
