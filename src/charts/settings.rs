@@ -73,20 +73,24 @@ pub fn sliders(card: &CardOf<'_>, choices: &ChartChoices, plan: &Plan, original:
     sliders
 }
 
+/// The values at which a slider with these ends stops, in ascending order. They include the `extra` ones.
+pub fn stops(min: i64, max: i64, extra: impl IntoIterator<Item = i64>) -> Vec<i64> {
+    let is_exact = max.abs_diff(min) <= MAX_EXACT_RANGE;
+    let next = |value: &i64| {
+        let digits = value.unsigned_abs().checked_ilog10().unwrap_or(0);
+        let step = if is_exact { 1 } else { 10_i64.pow(digits.saturating_sub(1)) };
+        (value.div_euclid(step)).checked_add(1)?.checked_mul(step).filter(|next| *next < max)
+    };
+    let mut stops: Vec<i64> = std::iter::successors(Some(min), next).chain([max]).chain(extra).collect();
+    stops.sort_unstable();
+    stops.dedup();
+    stops
+}
+
 impl Slider {
     /// The values at which the slider stops, in ascending order. They include the current one.
     pub fn stops(&self) -> Vec<i64> {
-        let is_exact = self.max.abs_diff(self.min) <= MAX_EXACT_RANGE;
-        let next = |value: &i64| {
-            let digits = value.unsigned_abs().checked_ilog10().unwrap_or(0);
-            let step = if is_exact { 1 } else { 10_i64.pow(digits.saturating_sub(1)) };
-            (value.div_euclid(step)).checked_add(1)?.checked_mul(step).filter(|next| *next < self.max)
-        };
-        let mut stops: Vec<i64> = std::iter::successors(Some(self.min), next).collect();
-        stops.extend([self.max, self.default, self.value]);
-        stops.sort_unstable();
-        stops.dedup();
-        stops
+        stops(self.min, self.max, [self.default, self.value])
     }
 
     pub fn text(&self, value: i64) -> String {

@@ -20,7 +20,7 @@ pub enum FieldControl {
 #[derive(Clone, Debug, PartialEq)]
 pub struct FieldView {
     pub name: String,
-    /// Unit and range.
+    /// A few words about the setting.
     pub meaning: &'static str,
     /// See [`FieldView::id`].
     #[doc(hidden)]
@@ -88,7 +88,7 @@ pub(in crate::session) fn process_names(process_count: u16) -> Vec<String> {
 }
 
 /// Text of a fixed-point `value` with `decimals` digits after the point, without trailing zeros.
-fn format_decimal(value: i64, decimals: u32) -> String {
+pub(in crate::session) fn format_decimal(value: i64, decimals: u32) -> String {
     let scale = 10u64.pow(decimals);
     let (whole, fraction) = (value.unsigned_abs() / scale, value.unsigned_abs() % scale);
     let sign = if value < 0 { "-" } else { "" };

@@ -1,5 +1,6 @@
 //! The names that an algorithm gives its rules and parameters, from the table in its `ViewSpec::settings`.
 
+use orrery_atlas::internal::listed_program;
 use orrery_scene::internal::sentence_case;
 
 use crate::model::Variant;
@@ -26,9 +27,10 @@ pub(in crate::session) fn labels(shown: &Shown) -> impl Iterator<Item = Label> +
 /// A rule's short name, such as "Commit rule". A program names its rules itself, but the id of any other variant says
 /// what happens without the rule, so it can't stand in for a missing name.
 pub(crate) fn rule_name(shown: &Shown, rule: &Variant<&str>) -> String {
+    let is_program = shown.recording().plan().program.is_some() || listed_program(shown.card().id).is_some();
     match labels(shown).find(|label| label.id == rule.id) {
         Some(label) => label.name.to_owned(),
-        None if shown.recording().plan().program.is_some() => sentence_case(rule.id),
+        None if is_program => sentence_case(rule.id),
         None => rule.rule.trim_end_matches('.').to_owned(),
     }
 }

@@ -11,6 +11,7 @@ pub(crate) mod api;
 mod cache;
 mod challenge;
 mod commands;
+pub(crate) mod control;
 mod drawing;
 pub(crate) mod events;
 mod explore;

@@ -171,6 +171,7 @@ pub fn install_tools() {
     install_watching();
     sheets::adopt_styles(embedded_text!("static/drawer.css"));
     sheets::adopt_styles(embedded_text!("static/timeline.css"));
+    sheets::adopt_styles(embedded_text!("static/settings.css"));
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
     sheets::adopt_styles(embedded_text!("static/guide-links.css"));

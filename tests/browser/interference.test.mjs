@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { marks, notice, open, orrery, painted, press, refusal, sentences, start, where } from "./harness.mjs";
+import { marks, notice, open, openTool, orrery, painted, press, refusal, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -39,24 +39,26 @@ const messageRow = (page) => page.locator(".tray ol > li.is-message").first();
 
 async function chooseMessage(page) {
   await messageRow(page).locator(".what").focus();
-  for (let turn = 0; turn < 8; turn++) {
-    await page.keyboard.press("Tab");
-    const name = await page.evaluate(() => document.activeElement.getAttribute("aria-label"));
-    if (name === "Inspect") break;
-  }
+  await painted(page);
+  await press(page, "Tab", "Tab", "Tab", "Tab");
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Inspect");
   await press(page, "Enter");
   await page.evaluate(() => document.activeElement.blur());
 }
 
-/** A button of the inspector; the finer ones stand behind “more”. */
-function inspect(page, name) {
-  const button = page.locator(".inspector .verbs button").filter({ hasText: name }).first();
-  const click = async () => {
-    await button.waitFor({ state: "attached" });
-    if (!(await button.isVisible())) await page.locator(".inspector .finer > summary").click();
-    await button.click();
-  };
-  return { click };
+const choose = (page, name) => page.locator(".popover").getByRole("button", { name }).first().click();
+
+/** Clicks the mark in Network whose sentence starts this way. */
+async function clickMark(page, start) {
+  const mark = (await marks(page, "arena")).find(({ text }) => text.startsWith(start));
+  await page.mouse.click(mark.x, mark.y);
+  await painted(page);
+}
+
+/** Goes from the open menu to More faults, and returns that form. */
+async function moreFaults(page) {
+  await choose(page, /^More faults/);
+  return page.locator(".interfere");
 }
 
 test("a message, by keys alone", async () => {
@@ -84,23 +86,26 @@ test("a message, by keys alone", async () => {
   await context.close();
 });
 
-test("a message, by pointer: from its row and from the inspector", async () => {
+test("a message, by pointer: from its row and from its menu", async () => {
   const { page, context, faults } = await newest();
   const row = messageRow(page);
   const verb = async (name) => {
     await row.hover();
     await row.getByRole("button", { name, exact: true }).click();
   };
-  assert.match(await happens(page, () => verb("Duplicate")), /is duplicated/);
+  const fromMenu = async (name) => {
+    await verb("Inspect");
+    return happens(page, () => choose(page, name));
+  };
+  assert.match(await fromMenu(/^Duplicate/), /is duplicated/);
   assert.match(await happens(page, () => verb("Delay")), /is delayed/);
-  await verb("Inspect");
-  await painted(page);
-  assert.match(await happens(page, () => inspect(page, "Hold").click()), /is held back/);
-  assert.match(await happens(page, () => inspect(page, "Release").click()), /is released/);
-  assert.match(await happens(page, () => inspect(page, "Delay").click()), /is delayed/);
-  assert.match(await happens(page, () => inspect(page, "Deliver now").click()), /receives/);
+  assert.match(await fromMenu(/^Hold back/), /is held back/);
+  await page.locator("summary", { hasText: "Not possible now" }).click();
+  await page.locator(".tray li.no", { hasText: /held/ }).getByRole("button").first().click();
+  assert.match(await happens(page, () => choose(page, /^Release/)), /is released/);
+  assert.match(await fromMenu(/^Deliver now/), /receives/);
   assert.match(await happens(page, () => verb("Hold")), /is held back/);
-  assert.match(await happens(page, () => inspect(page, "Drop").click()), /is dropped/);
+  assert.match(await fromMenu(/^Drop/), /is dropped/);
   const first = page.locator(".tray ol > li:not(.no) .what").first();
   const text = await first.textContent();
   const sentence = await happens(page, () => first.click());
@@ -112,7 +117,7 @@ test("a message, by pointer: from its row and from the inspector", async () => {
 test("a process, by keys alone", async () => {
   const { page, context, faults } = await newest();
   await press(page, "ArrowDown", "ArrowDown");
-  assert.equal(await page.locator(".pick [aria-pressed=true]").textContent(), "B");
+  assert.equal(await page.locator("#popover-title").textContent(), "B");
   assert.match(await happens(page, () => press(page, "x")), /^Crash B/);
   await press(page, "h");
   assert.notEqual(await notice(page), "", "a crashed process was paused and nothing was said");
@@ -143,21 +148,59 @@ test("a request, by key and by pointer, counts its numbers up", async () => {
   await context.close();
 });
 
-test("a process, by pointer: every button of the inspector", async () => {
+test("a message is corrupted, and that of a Byzantine sender is forged and gets another sender", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "load", { algorithm: "bracha-broadcast" });
+  await press(page, "s");
+  for (const name of [/^Links, clocks/, /^Behavior of all links/]) await page.locator("summary", { hasText: name }).click();
+  await page.getByRole("switch", { name: "Authenticated senders" }).click();
+  await openTool(page, "Steps");
+  await page.evaluate(() => {
+    orrery.seek(0);
+    while (!orrery.enabled().some(({ action }) => action.deliver)) orrery.step(1);
+  });
+  const tamper = async (name) => {
+    await chooseMessage(page);
+    const form = await moreFaults(page);
+    const sentence = await happens(page, () => form.getByRole("button", { name }).first().click());
+    assert.equal(await form.count(), 0);
+    return sentence;
+  };
+  await tamper(/^Make \w Byzantine/);
+  assert.match(await tamper(/^Forge/), /forge/i);
+  assert.match(await tamper(/^Impersonate/), /claim|impersonat|appear|come from/i);
+  assert.match(await tamper("Corrupt"), /corrupt/i);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a process, by pointer: its menu, its chips, and More faults", async () => {
   const { page, context, faults } = await newest();
-  await page.locator(".pick button").filter({ hasText: /^C$/ }).click();
-  const click = (name) => happens(page, () => inspect(page, name).click());
-  assert.match(await click("Pause"), /^Pause C/);
-  assert.match(await click("Resume"), /^Resume C/);
-  assert.match(await click("Half speed"), /^Run C at 50% speed/);
-  assert.match(await click("Full speed"), /^Run C at normal speed/);
-  assert.match(await click(/^Fire/), /^C's .* timer fires/);
-  assert.match(await click("Crash after next send"), /^Crash C after its next send/);
-  await page.locator(".pick button").filter({ hasText: /^D$/ }).click();
-  assert.match(await click("after 2 sends"), /^Crash D after 2 more sends/);
-  assert.match(await click(/^Crash/), /^Crash D/);
-  assert.match(await click("Recover"), /^Recover D/);
-  assert.match(await click("Split the network"), /^Split the network: D \| A, B, C, E/);
+  const click = async (process, name) => {
+    await clickMark(page, `${process}: `);
+    return happens(page, () => choose(page, name));
+  };
+  const fromForm = async (process, name, count) => {
+    await clickMark(page, `${process}: `);
+    const form = await moreFaults(page);
+    if (count) {
+      await form.getByLabel("Kind of action").selectOption({ label: "send" });
+      await form.getByLabel("Actions before the crash").fill(count);
+    }
+    const sentence = await happens(page, () => form.getByRole("button", { name }).click());
+    await choose(page, "Close");
+    return sentence;
+  };
+  assert.match(await click("C", /^Pause/), /^Pause C/);
+  assert.match(await click("C", /^Resume/), /^Resume C/);
+  assert.match(await fromForm("C", "Half speed"), /^Run C at 50% speed/);
+  assert.match(await happens(page, () => page.getByRole("button", { name: /^C slow/ }).click()), /^Run C at normal speed/);
+  assert.match(await click("C", /^Time out now/), /^C's .* timer fires/);
+  assert.match(await fromForm("C", "Crash C there", "1"), /^Crash C after its next send/);
+  assert.match(await fromForm("D", "Crash D there", "2"), /^Crash D after 2 more sends/);
+  assert.match(await click("D", /^Crash D/), /^Crash D/);
+  assert.match(await click("D", /^Restart D/), /^Recover D/);
+  assert.match(await click("D", /^Isolate/), /^Split the network: D \| A, B, C, E/);
   // C crashes by itself at its next send.
   await page.evaluate(() => {
     for (let step = 0; step < 300; step++) orrery.step(1);
@@ -168,29 +211,40 @@ test("a process, by pointer: every button of the inspector", async () => {
   await context.close();
 });
 
+test("chips of one kind merge when they don't fit, and their list ends each fault", async () => {
+  const { page, context, faults } = await newest();
+  for (const process of [0, 1, 2]) await orrery(page, "act", { fault: { crash: { process } } });
+  await orrery(page, "act", { fault: { pause: { process: 3 } } });
+  await page.locator(".fault-chips summary", { hasText: "3 crashed" }).click();
+  assert.match(await happens(page, () => page.getByRole("button", { name: /^B crashed/ }).click()), /^Recover B/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
 test("a link: cut and healed, both ways and one way", async () => {
   const { page, context, faults } = await newest();
-  const choose = async () => {
-    const link = (await marks(page, "arena")).find(({ text }) => text.startsWith("link between A and D"));
-    await page.mouse.click(link.x, link.y);
-    await painted(page);
+  const click = async (name) => {
+    await clickMark(page, "A: ");
+    await choose(page, "Link A–D");
+    return happens(page, () => choose(page, name));
   };
-  await choose();
-  const click = (name) => happens(page, () => inspect(page, name).click());
+  const chip = (name) => happens(page, () => page.locator(".fault-chips").getByRole("button", { name }).click());
+  await clickMark(page, "link between A and D");
   assert.match(await happens(page, () => press(page, "x")), /^Cut the link between A and D/);
   assert.match(await happens(page, () => press(page, "r")), /^Heal the link between A and D/);
-  assert.match(await click("Cut A→D only"), /^Cut the link from A to D/);
-  assert.match(await page.locator(".inspector h2").first().textContent(), /cut from A to D/);
-  assert.match(await click("Heal"), /^Heal the link between A and D/);
-  assert.match(await click("Cut D→A only"), /^Cut the link from D to A/);
-  assert.match(await click(/^Cut$|^CutX$/), /^Cut the link between A and D/);
-  assert.match(await click("Heal"), /^Heal the link between A and D/);
+  await choose(page, "Close");
+  assert.match(await click("Cut only A→D"), /^Cut the link from A to D/);
+  assert.match(await click(/^Heal the link/), /^Heal the link between A and D/);
+  assert.match(await click("Cut only D→A"), /^Cut the link from D to A/);
+  assert.match(await click(/^Cut the link/), /^Cut the link between A and D/);
+  assert.match(await chip(/^A–D cut/), /^Heal the link between A and D/);
   assert.match(await refusal(page, "act", { fault: { heal: { from: 0, to: 3, both: true } } }), /no link is cut/);
-  assert.match(await click(/^CutX?$/), /^Cut the link between A and D/);
-  assert.match(await click("Heal A→D only"), /^Heal the link from A to D/);
-  assert.match(await page.locator(".inspector h2").first().textContent(), /cut from D to A/);
-  assert.match(await click("Heal D→A only"), /^Heal the link from D to A/);
-  assert.match(await page.locator(".inspector h2").first().textContent(), /working/);
+  assert.match(await click(/^Cut the link/), /^Cut the link between A and D/);
+  await clickMark(page, "A: ");
+  const form = await moreFaults(page);
+  await form.getByLabel("Other end").selectOption({ label: "D" });
+  assert.match(await happens(page, () => form.getByRole("button", { name: "Heal only A→D" }).click()), /^Heal the link from A to D/);
+  assert.match(await chip(/^D→A cut/), /^Heal the link from D to A/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -198,41 +252,13 @@ test("a link: cut and healed, both ways and one way", async () => {
 test("a link is found without a pointer, too", async () => {
   const { page, context, faults } = await newest();
   await press(page, "ArrowDown");
-  await page.locator(".links summary", { hasText: "'s links" }).focus();
-  await press(page, "Enter", "Tab", "Enter");
-  assert.match(await page.locator(".inspector h2").first().textContent(), /^Link between A and B/);
-  await page.evaluate(() => document.activeElement.blur());
+  await page.getByRole("button", { name: "Link A–B" }).focus();
+  await press(page, "Enter");
+  assert.equal(await page.locator("#popover-title").textContent(), "Between A and B");
   assert.match(await happens(page, () => press(page, "x")), /^Cut the link between A and B/);
   assert.match(await happens(page, () => press(page, "r")), /^Heal the link between A and B/);
   assert.deepEqual(await faults(), []);
   await context.close();
-});
-
-test("a group is isolated, by pointer and without one", async () => {
-  const { page, context, faults } = await newest();
-  const process = async (name) => {
-    const mark = (await marks(page, "arena")).find(({ text }) => text.startsWith(`${name}: `));
-    await page.keyboard.down("Shift");
-    await page.mouse.click(mark.x, mark.y);
-    await page.keyboard.up("Shift");
-  };
-  await process("A");
-  await process("C");
-  assert.match(await happens(page, () => press(page, "i")), /^Split the network: A, C \| B, D, E/);
-  const { page: other, context: second } = await newest();
-  await press(other, "ArrowDown");
-  await other.getByRole("button", { name: "Split", exact: true }).click();
-  await other.getByRole("region", { name: "Split the network" }).getByRole("checkbox", { name: "C" }).click();
-  const split = other.getByRole("button", { name: /^Split the network: A, C/ });
-  assert.match(await happens(other, () => split.click()), /^Split the network: A, C \| B, D, E/);
-  await other.locator(".links summary", { hasText: "'s links" }).click();
-  assert.match(
-    await happens(other, () => other.getByRole("button", { name: "Heal every link" }).click()),
-    /^Heal every link/,
-  );
-  assert.deepEqual(await faults(), []);
-  await context.close();
-  await second.close();
 });
 
 test("what cannot be done is refused with a sentence, and nothing changes", async () => {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, propertyStatuses, notice, open, orrery, painted, press, ready, sentences, start, where } from "./harness.mjs";
+import { axe, propertyStatuses, notice, open, openTool, orrery, painted, press, ready, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -10,6 +10,9 @@ after(() => site?.close());
 
 /** The plan as the file holds it. */
 const plan = async (page) => (await orrery(page, "scenario")).plan;
+
+const settings = (page) => page.getByRole("region", { name: "Settings" });
+const number = (page, name) => page.getByRole("textbox", { name });
 
 async function change(page, field, value) {
   await field.fill(String(value));
@@ -20,25 +23,25 @@ test("processes, seed, links and parameters change the run, and the panel stays 
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await press(page, "s");
-  const dialog = page.getByRole("dialog");
+  const tool = settings(page);
   const digests = new Set([(await where(page)).digest]);
   const different = async (what) => {
     await painted(page);
     const { digest } = await where(page);
     assert.ok(!digests.has(digest), `${what} changes nothing`);
     digests.add(digest);
-    assert.ok(await dialog.isVisible(), `${what} closes the panel`);
+    assert.ok(await tool.isVisible(), `${what} closes the panel`);
   };
-  await change(page, dialog.getByLabel(/^Processes/), 7);
+  await change(page, number(page, "Processes"), 7);
   await different("processes");
   assert.equal((await plan(page)).processes, 7);
   assert.equal(Object.keys(await orrery(page, "state")).length, 7);
-  await change(page, dialog.getByLabel(/^Seed/), 4_242);
+  await change(page, number(page, "Seed"), 4_242);
   await different("seed");
   assert.equal(Number((await plan(page)).seed), 4_242);
-  await dialog.getByLabel(/^Links/).selectOption("bad-wifi");
+  await tool.getByLabel(/^Network/).selectOption("bad-wifi");
   await different("links");
-  await change(page, dialog.getByLabel(/^election-timeout/), 77);
+  await change(page, number(page, "Election timeout"), 77);
   await different("a parameter");
   assert.equal((await plan(page)).parameters["election-timeout"], 77);
   assert.deepEqual(await faults(), []);
@@ -49,9 +52,8 @@ test("what is out of range is refused with a sentence, and the run stays", async
   const { page, context, faults } = await open(site);
   await press(page, "s");
   const before = await where(page);
-  const dialog = page.getByRole("dialog");
-  for (const [label, value] of [[/^Processes/, 0], [/^Processes/, 9_999], [/^Processes/, ""], [/^heartbeat/, -5]]) {
-    await change(page, dialog.getByLabel(label), value);
+  for (const [label, value] of [["Processes", 0], ["Processes", 9_999], ["Processes", ""], ["Heartbeat", -5], ["Message loss", 101], ["Seed", "x"]]) {
+    await change(page, number(page, label), value);
     assert.match(await notice(page), /^[^\n]+\.$/, `${label} ${value}`);
     assert.deepEqual(await where(page), before, `${label} ${value}`);
   }
@@ -62,7 +64,7 @@ test("what is out of range is refused with a sentence, and the run stays", async
 test("the same seed gives the same run", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "s");
-  const seed = page.getByRole("dialog").getByLabel(/^Seed/);
+  const seed = number(page, "Seed");
   const first = await where(page);
   const own = await seed.inputValue();
   await change(page, seed, 77);
@@ -81,19 +83,54 @@ test("a rule that is switched off is named, and what it protects can break", asy
   await orrery(page, "load", { algorithm: "raft", scenario: "half-majority" });
   await press(page, "End");
   assert.match((await propertyStatuses(page)).join(), /violated/);
-  assert.match(await page.locator(".head").textContent(), /rule disabled/);
+  const chip = page.getByRole("button", { name: /^Majority quorums off/ });
+  await chip.waitFor();
   await press(page, "s");
-  const rules = page.getByRole("dialog").getByRole("checkbox");
-  const off = page.getByRole("dialog").locator("input[type=checkbox]:not(:checked)");
-  assert.equal(await off.count(), 1);
-  assert.ok((await rules.count()) > 1);
+  await unfold(page, "More rules and options1 off");
+  const rule = settings(page).getByRole("switch", { name: "Majority quorums" });
+  assert.equal(await rule.isChecked(), false);
+  assert.match(await settings(page).locator(".consequence").textContent(), /“.+” can now fail/);
+  assert.deepEqual(await axe(page), []);
   // The rule back in force: nothing breaks.
-  await off.focus();
+  await rule.focus();
   await press(page, "Space");
   assert.deepEqual((await plan(page)).variants ?? [], []);
-  await press(page, "Escape", "End");
+  assert.equal(await chip.count(), 0);
+  await rule.blur();
+  await press(page, "End");
   assert.doesNotMatch((await propertyStatuses(page)).join(), /violated/);
-  assert.doesNotMatch(await page.locator(".head").textContent(), /rule disabled/);
+  await press(page, "s");
+  await settings(page).getByRole("switch", { name: "Commit rule" }).click();
+  await settings(page).getByRole("button", { name: "Show me" }).click();
+  await page.waitForFunction(() => orrery.scenario().plan.variants?.join() === "fig8" && !/majority/i.test(orrery.scenario().title));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a running playground disturbs neither typing nor dragging, and a change keeps the focus", async () => {
+  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground", view: null, reducedMotion: false });
+  await press(page, "s");
+  const runsOn = async () => page.waitForFunction((event) => orrery.event() > event + 1, await orrery(page, "event"));
+  const parameters = async () => (await plan(page)).parameters ?? {};
+  await number(page, "Election timeout").fill("22");
+  await runsOn();
+  await page.keyboard.type("0\n");
+  await page.waitForFunction(() => orrery.scenario().plan.parameters?.["election-timeout"] === 220);
+  assert.equal(await number(page, "Election timeout").and(page.locator(":focus")).count(), 1);
+  const slider = settings(page).getByRole("slider", { name: "Heartbeat interval" });
+  const [box, before] = [await slider.boundingBox(), await parameters()];
+  await page.mouse.move(box.x + 0.3 * box.width, box.y + box.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(box.x + 0.2 * box.width, box.y + box.height / 2, { steps: 3 });
+  await runsOn();
+  assert.deepEqual(await parameters(), before, "nothing changes before the release");
+  const dragged = Number(await number(page, "Heartbeat interval").inputValue());
+  await page.mouse.up();
+  await page.waitForFunction((value) => orrery.scenario().plan.parameters.heartbeat === value, dragged);
+  await page.keyboard.press("ArrowRight");
+  await page.waitForFunction((value) => orrery.scenario().plan.parameters.heartbeat === value + 1, dragged);
+  await settings(page).getByRole("switch", { name: "Pre-vote" }).click();
+  assert.equal((await parameters())["pre-vote"], 1);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -144,11 +181,9 @@ test("Explore opens scenarios of every chapter", async () => {
       // By key: the list may still move under a pointer while fonts arrive.
       await card.press("Enter");
       await page.getByRole("dialog").waitFor({ state: "detached" });
-      if (free) await page.locator(".main:has(.play-foot) .top-end").getByRole("button", { name: "All tools" }).click();
       // A long run is opened in slices, and the page stays usable meanwhile.
-      await page.locator(".heading-row").waitFor();
       await page.waitForFunction((title) => orrery.scenario().title === title, title);
-      if (!free) assert.notEqual((await page.locator(".say h2").textContent()).trim(), "");
+      assert.notEqual((await page.locator("main h1, main h2").first().textContent()).trim(), "");
       await press(page, "End", "ArrowDown", "ArrowLeft", "Home");
       assert.equal(await orrery(page, "event"), 0, title);
       // The heavy look only at some.
@@ -167,7 +202,7 @@ test("Explore opens scenarios of every chapter", async () => {
 
 /** Unfolds a group of the setup, with the keyboard. */
 async function unfold(page, name) {
-  const summary = page.getByRole("dialog").locator("summary", { hasText: name });
+  const summary = settings(page).locator("summary", { hasText: new RegExp(`^${name}`) });
   await summary.focus();
   await press(page, "Enter");
 }
@@ -176,25 +211,26 @@ test("links, single links, timing, disks and clocks can be set, and a reload kee
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await press(page, "s");
-  const dialog = page.getByRole("dialog");
+  const tool = settings(page);
+  await unfold(page, "Links, clocks, and disks");
   await unfold(page, "Behavior of all links");
-  await dialog.getByLabel(/^delay distribution/).selectOption("1");
-  await change(page, dialog.getByLabel(/^maximum delay/), 31.25);
-  await change(page, dialog.getByLabel(/^lost/), 12);
+  await tool.getByLabel(/^Delay distribution/).selectOption("1");
+  await change(page, number(page, "Maximum delay"), 31.25);
+  await change(page, number(page, "Message loss"), 1.2);
   await unfold(page, "Link abstraction");
-  await dialog.getByLabel(/^links/).selectOption("2");
+  await tool.getByLabel(/^Link type/).selectOption("2");
   await unfold(page, "Disks");
-  await change(page, dialog.getByLabel(/^synced every/), 40);
+  await change(page, number(page, "Sync interval"), 40);
   await unfold(page, "Clocks");
-  await change(page, dialog.getByLabel(/^B offset/), -1.5);
+  await change(page, number(page, "B's clock offset"), -1.5);
   await unfold(page, "Individual links");
-  await dialog.getByRole("button", { name: "A to C: same as the other links" }).press("Enter");
+  await tool.getByRole("button", { name: "A to C: same as the other links" }).press("Enter");
   await painted(page);
-  await dialog.getByLabel(/^A → C/).selectOption("none");
-  await dialog.getByRole("button", { name: "A to C: no link" }).waitFor();
+  await tool.getByLabel(/^A → C/).selectOption("none");
+  await tool.getByRole("button", { name: "A to C: no link" }).waitFor();
   await unfold(page, "Timing");
-  await dialog.getByLabel(/^model/).selectOption("1");
-  await change(page, dialog.getByLabel(/^GST/), 250);
+  await tool.getByLabel(/^Timing model/).selectOption("1");
+  await change(page, number(page, "Stabilization time"), 250);
   assert.equal(await notice(page), "");
   const set = await plan(page);
   assert.deepEqual(set.network.delay.uniform.max, 31_250);
@@ -218,47 +254,46 @@ test("links, single links, timing, disks and clocks can be set, and a reload kee
 test("settings that contradict each other are explained, and nothing changes", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "s");
-  const dialog = page.getByRole("dialog");
+  const tool = settings(page);
+  await unfold(page, "Links, clocks, and disks");
   await unfold(page, "Timing");
-  const model = dialog.getByLabel(/^model/);
+  const model = tool.getByLabel(/^Timing model/);
   await model.selectOption("2");
   await painted(page);
   const before = await where(page);
-  const bound = dialog.getByLabel(/^Δ/);
+  const bound = number(page, "Delay bound");
   const own = await bound.inputValue();
   await change(page, bound, 0.001);
   assert.match(await notice(page), /Δ is .* takes at least .*; increase Δ/);
   assert.equal(await bound.inputValue(), own, "the field shows what holds");
   await unfold(page, "Behavior of all links");
-  await dialog.getByLabel(/^flaps/).selectOption("1");
+  await tool.getByRole("switch", { name: "Flapping" }).click();
   await painted(page);
-  await dialog.getByLabel(/^while down/).selectOption("2");
+  await tool.getByLabel(/^While down/).selectOption("2");
   await painted(page);
   assert.match(await notice(page), /while the network is down, messages wait/);
-  assert.equal(await dialog.getByLabel(/^while down/).inputValue(), "0", "a refused choice falls back");
-  await dialog.getByLabel(/^flaps/).selectOption("0");
+  assert.equal(await tool.getByLabel(/^While down/).inputValue(), "0", "a refused choice falls back");
+  await tool.getByRole("switch", { name: "Flapping" }).click();
   await painted(page);
   assert.equal((await where(page)).digest, before.digest);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("what the algorithm assumes and the run lacks is said in the first line, the setup and on the card", async () => {
+test("what the algorithm assumes and the run lacks is said in Settings, on the card, and in Check", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "ricart-agrawala", scenario: "two-at-once" });
-  const chip = page.locator(".head .lacks");
-  assert.equal(await chip.count(), 0);
   await press(page, "s");
-  await page.getByRole("dialog").getByLabel(/^Links/).selectOption("bad-wifi");
-  await page.getByRole("dialog").getByText("the network loses 100 in every 1,000").waitFor();
-  await press(page, "Escape", "a");
-  await page.getByRole("dialog").getByText("the network loses 100 in every 1,000").waitFor();
+  assert.equal(await page.locator(".shortfalls").count(), 0);
+  await settings(page).getByLabel(/^Network/).selectOption("bad-wifi");
+  const sentence = /assumes that no message is lost, but the network loses 100 in every 1,000/;
+  await settings(page).getByText(sentence).waitFor();
+  await page.evaluate(() => document.activeElement.blur());
+  await press(page, "a");
+  await page.getByRole("dialog").getByText(sentence).waitFor();
   await press(page, "Escape");
-  await chip.locator("summary").focus();
-  assert.equal(await chip.locator("li").first().isVisible(), false);
-  await press(page, "Enter");
-  assert.match(await chip.locator("li").first().textContent(), /assumes that no message is lost/);
-  assert.ok(await chip.locator("li").first().isVisible());
+  await openTool(page, "Check");
+  await page.getByRole("region", { name: "Check" }).getByText(sentence).waitFor();
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -268,22 +303,22 @@ test("more ways to interfere: by pointer, by keyboard and by name", async () => 
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await press(page, "End", "ArrowDown", ".");
-  const dialog = page.getByRole("dialog");
+  const dialog = page.getByRole("dialog", { name: /faults/i });
   assert.deepEqual(await axe(page), []);
   const newest = async () => (await sentences(page, await orrery(page, "event"), await orrery(page, "event")))[0];
-  await change(page, dialog.getByLabel(/^messages/), 300);
+  await change(page, number(page, "Messages lost"), 30);
   await dialog.getByRole("button", { name: "Omit sends", exact: true }).click();
   await dialog.waitFor({ state: "detached" });
   assert.match(await newest(), /^A fails to send 30\.0% of its messages/);
   // The group is chosen with the keyboard; all of it lies.
   await press(page, ".");
-  await dialog.getByRole("group", { name: "processes" }).getByRole("button", { name: "B" }).press("Space");
+  await dialog.getByRole("group", { name: "Byzantine processes" }).getByRole("button", { name: "B" }).press("Space");
   await dialog.getByRole("button", { name: "Make A, B Byzantine" }).press("Enter");
   await dialog.waitFor({ state: "detached" });
   assert.match(await newest(), /byzantine/i);
   await press(page, ".");
-  await dialog.getByLabel(/^A–/).selectOption("1");
-  await dialog.getByLabel(/^C–/).selectOption("2");
+  await dialog.getByLabel(/^A's group/).selectOption("1");
+  await dialog.getByLabel(/^C's group/).selectOption("2");
   await dialog.getByRole("button", { name: "Split the network" }).click();
   await dialog.waitFor({ state: "detached" });
   assert.match(await newest(), /split the network/i);
@@ -301,11 +336,12 @@ test("more ways to interfere: by pointer, by keyboard and by name", async () => 
   await context.close();
 });
 
-test("what falls away at a crash is shown struck through", async () => {
+test("what falls away at a crash is shown as lost", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await press(page, "End", "ArrowDown", "x");
-  const lost = page.locator(".state tr", { has: page.locator("del") }).filter({ hasText: "lost" });
+  await page.getByText("All variables").click();
+  const lost = page.locator(".popover tr", { has: page.locator("mark") }).filter({ hasText: /lost \(was/ });
   assert.ok((await lost.count()) > 1);
   assert.match(await lost.allTextContents().then((rows) => rows.join()), /commitIndex/);
   await press(page, "ArrowRight");

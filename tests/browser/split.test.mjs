@@ -1,76 +1,82 @@
-// Splitting the network: a line drawn between the processes, or boxes that are ticked, and a button that names both sides.
+// Partitioning the network: with the button, by dragging, by choosing a side, and with the form under More faults.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, sentences, start } from "./harness.mjs";
+import { axe, marks, notice, open, orrery, overflow, painted, press, sentences, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-const bar = (page) => page.getByRole("region", { name: "Split the network" });
-const button = (page) => bar(page).getByRole("button", { name: /^Split the network/ });
 const newest = async (page) => (await sentences(page, ...Array(2).fill(await orrery(page, "event"))))[0];
-/** Which of the links between these are cut now. */
-const cuts = (page) => page.evaluate(() => {
-  const before = orrery.event();
-  return orrery.events(before, before)[0].kind;
-});
+const discOf = async (page, name) => (await marks(page, "arena")).find(({ text }) => text.startsWith(`${name}: `));
 
-test("boxes are ticked by keys alone, and the button does what it names", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "End", "Escape", "i");
-  assert.equal(await button(page).isDisabled(), true, "nobody is chosen yet");
-  await bar(page).getByRole("checkbox", { name: "B" }).focus();
-  await press(page, "Space");
-  await bar(page).getByRole("checkbox", { name: "A" }).focus();
-  await press(page, "Space");
-  assert.match(await button(page).innerText(), /^Split the network: A, B \| C, D, E$/);
+async function raft(options) {
+  const opened = await open(site, options);
+  await orrery(opened.page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await press(opened.page, "End");
+  return opened;
+}
+
+test("the form assigns groups by keys alone, and nothing happens before its button is pressed", async () => {
+  const { page, context, faults } = await raft({ width: 390, height: 844 });
+  await press(page, ".");
+  const button = page.getByRole("button", { name: "Split the network" });
+  assert.equal(await button.isDisabled(), true, "no process is in a group yet");
+  const event = await orrery(page, "event");
+  await page.getByLabel("A's group").focus();
+  await press(page, "1", "Tab", "1", "Tab", "2", "Tab", "2", "Tab", "2");
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await axe(page), []);
-  const event = await orrery(page, "event");
-  await button(page).focus();
-  assert.equal(await orrery(page, "event"), event, "nothing happens before it is pressed");
+  assert.equal(await orrery(page, "event"), event);
+  await button.focus();
   await press(page, "Enter");
-  assert.equal(await newest(page), "Split the network: A, B | C, D, E.");
-  assert.equal(await cuts(page), "cut");
-  assert.equal(await bar(page).count(), 0);
+  assert.match(await newest(page), /^Split the network: A, B \| C, D, E/);
+  assert.equal(await button.count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("a line through the network parts it, by pointer", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "End", "Escape");
-  const box = await page.locator("canvas.arena").boundingBox();
-  const sides = new Set();
-  for (const part of [0.3, 0.7]) {
-    await page.mouse.move(box.x + part * box.width, box.y + 4);
-    await page.mouse.down();
-    await page.mouse.move(box.x + part * box.width, box.y + 0.6 * box.height, { steps: 5 });
-    await page.mouse.up();
-    await painted(page);
-    sides.add(await button(page).innerText());
+test("Shift-clicked processes form one side, and the chip heals the partition", async () => {
+  const { page, context, faults } = await raft();
+  await page.keyboard.down("Shift");
+  for (const name of ["A", "C"]) {
+    const { x, y } = await discOf(page, name);
+    await page.mouse.click(x, y);
   }
-  assert.equal(sides.size, 2, [...sides].join());
-  const named = [...sides][1];
-  await button(page).click();
-  await painted(page);
-  assert.equal(await newest(page), `${named}.`);
-  await page.getByRole("button", { name: "Split", exact: true }).click();
-  await bar(page).getByRole("button", { name: "Cancel the split" }).click();
-  assert.equal(await bar(page).count(), 0);
+  await page.keyboard.up("Shift");
+  await press(page, "i");
+  assert.equal(await newest(page), "Split the network: A, C | B, D, E.");
+  await page.getByRole("button", { name: /^Partition\. Heal it/ }).click();
+  assert.match(await newest(page), /^Heal every link/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("it has a name in the search", async () => {
-  const { page, context, faults } = await open(site, { width: 390, height: 844 });
-  await press(page, "Escape", "/");
-  await page.keyboard.type("Split the network, with the checked processes on one side");
+test("a line through Network parts it, and so does the button of a playground", async () => {
+  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground" });
+  const [a, b, e] = [await discOf(page, "A"), await discOf(page, "B"), await discOf(page, "E")];
+  // The line runs between A and its two neighbors, parallel to the link between those.
+  const along = (share) => [(a.x + b.x + share * (e.x - b.x)) / 2, (a.y + b.y + share * (e.y - b.y)) / 2];
+  await page.mouse.move(...along(-0.6));
+  await page.mouse.down();
+  await page.mouse.move(...along(1.6), { steps: 5 });
+  await page.mouse.up();
+  await painted(page);
+  assert.match(await newest(page), /^Split the network: (A \| B, C, D, E|B, C, D, E \| A)/);
+  await page.getByRole("button", { name: "Heal", exact: true }).click();
+  await page.getByRole("button", { name: "Partition", exact: true }).click();
+  assert.match(await newest(page), /^Split the network: \w, \w \| \w, \w, \w/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("its command is in the search, and says how to choose a side", async () => {
+  const { page, context, faults } = await raft();
+  await press(page, "/");
+  await page.keyboard.type("Split the network, with the");
   await press(page, "Enter");
-  await bar(page).waitFor();
-  assert.equal(await overflow(page), 0);
+  assert.match(await notice(page), /^First choose one side/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -1,4 +1,4 @@
-// The fault script as tracks: seen, moved by pointer and keyboard, added to, taken away, and kept in the address.
+// The fault script under Settings: seen, retimed, added to, taken away, and kept in the address.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -8,16 +8,22 @@ let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-const script = (page) => page.getByRole("region", { name: "Fault script" });
-const texts = (page) => script(page).locator(".track-text").allInnerTexts();
-const end = (page, name) => script(page).getByRole("slider", { name });
+const script = (page) => page.getByRole("region", { name: "Scheduled faults" });
+const texts = (page) => script(page).locator("li > p").allTextContents();
+const time = (page, name) => script(page).getByRole("textbox", { name });
+
+async function retime(page, name, ms) {
+  await time(page, name).fill(String(ms));
+  await press(page, "Enter");
+}
 
 test("the key shows the script of the run, and hides it", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "f");
   const shown = await texts(page);
-  assert.equal(shown.length, 6, "six tracks, of which one is a span");
-  assert.match(shown[2], /split the network: A, B \| C, D, E at 90 ms[\s\S]*heal every link at 230 ms/);
+  assert.equal(shown.length, 7);
+  assert.equal(shown[2], "split the network: A, B | C, D, E");
+  assert.deepEqual([await time(page, /split the network/).inputValue(), await time(page, /heal every link/).inputValue()], ["90", "230"]);
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await axe(page), []);
   await press(page, "f");
@@ -26,40 +32,22 @@ test("the key shows the script of the run, and hides it", async () => {
   await context.close();
 });
 
-test("an end moved by the keyboard in the past forks, and in the future does not", async () => {
+test("a time that is changed in the past forks, and in the future does not", async () => {
   const { page, context, faults } = await open(site);
   const { event } = await where(page);
   await press(page, "f");
-  await end(page, /heal every link/).focus();
-  await press(page, "ArrowRight", "ArrowRight");
+  await retime(page, /heal every link/, "soon");
+  assert.match(await notice(page), /^Enter a time/);
+  await retime(page, /heal every link/, 240.5);
+  assert.ok((await orrery(page, "scenario")).plan.script.some(({ when }) => when.at === 240_500));
   assert.equal((await where(page)).forks, 1, "the healing is still to come");
   const before = await orrery(page, "events", 0, event);
-  await end(page, /write x=1 at A/).focus();
-  await press(page, "ArrowRight");
+  await retime(page, /write x=1 at A/, Number(await time(page, /write x=1 at A/).inputValue()) + 2);
   const forked = await where(page);
   assert.deepEqual([forked.forks, forked.fork], [2, 1]);
   assert.match(await notice(page), /differs starting at event \d+/);
   await orrery(page, "switchTo", 0);
   assert.deepEqual(await orrery(page, "events", 0, event), before, "the other run is as it was");
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("an end can be dragged", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "f");
-  const [was] = (await texts(page)).filter((text) => text.includes("heal every link"));
-  const box = await end(page, /heal every link/).boundingBox();
-  const last = (await where(page)).events - 1;
-  const at = Number(await end(page, /heal every link/).inputValue());
-  const x = box.x + 8 + (at / last) * (box.width - 16);
-  await page.mouse.move(x, box.y + box.height / 2);
-  await page.mouse.down();
-  await page.mouse.move(x + 60, box.y + box.height / 2, { steps: 4 });
-  await page.mouse.up();
-  await painted(page);
-  const [is] = (await texts(page)).filter((text) => text.includes("heal every link"));
-  assert.notEqual(is, was);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -79,7 +67,7 @@ test("an entry that waits is added, happens, and comes back from the address", a
   assert.ok(crash > 0, "C crashes");
   await reload(page);
   assert.deepEqual((await orrery(page, "events", 0, crash)).slice(0, crash), rows.slice(0, crash));
-  await press(page, "f");
+  if ((await script(page).count()) === 0) await page.locator("summary", { hasText: "Scheduled faults" }).click();
   await script(page).getByRole("button", { name: /^Remove: crash C/ }).click();
   await painted(page);
   assert.deepEqual((await texts(page)).filter((text) => text.includes("crash C")), []);

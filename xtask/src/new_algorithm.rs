@@ -11,7 +11,7 @@ use crate::process::answer;
 use crate::{Failure, TaskResult, root};
 
 /// The files of an algorithm's folder.
-const FILES: [(&str, &str); 11] = [
+const FILES: [(&str, &str); 12] = [
     ("mod.rs", include_str!("../template/mod.rs")),
     ("card.rs", include_str!("../template/card.rs")),
     ("label.rs", include_str!("../template/label.rs")),
@@ -19,6 +19,7 @@ const FILES: [(&str, &str); 11] = [
     ("properties.rs", include_str!("../template/properties.rs")),
     ("scenarios.rs", include_str!("../template/scenarios.rs")),
     ("tests.rs", include_str!("../template/tests.rs")),
+    ("settings.tsv", include_str!("../template/settings.tsv")),
     ("idea.tsv", include_str!("../template/idea.tsv")),
     ("stories.tsv", include_str!("../template/stories.tsv")),
     ("questions.json", include_str!("../template/questions.json")),

@@ -140,6 +140,7 @@ impl Appearance for NewAlgorithm {
     }
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .settings(include_str!("settings.tsv"))
         .columns(&[StateColumn::new("missing").note("no answer yet"), StateColumn::new("Timer").timer(&["answer"])])
         .messages(&[
             MessageLabel::new("HELLO", "").phase("Greet"),

@@ -9,7 +9,7 @@ use crate::session::interfere::fault_form::apply_form_action;
 use crate::session::interfere::next_up::NextUpRow;
 use crate::session::interfere::sides::other_side;
 use crate::session::interfere::split::{end_split, update_split};
-use crate::session::message::{ActMessage, QuickAction, SplitMessage};
+use crate::session::message::{ActMessage, Panel, QuickAction, SplitMessage};
 use crate::session::run::branches::{TOO_MANY_FORKS, clean_fork_name};
 use crate::session::run::document::fork_length;
 use crate::session::run::stage::Stage;
@@ -46,7 +46,11 @@ pub(in crate::session) fn update_act(stage: &mut Stage<'_>, message: ActMessage)
             Err(why) => stage.refuse(why),
         },
         ActMessage::Form(act) => apply_form_action(stage, act),
-        ActMessage::Action(action) => _ = self::act(stage, &action),
+        ActMessage::Action(action) => {
+            if self::act(stage, &action).is_ok() && stage.view.panel == Panel::Interfere {
+                stage.view.panel = Panel::None;
+            }
+        }
         ActMessage::Choose(number) => {
             let rows = choices_through_lens(stage);
             match rows.get(usize::from(number).saturating_sub(1)).filter(|row| row.possible) {

@@ -7,8 +7,8 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::QuickActionView;
 use crate::session::field::{
-    CUT_POLICY_LABELS, FieldControl, FieldView, GroupView, MS_DECIMALS, choice_field, cut_policy_at, number_field,
-    process_names, to_strings,
+    CUT_POLICY_LABELS, FieldControl, FieldView, GroupView, MS_DECIMALS, choice_field, cut_policy_at, format_decimal,
+    number_field, process_names, to_strings,
 };
 use crate::session::interfere::act::act;
 use crate::session::message::{ActMessage, FORM_ACTIONS, FieldId, FormAction, SessionMessage};
@@ -21,7 +21,7 @@ const MAX_LISTED_PROCESSES: u16 = 24;
 /// Most processes whose messages are offered for a replay.
 const MAX_REPLAY_TARGETS: u16 = 12;
 /// Names of the groups of a partition; index 0 stands for no group.
-const SIDE_NAMES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
+const SIDE_NAMES: [&str; 5] = ["none", "1", "2", "3", "4"];
 
 /// Values of the fault form, as last set.
 #[derive(Clone, Debug, PartialEq)]
@@ -167,14 +167,51 @@ pub(crate) fn fault_form_groups(shown: &Shown) -> Vec<GroupView> {
     let world = shown.world();
     let partition = partition_group(shown, &world);
     let Some(process) = target_process(shown) else { return vec![partition] };
-    vec![
+    let groups = [
         omission_group(shown, &world, process),
         byzantine_group(shown, &world, process),
         clock_group(shown, &world, process),
         crash_point_group(shown, &world, process),
+        speed_group(&world, process),
         link_group(shown, &world, process),
         partition,
-    ]
+    ];
+    message_group(shown, &world).into_iter().chain(groups).collect()
+}
+
+/// The ways to tamper with the selected message, if it is in flight.
+fn message_group(shown: &Shown, world: &World) -> Option<GroupView> {
+    let Selection::Message(serial) = shown.selection.selection else { return None };
+    let message = world.message(shown.recording().message(serial)?.id)?.id;
+    let forgeries = world.algorithm().forgeries().iter().zip(0..);
+    let forgeries = forgeries.map(|(name, forgery)| (format!("Forge: {name}"), Fault::Forge { message, forgery }));
+    let senders = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES));
+    let claims = senders.map(|sender| (format!("Impersonate {sender}"), Fault::Impersonate { message, sender }));
+    let lies = forgeries.chain(claims).map(|(name, fault)| fault_button(world, name, fault));
+    let corrupt = fault_button(world, "Corrupt".to_owned(), Fault::Corrupt { message });
+    // A process's view doesn't reveal who is Byzantine.
+    let lies = lies.filter(|button| button.refused.is_none() && shown.lens.viewpoint().is_none());
+    Some(GroupView {
+        name: "Message",
+        state: format!("{} to {}", message.from, message.to),
+        hint: "To forge a message, first make its sender Byzantine. To impersonate another process, also turn off \
+             “Authenticated senders” in Settings.",
+        fields: Vec::new(),
+        acts: [corrupt].into_iter().chain(lies).collect(),
+    })
+}
+
+fn speed_group(world: &World, process: ProcessId) -> GroupView {
+    let speeds = [("Half speed", 200), ("Normal speed", 100)];
+    let acts = speeds.map(|(name, percent)| fault_button(world, name.to_owned(), Fault::Slow { process, percent }));
+    GroupView { name: "Speed", state: String::new(), hint: "", fields: Vec::new(), acts: acts.into() }
+}
+
+/// The button of a fault that needs no field.
+fn fault_button(world: &World, name: String, fault: Fault) -> QuickActionView {
+    let action = Action::Fault(fault);
+    let refused = world.refusal(&action).map(|refusal| refusal.to_string());
+    QuickActionView { name, key: "", message: ActMessage::Action(action).into(), refused }
 }
 
 fn omission_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
@@ -183,18 +220,13 @@ fn omission_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView
     GroupView {
         name: "Omission",
         state: if send.max(receive) > 0 {
-            format!("omits {send} per 1000 sent and {receive} per 1000 received")
+            let [send, receive] = [send, receive].map(|share| format_decimal(share.into(), 1));
+            format!("loses {send}% of sends and {receive}% of receives")
         } else {
             String::new()
         },
         hint: "The process silently loses a fraction of the messages that it sends or receives.",
-        fields: vec![number_field(
-            "messages",
-            "per 1000 messages (0 to 1000)",
-            FieldId::Share,
-            i64::from(draft.omitted_per_mille),
-            0,
-        )],
+        fields: vec![number_field("Messages lost", "", FieldId::Share, i64::from(draft.omitted_per_mille), 0)],
         acts: vec![
             form_button(shown, world, FormAction::OmitSending, "Omit sends".into()),
             form_button(shown, world, FormAction::OmitReceiving, "Omit receives".into()),
@@ -219,7 +251,7 @@ fn byzantine_group(shown: &Shown, world: &World, process: ProcessId) -> GroupVie
         FieldView { name: name.to_owned(), meaning, knob: field_id, control }
     };
     let colluders = self::colluders(shown, process);
-    let mut kinds = vec!["any".to_owned()];
+    let mut kinds = vec!["all".to_owned()];
     kinds.extend(message_kinds(shown));
     let strategies = strategies.into_iter().map(|(name, _)| name).collect();
     GroupView {
@@ -228,16 +260,16 @@ fn byzantine_group(shown: &Shown, world: &World, process: ProcessId) -> GroupVie
         hint: "Orrery alters the process's outgoing messages. The process counts as Byzantine from then on, even if \
              it later follows the algorithm again.",
         fields: vec![
-            process_set_field("processes", "the selected processes collude", FieldId::Liar, &|process| {
+            process_set_field("Byzantine processes", "The selected processes collude", FieldId::Liar, &|process| {
                 colluders.contains(&process)
             }),
-            process_set_field("to", "select none to target every process", FieldId::To, &|process| {
+            process_set_field("Targets", "Select none to target every process", FieldId::To, &|process| {
                 draft.receivers.contains(&process)
             }),
-            choice_field("strategy", "how the process misbehaves", FieldId::Strategy, strategies, chosen),
+            choice_field("Behavior", "", FieldId::Strategy, strategies, chosen),
             choice_field(
-                "kind",
-                "the type of message to alter",
+                "Messages to alter",
+                "",
                 FieldId::Kind,
                 kinds,
                 draft.message_kind.map_or(0, |kind| usize::from(kind) + 1),
@@ -258,10 +290,10 @@ fn clock_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
         state: host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
         hint: "",
         fields: vec![
-            number_field("by", "in ms, up to an hour", FieldId::Jump, draft.clock_step_us, MS_DECIMALS),
+            number_field("Jump size", "Up to an hour", FieldId::Jump, draft.clock_step_us, MS_DECIMALS),
             number_field(
-                "rate",
-                "in ppm, up to 500,000; negative values run slow",
+                "Drift rate",
+                "Up to 500,000 ppm; a negative rate runs slow",
                 FieldId::Rate,
                 i64::from(draft.drift_ppm),
                 0,
@@ -278,7 +310,7 @@ fn clock_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
 fn crash_point_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
     let draft = &shown.selection.draft;
     let host = world.host(process);
-    let mut points = to_strings(&["effect", "send", "write to stable storage", "indication"]);
+    let mut points = to_strings(&["any action", "send", "write to stable storage", "indication"]);
     points.extend(message_kinds(shown).into_iter().map(|kind| format!("send of {kind}")));
     GroupView {
         name: "Crash at an exact point",
@@ -289,11 +321,11 @@ fn crash_point_group(shown: &Shown, world: &World, process: ProcessId) -> GroupV
             };
             format!("armed: {}", sentence::action(world.algorithm().as_ref(), &Action::Fault(fault)))
         }),
-        hint: "The process crashes mid-step, right after the k-th counted action. If k is 0, it crashes at the start \
-             of its next step.",
+        hint: "The process crashes mid-step, right after that many actions of this kind. With 0, it crashes at \
+             the start of its next step.",
         fields: vec![
-            number_field("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.effects_before_crash), 0),
-            choice_field("counted", "the kind of action to count", FieldId::Point, points, draft.crash_point_index),
+            number_field("Actions before the crash", "", FieldId::Count, i64::from(draft.effects_before_crash), 0),
+            choice_field("Kind of action", "", FieldId::Point, points, draft.crash_point_index),
         ],
         acts: vec![form_button(shown, world, FormAction::CrashPoint, format!("Crash {process} there"))],
     }
@@ -307,13 +339,14 @@ fn link_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
         state: format!("{from} to {to}"),
         hint: "",
         fields: vec![
-            choice_field("to", "the other end of the link", FieldId::Peer, process_names(process_count), to.index()),
+            choice_field("Other end", "", FieldId::Peer, process_names(process_count), to.index()),
             in_transit_field(shown),
         ],
         acts: vec![
             form_button(shown, world, FormAction::CutOneWay, format!("Cut {from}→{to}")),
             form_button(shown, world, FormAction::CutBothWays, "Cut both ways".into()),
             form_button(shown, world, FormAction::HealLink, "Heal".into()),
+            fault_button(world, format!("Heal only {from}→{to}"), Fault::Heal { from, to, both: false }),
         ],
     }
 }
@@ -323,17 +356,23 @@ fn partition_group(shown: &Shown, world: &World) -> GroupView {
     let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
         .map(|process| {
             let side = draft.side_of.get(&process).copied().unwrap_or(0);
-            choice_field(&process.to_string(), "", FieldId::Side(process), to_strings(&SIDE_NAMES), side)
+            choice_field(&format!("{process}'s group"), "", FieldId::Side(process), to_strings(&SIDE_NAMES), side)
         })
         .collect();
     let mut fields = vec![in_transit_field(shown)];
     let directions = to_strings(&["both ways", "only from earlier groups to later ones"]);
-    fields.push(choice_field("cut", "between the groups", FieldId::OneWay, directions, draft.one_way.into()));
+    fields.push(choice_field(
+        "One-way cut",
+        "Only messages from earlier groups to later ones are cut",
+        FieldId::OneWay,
+        directions,
+        draft.one_way.into(),
+    ));
     fields.extend(sides);
     GroupView {
         name: "Split the network",
         state: String::new(),
-        hint: "A process that isn't in any group (–) keeps all of its links, so it can act as a bridge.",
+        hint: "A process that isn't in any group keeps all of its links, so it can act as a bridge.",
         fields,
         acts: vec![form_button(shown, world, FormAction::Partition, "Split the network".into())],
     }
@@ -350,13 +389,7 @@ fn form_button(shown: &Shown, world: &World, action: FormAction, name: String) -
 
 fn in_transit_field(shown: &Shown) -> FieldView {
     let chosen = shown.selection.draft.in_transit as usize;
-    choice_field(
-        "on a cut link",
-        "what happens to a message",
-        FieldId::InTransit,
-        to_strings(&CUT_POLICY_LABELS),
-        chosen,
-    )
+    choice_field("A message on a cut link", "", FieldId::InTransit, to_strings(&CUT_POLICY_LABELS), chosen)
 }
 
 /// The process that is interfered with, as a field.
@@ -364,7 +397,7 @@ pub(crate) fn target_field(shown: &Shown) -> FieldView {
     let mut options = vec!["–".to_owned()];
     options.extend(process_names(shown.recording().plan().processes));
     let chosen = target_process(shown).map_or(0, |process| process.index() + 1);
-    choice_field("Process", "where the fault happens", FieldId::Process, options, chosen)
+    choice_field("Process", "", FieldId::Process, options, chosen)
 }
 
 /// Applies an action of the form, and closes its panel so that the result can be seen.

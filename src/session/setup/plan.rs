@@ -75,7 +75,7 @@ pub(crate) fn network_preset_field(shown: &Shown) -> FieldView {
         options.insert(0, (chosen.clone(), "custom".to_owned()));
     }
     let field_id = FieldId::Links(None, LinkField::Preset);
-    FieldView { name: "Links".into(), meaning: "", knob: field_id, control: FieldControl::Choice { options, chosen } }
+    FieldView { name: "Network".into(), meaning: "", knob: field_id, control: FieldControl::Choice { options, chosen } }
 }
 
 /// Further settings of links, time and disks.
@@ -94,21 +94,15 @@ pub(crate) fn setup_groups(shown: &Shown) -> Vec<GroupView> {
     let kind = LinkAbstraction::ALL.iter().position(|(kind, _)| *kind == plan.stack.kind).unwrap_or(0);
     let kinds = ["fair-loss (the raw network)", "stubborn", "perfect", "perfect and FIFO"];
     let mut fields = vec![choice_field(
-        "links",
-        "the kind of link that the algorithm uses",
+        "Link type",
+        "The kind of link that the algorithm uses",
         FieldId::Stack,
         to_strings(&kinds),
         kind,
     )];
     if !plan.stack.is_none() {
         let every = plan.stack.every as i64;
-        fields.push(number_field(
-            "retransmit after",
-            "in ms, from 1 ms to an hour",
-            FieldId::Resend,
-            every,
-            MS_DECIMALS,
-        ));
+        fields.push(number_field("Retransmit after", "From 1 ms to an hour", FieldId::Resend, every, MS_DECIMALS));
     }
     groups.push(group(
         "Link abstraction",
@@ -128,13 +122,7 @@ pub(crate) fn setup_groups(shown: &Shown) -> Vec<GroupView> {
         0 => "every write is durable immediately".to_owned(),
         every => format!("synced every {}", Time(every)),
     };
-    let every = number_field(
-        "synced every",
-        "in ms, up to an hour; 0 makes every write durable immediately",
-        FieldId::SyncEvery,
-        plan.sync_every as i64,
-        MS_DECIMALS,
-    );
+    let every = number_field("Sync interval", "Up to an hour", FieldId::SyncEvery, plan.sync_every as i64, MS_DECIMALS);
     groups.push(group("Disks", state, "A crash loses everything that was written since the last sync.", vec![every]));
     let imperfect_count = plan.clocks.iter().filter(|clock| clock.offset != 0 || clock.drift != 0).count();
     let state = if imperfect_count == 0 { "all perfect".to_owned() } else { format!("{imperfect_count} imperfect") };
@@ -143,24 +131,19 @@ pub(crate) fn setup_groups(shown: &Shown) -> Vec<GroupView> {
         let clock = plan.clocks.iter().find(|clock| clock.process == process);
         let (offset, drift) = clock.map_or((0, 0), |clock| (clock.offset, i64::from(clock.drift)));
         fields.push(number_field(
-            &format!("{process} offset"),
-            "in ms; a negative value means the clock is behind",
+            &format!("{process}'s clock offset"),
+            "",
             FieldId::Offset(process),
             offset,
             MS_DECIMALS,
         ));
-        fields.push(number_field(
-            &format!("{process} drift"),
-            "in ppm; negative values run slow",
-            FieldId::Drift(process),
-            drift,
-            0,
-        ));
+        fields.push(number_field(&format!("{process}'s clock drift"), "", FieldId::Drift(process), drift, 0));
     }
     groups.push(group(
         "Clocks",
         state,
-        "A clock can be up to an hour ahead or behind and can run up to 500,000 ppm fast or slow.",
+        "A clock can be up to an hour ahead or behind and can run up to 500,000 ppm fast or slow. A negative value \
+         means behind or slow.",
         fields,
     ));
     groups
@@ -207,8 +190,8 @@ pub(crate) fn single_link_fields(shown: &Shown) -> Vec<FieldView> {
     if plan.processes > MAX_TABLE_PROCESSES {
         let (from, to) = selected_link(shown).unwrap_or((ProcessId(0), ProcessId(0)));
         let names = process_names(plan.processes);
-        fields.push(choice_field("from", "sender", FieldId::LinkFrom, names.clone(), from.index()));
-        fields.push(choice_field("to", "receiver", FieldId::LinkTo, names, to.index()));
+        fields.push(choice_field("Sender", "", FieldId::LinkFrom, names.clone(), from.index()));
+        fields.push(choice_field("Receiver", "", FieldId::LinkTo, names, to.index()));
     }
     let Some(link) = selected_link(shown) else { return fields };
     let rule = link_override(plan, link);
@@ -227,7 +210,7 @@ pub(crate) fn single_link_fields(shown: &Shown) -> Vec<FieldView> {
     let field_id = FieldId::Links(Some(link), LinkField::Preset);
     fields.push(FieldView {
         name: format!("{} → {}", link.0, link.1),
-        meaning: "this direction only",
+        meaning: "This direction only",
         knob: field_id,
         control,
     });
@@ -331,100 +314,96 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     let field_id = |field_id| FieldId::Links(link, field_id);
     let duration_field =
         |name: &str, meaning, part, value: u64| number_field(name, meaning, field_id(part), value as i64, MS_DECIMALS);
-    let per_mille_field =
-        |name: &str, part, value: u16| number_field(name, "per 1000 messages", field_id(part), i64::from(value), 0);
+    let per_mille_field = |name: &str, part, value: u16| number_field(name, "", field_id(part), i64::from(value), 0);
     let shape_field = |name: &str, meaning, value: u16| {
         number_field(name, meaning, field_id(LinkField::Shape), i64::from(value), TWO_DECIMALS)
     };
     let (distribution, min_delay) = (distribution_index(&network.delay), network.delay.bounds().0);
     let distributions = ["constant", "uniform", "exponential", "log-normal", "heavy-tailed (Pareto)"];
     fields.push(choice_field(
-        "delay distribution",
-        "how long a message takes",
+        "Delay distribution",
+        "",
         field_id(LinkField::Law),
         to_strings(&distributions),
         distribution,
     ));
     fields.push(duration_field(
-        if distribution == 0 { "delay" } else { "minimum delay" },
-        "in ms, up to an hour",
+        if distribution == 0 { "Message delay" } else { "Minimum delay" },
+        "Up to an hour",
         LinkField::Least,
         min_delay,
     ));
     match network.delay {
         DelayDistribution::Constant { .. } => {}
         DelayDistribution::Uniform { max, .. } => {
-            fields.push(duration_field("maximum delay", "in ms, up to an hour", LinkField::Spread, max))
+            fields.push(duration_field("Maximum delay", "Up to an hour", LinkField::Spread, max))
         }
-        DelayDistribution::Exponential { mean, .. } => fields.push(duration_field(
-            "mean extra delay",
-            "in ms, added to the minimum delay",
-            LinkField::Spread,
-            mean,
-        )),
+        DelayDistribution::Exponential { mean, .. } => {
+            fields.push(duration_field("Mean extra delay", "Added to the minimum delay", LinkField::Spread, mean))
+        }
         DelayDistribution::LogNormal { median, sigma, .. } => {
-            fields.push(duration_field(
-                "median extra delay",
-                "in ms, added to the minimum delay",
-                LinkField::Spread,
-                median,
-            ));
-            fields.push(shape_field("sigma", "0.01 to 10; at 2, delays span orders of magnitude", sigma));
+            fields.push(duration_field("Median extra delay", "Added to the minimum delay", LinkField::Spread, median));
+            fields.push(shape_field("Spread σ", "From 0.01 to 10; at 2, delays span orders of magnitude", sigma));
         }
         DelayDistribution::Pareto { alpha, max, .. } => {
-            fields.push(duration_field("maximum delay", "in ms, up to an hour", LinkField::Spread, max));
-            fields.push(shape_field("alpha", "0.01 to 10; values below 2 give a heavy tail", alpha));
+            fields.push(duration_field("Maximum delay", "Up to an hour", LinkField::Spread, max));
+            fields.push(shape_field("Tail index α", "From 0.01 to 10; values below 2 give a heavy tail", alpha));
         }
     }
-    fields.push(per_mille_field("lost", LinkField::Loss, network.loss));
-    fields.push(per_mille_field("duplicated", LinkField::Duplicate, network.duplicate));
-    fields.push(per_mille_field("corrupted", LinkField::Corrupt, network.corrupt));
+    fields.push(per_mille_field("Message loss", LinkField::Loss, network.loss));
+    fields.push(per_mille_field("Duplication", LinkField::Duplicate, network.duplicate));
+    fields.push(per_mille_field("Corruption", LinkField::Corrupt, network.corrupt));
     let limit = i64::from(network.bandwidth);
     fields.push(number_field(
-        "bandwidth",
-        "messages per second, up to 1,000,000; 0 means unlimited",
+        "Bandwidth",
+        "Up to 1,000,000 messages per second",
         field_id(LinkField::Bandwidth),
         limit,
         0,
     ));
     let order = to_strings(&["messages can be reordered", "first in, first out"]);
     fields.push(choice_field(
-        "order",
-        "the order of messages on each link",
+        "FIFO order",
+        "Each link delivers messages in the order in which they were sent",
         field_id(LinkField::Order),
         order,
         network.fifo.into(),
     ));
     let senders = to_strings(&["can be spoofed", "authenticated"]);
     fields.push(choice_field(
-        "senders",
-        "whether a message's sender can be trusted",
+        "Authenticated senders",
+        "A process can't impersonate another one",
         field_id(LinkField::Senders),
         senders,
         network.authenticated.into(),
     ));
     let flaps = to_strings(&["no", "yes"]);
     fields.push(choice_field(
-        "flaps",
-        "the link fails and recovers on a schedule",
+        "Flapping",
+        "The link fails and recovers on a schedule",
         field_id(LinkField::Flap),
         flaps,
         network.flap.is_some().into(),
     ));
     let Some(flap) = network.flap else { return };
-    fields.push(duration_field("period", "in ms, from 1 ms to an hour", LinkField::Period, flap.period));
+    fields.push(duration_field("Flap period", "From 1 ms to an hour", LinkField::Period, flap.period));
     fields.push(number_field(
-        "down",
-        "thousandths of the period (1 to 999)",
+        "Downtime",
+        "From 0.1% to 99.9% of the period",
         field_id(LinkField::Down),
         i64::from(flap.down),
         0,
     ));
-    fields.push(duration_field("starts", "in ms from the start of the period", LinkField::Phase, flap.phase));
+    fields.push(duration_field(
+        "Downtime starts at",
+        "Measured from the start of the period",
+        LinkField::Phase,
+        flap.phase,
+    ));
     let policy_index = flap.in_transit as usize;
     fields.push(choice_field(
-        "while down",
-        "what happens to a message",
+        "While down, a message",
+        "",
         field_id(LinkField::InTransit),
         to_strings(&CUT_POLICY_LABELS),
         policy_index,
@@ -520,32 +499,25 @@ fn timing_fields(timing: &TimingModel) -> (&'static str, Vec<FieldView>) {
         TimingModel::PartiallySynchronous { .. } => 1,
         TimingModel::Synchronous { .. } => 2,
     };
-    let mut fields =
-        vec![choice_field("model", "the timing guarantees of the links", FieldId::Timing, to_strings(&names), index)];
+    let mut fields = vec![choice_field("Timing model", "", FieldId::Timing, to_strings(&names), index)];
     if let TimingModel::PartiallySynchronous { gst, before, .. } = *timing {
         fields.push(number_field(
-            "GST",
-            "in ms; the bound Δ holds from this time on",
+            "Stabilization time (GST)",
+            "The bound Δ holds from this time on",
             FieldId::Gst,
             gst.0 as i64,
             MS_DECIMALS,
         ));
         fields.push(number_field(
-            "before GST",
-            "percent of the normal delay (100 to 1,000,000)",
+            "Delay before GST",
+            "From 100% to 1,000,000% of the normal delay",
             FieldId::Stretch,
             i64::from(before),
             0,
         ));
     }
     if let Some(bound) = timing.bound() {
-        fields.push(number_field(
-            "Δ",
-            "the maximum delay in ms, up to an hour",
-            FieldId::Bound,
-            bound as i64,
-            MS_DECIMALS,
-        ));
+        fields.push(number_field("Delay bound Δ", "Up to an hour", FieldId::Bound, bound as i64, MS_DECIMALS));
     }
     (names[index], fields)
 }

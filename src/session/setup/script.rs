@@ -2,9 +2,13 @@
 //!
 //! A change that affects only the future is made in place; one that affects the past makes a fork.
 
+use std::collections::BTreeMap;
+
 use crate::faults::{EventPattern, EventPatternKind, When};
 use crate::model::{IndicationKind, MILLISECOND, Map, ProcessId, Time};
 use crate::scene::words::{script, sentence};
+use crate::session::control::{Quantity, Target};
+use crate::session::field::{MS_DECIMALS, format_decimal};
 use crate::session::interfere::fault_form::form_actions;
 use crate::session::message::{NewEntryForm, ScriptMessage};
 use crate::session::run::branches::TOO_MANY_FORKS;
@@ -74,6 +78,46 @@ pub(crate) fn tracks(shown: &Shown) -> (Vec<FaultTrackView>, usize) {
         tracks.push(FaultTrackView { start: view(index), end: end.map(view) });
     }
     (tracks, script.len() - shown_count)
+}
+
+/// The number of entries as text. During a question, it could reveal the future.
+pub(crate) fn script_summary(shown: &Shown) -> String {
+    match shown.recording().plan().script.len() {
+        _ if shown.questions.is_past_only => String::new(),
+        0 => "none".to_owned(),
+        count => count.to_string(),
+    }
+}
+
+/// A row of Scheduled faults.
+pub(crate) struct ScheduledEntry {
+    pub view: ScriptEntryView,
+    /// The action, followed by its condition if it has no time.
+    pub text: String,
+    pub time: Option<Quantity>,
+    /// Identifies the entry even after its time has changed.
+    pub key: String,
+}
+
+/// The entries of the script in their order, and how many more there are.
+pub(crate) fn scheduled_entries(shown: &Shown) -> (Vec<ScheduledEntry>, usize) {
+    let ((tracks, hidden_count), recording) = (tracks(shown), shown.recording());
+    let views = tracks.into_iter().flat_map(|track| [Some(track.start), track.end]).flatten();
+    let (mut views, mut seen): (Vec<_>, BTreeMap<String, u32>) = (views.collect(), BTreeMap::new());
+    views.sort_by_key(ScriptEntryView::index);
+    let entries = views.into_iter().map(|view| {
+        let cue = view.index();
+        let milliseconds = view.at.map(|at| format_decimal(at.0 as i64, MS_DECIMALS));
+        let time = milliseconds.map(|text| Quantity::new(Target::ScriptTime(cue), text, "ms", None));
+        let action = &recording.plan().script[cue as usize].act;
+        let text = match time {
+            Some(_) => sentence::action_in_plan(recording.algorithm().as_ref(), recording.plan(), action),
+            None => view.sentence.clone(),
+        };
+        let count = seen.entry(text.clone()).and_modify(|count| *count += 1).or_default();
+        ScheduledEntry { key: format!("{text} {count}"), view, text, time }
+    });
+    (entries.collect(), hidden_count)
 }
 
 fn entry_view(shown: &Shown, index: usize, state: &ScriptEntryStatus, event: Option<u32>) -> ScriptEntryView {

@@ -32,6 +32,46 @@ pub(crate) struct Chip {
     pub message: SessionMessage,
 }
 
+impl Chip {
+    /// What follows the number of such chips when they are merged, as in "3 crashed".
+    fn plural(&self) -> Option<&'static str> {
+        let SessionMessage::Act(ActMessage::Action(action)) = &self.message else {
+            return (self.kind == ChipKind::Rule).then_some("rules off");
+        };
+        Some(match action {
+            Action::Fault(Fault::Recover { .. }) => "crashed",
+            Action::Fault(Fault::Resume { .. }) => "paused",
+            Action::Fault(Fault::Release { .. }) => "held",
+            Action::Fault(Fault::Heal { .. }) => "links cut",
+            Action::Fault(Fault::Slow { .. }) => "at other speeds",
+            Action::Fault(Fault::Omit { .. }) => "lose messages",
+            Action::Fault(Fault::Byzantine { .. }) => "Byzantine",
+            _ => return (self.kind == ChipKind::Degraded).then_some("bad links"),
+        })
+    }
+}
+
+/// At most `room` groups of chips, each with its label. If the chips don't fit, those of one kind are merged, and then
+/// the last group takes all that are left.
+pub(crate) fn fitted(chips: &[Chip], room: usize) -> Vec<(String, Vec<&Chip>)> {
+    let mut groups: Vec<(String, Vec<&Chip>)> = Vec::new();
+    for chip in chips {
+        let plural = chip.plural().filter(|_| chips.len() > room);
+        match plural.zip(groups.iter_mut().find(|(_, group)| group[0].plural() == plural)) {
+            Some((plural, (label, group))) => {
+                group.push(chip);
+                *label = format!("{} {plural}", group.len());
+            }
+            None => groups.push((chip.label.clone(), vec![chip])),
+        }
+    }
+    if groups.len() > room {
+        let rest: Vec<&Chip> = groups.drain(room.saturating_sub(1)..).flat_map(|(_, group)| group).collect();
+        groups.push((format!("+{}", rest.len()), rest));
+    }
+    groups
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ChipKind {
     /// Something has stopped working.

@@ -21,6 +21,7 @@ use crate::trace::MessageRow;
 const DELAY_FACTORS: [u8; 3] = [3, 10, 30];
 /// The shares of a link's messages that the menu offers to lose.
 const LOSS_PERCENTS: [u8; 2] = [20, 50];
+const CLOCK_JUMP_US: i64 = 100 * MILLISECOND as i64;
 
 /// Choices for the process, the link, or the message that is selected.
 pub(crate) fn selection_menu(shown: &Shown) -> Option<SelectionMenu> {
@@ -75,20 +76,34 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
         faults.push(quick_choice(shown, name, GlyphKind::Disk, "F8", QuickAction::NewDisk));
     }
     faults.extend(byzantine_choices(shown, process));
+    faults.extend(clock_choices(shown, process));
     faults.extend(heal_all(shown));
     faults.retain(|choice| choice.refusal.is_none());
     let see_as = SessionMessage::Lens(LensMessage::SeeAs(Some(process)));
     let see_as = MenuChoice::new(format!("Show only what {process} knows"), GlyphKind::IconEye, see_as);
     let requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
-    let more = MenuChoice::new("More faults…".to_owned(), GlyphKind::Bolt, PanelMessage::Show(Panel::Interfere).into());
-    // In a presentation, the period blanks the screen.
-    let more = with_shortcut(shown, more, if shown.view.presenting.is_some() { "" } else { "." });
-    let groups = [requests, faults, vec![more, with_shortcut(shown, see_as, "Shift+e")]];
+    let groups = [requests, faults, vec![more_faults(shown), with_shortcut(shown, see_as, "Shift+e")]];
     SelectionMenu {
         name: process.to_string(),
         description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
         groups: groups.into_iter().filter(|group: &Vec<MenuChoice>| !group.is_empty()).collect(),
     }
+}
+
+fn more_faults(shown: &Shown) -> MenuChoice {
+    let more = MenuChoice::new("More faults…".to_owned(), GlyphKind::Bolt, PanelMessage::Show(Panel::Interfere).into());
+    // In a presentation, the period blanks the screen.
+    with_shortcut(shown, more, if shown.view.presenting.is_some() { "" } else { "." })
+}
+
+/// The jumps of a process's clock, if the algorithm reads it.
+fn clock_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoice> {
+    let jump = |(direction, micros)| {
+        let name = format!("Set its clock {} ms {direction}", CLOCK_JUMP_US / MILLISECOND as i64);
+        fault_choice(shown, name, GlyphKind::IconDelay, "", Fault::StepClock { process, micros })
+    };
+    let jumps = [("forward", CLOCK_JUMP_US), ("back", -CLOCK_JUMP_US)].into_iter();
+    jumps.filter(|_| shown.recording().algorithm().reads_clock()).map(jump).collect()
 }
 
 fn heal_all(shown: &Shown) -> Option<MenuChoice> {
@@ -201,6 +216,7 @@ fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
     let faults = [
         fault("Drop", GlyphKind::Lost, "x", Fault::Drop { message }),
         fault("Hold back", GlyphKind::IconHold, "h", Fault::Hold { message }),
+        fault("Release", GlyphKind::IconRelease, "r", Fault::Release { message }),
         fault("Duplicate", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
     ];
     let group = [with_shortcut(shown, deliver, "Enter")].into_iter().chain(delay).chain(faults);
@@ -208,6 +224,6 @@ fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
     (!group.is_empty()).then(|| SelectionMenu {
         name: format!("{} to {}", message.from, message.to),
         description: sentence::message_title(shown.recording(), row),
-        groups: vec![group],
+        groups: vec![group, vec![more_faults(shown)]],
     })
 }

@@ -319,7 +319,10 @@ pub fn sync_selects() {
     for index in 0..selects.length() {
         let select = selects.item(index).and_then(|node| node.dyn_into::<web_sys::HtmlSelectElement>().ok());
         let Some(select) = select else { continue };
-        select.set_value(&select.get_attribute("data-now").unwrap_or_default());
+        // Setting the same value again would disturb a list that is open.
+        if let Some(now) = select.get_attribute("data-now").filter(|now| *now != select.value()) {
+            select.set_value(&now);
+        }
     }
 }
 

@@ -13,6 +13,7 @@ use crate::charts::viewer::{ChartMessage, Viewer};
 use crate::model::Time;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::ui::browser::browser;
+use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 
 const VERSUS_ID: &str = "charts-versus";
@@ -93,11 +94,7 @@ pub fn switches(frame: &Frame<'_>, viewer: &Viewer) -> Html {
     let switch = |id: &str, reason: &str| {
         let change = ChartMessage::Change(PlanChange::Rule(id.to_owned()));
         let onchange = frame.send.reform(move |_: Event| Message::Chart(change.clone()));
-        html! {
-            <label title={reason.to_owned()}>
-                <input type="checkbox" role="switch" checked={!plan.variants.contains(id)} {onchange} />{ sentence_case(id) }
-            </label>
-        }
+        fields::switch(&sentence_case(id), reason, !plan.variants.contains(id), onchange)
     };
     html! {
         if !rules.is_empty() {

@@ -1,6 +1,4 @@
-//! The fault script as tracks on the run's time axis: one row for each fault, from its start to its repair.
-//!
-//! Both ends are ordinary sliders, so the pointer, a finger and the keyboard move them alike.
+//! Scheduled faults: the run's script as a list of times and actions, and the form that adds to it.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -8,103 +6,50 @@ use yew::prelude::*;
 
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::setup::script::{self, script_acts, script_moments};
-use crate::session::{
-    FaultTrackView, Input, NewEntryForm, PanelMessage, ScriptEntryView, ScriptMessage, SessionMessage, Shown,
-    ViewMessage,
-};
+use crate::session::setup::script::{ScheduledEntry, scheduled_entries, script_acts, script_moments, script_summary};
+use crate::session::{Input, NewEntryForm, PanelMessage, ScriptMessage, Shown, ViewMessage};
 use crate::ui::browser::browser;
 use crate::ui::panels::fault_picker::FaultPicker;
-use crate::ui::widgets::buttons::{on_click_send, text_button};
+use crate::ui::widgets::buttons::{button, text_button};
 use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::number_field::NumberField;
 
-/// Position of an event on the axis, in thousandths of its length.
-fn position_permille(event: u32, last_event: u32) -> u32 {
-    (u64::from(event) * 1000 / u64::from(last_event.max(1))) as u32
+/// The session decides whether the fold is open, because a key opens it too.
+pub fn fold(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let onclick = dispatch.reform(|event: MouseEvent| {
+        event.prevent_default();
+        ViewMessage::ToggleTracks.into()
+    });
+    html! {
+        <details class="tool-fold" open={shown.view.looks.tracks}>
+            <summary {onclick}>{ "Scheduled faults" }<small>{ script_summary(shown) }</small></summary>
+            if shown.view.looks.tracks { { schedule(shown, dispatch) } }
+        </details>
+    }
 }
 
-pub fn tracks(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let (tracks, hidden_count) = script::tracks(shown);
+fn schedule(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let (entries, hidden_count) = scheduled_entries(shown);
     html! {
-        <section key={shown.run.opened} class="tracks" id="tracks" tabindex="-1" aria-label="Fault script">
-            <div class="tracks-head">
-                <b>{ "Fault script" }</b>
-                <small>{ "Drag either end of an entry, or move it with the arrow keys. Changing the past creates a fork." }</small>
-                { text_button(dispatch, SessionMessage::Script(ScriptMessage::Keep), "", html! { "Add my changes to the script" }) }
-                <button type="button" aria-label="Hide the fault script" title="Hide the fault script (f)" onclick={on_click_send(dispatch, ViewMessage::ToggleTracks)}>
-                    { icon(GlyphKind::IconClose) }
-                </button>
-            </div>
-            if tracks.is_empty() {
-                <p class="hint">{ "This run's script is empty." }</p>
-            }
-            <ul>
-                for track in tracks.iter() { { track_row(shown, dispatch, track) } }
-            </ul>
-            if hidden_count > 0 {
-                <p class="hint">{ format!("{hidden_count} more entries are not shown.") }</p>
-            }
+        <section class="schedule" id="tracks" tabindex="-1" aria-label="Scheduled faults">
+            <p class="hint">{ if entries.is_empty() { "This run's script is empty." } else { "Changing the past creates a fork." } }</p>
+            <ul>{ for entries.into_iter().map(|entry| entry_row(entry, dispatch)) }</ul>
+            if hidden_count > 0 { <p class="hint">{ format!("{hidden_count} more entries are not shown.") }</p> }
             { new_entry_form(shown, dispatch) }
         </section>
     }
 }
 
-fn track_row(shown: &Shown, dispatch: &Callback<Input>, track: &FaultTrackView) -> Html {
-    let last_event = shown.recording().last();
-    let start_permille = track.start.event.map(|event| position_permille(event, last_event));
-    let end_permille = track
-        .end
-        .as_ref()
-        .and_then(|end| end.event)
-        .map_or(if track.end.is_some() { 1000 } else { 0 }, |event| position_permille(event, last_event));
-    let warning =
-        |entry: &ScriptEntryView| (!entry.trouble.is_empty()).then(|| format!("{}: {}", entry.sentence, entry.trouble));
-    let warnings: Vec<String> =
-        [Some(&track.start), track.end.as_ref()].into_iter().flatten().filter_map(warning).collect();
+fn entry_row(ScheduledEntry { view, text, time, key }: ScheduledEntry, dispatch: &Callback<Input>) -> Html {
+    let (remove, label) = (ScriptMessage::Remove { cue: view.index() }, format!("Remove: {}", view.sentence));
     html! {
-        <li>
-            <div class="track-text">
-                <span>{ track.start.sentence.clone() }</span>
-                if let Some(end) = &track.end { <span>{ format!("… {}", end.sentence) }</span> }
-                for warning in warnings { <small>{ warning }</small> }
-            </div>
-            <div class="track">
-                <svg viewBox="0 0 1000 20" preserveAspectRatio="none" aria-hidden="true">
-                    <line x1="0" y1="10" x2="1000" y2="10" class="track-line" />
-                    if let Some(start_permille) = start_permille {
-                        <rect x={start_permille.to_string()} y="5" width={end_permille.saturating_sub(start_permille).max(2).to_string()} height="10" class="track-span" />
-                    }
-                    <line x1={position_permille(shown.playback.event, last_event).to_string()} y1="0" x2={position_permille(shown.playback.event, last_event).to_string()} y2="20" class="track-now" />
-                </svg>
-                { slider(dispatch, &track.start, last_event) }
-                if let Some(end) = &track.end { { slider(dispatch, end, last_event) } }
-            </div>
-            { remove_button(dispatch, &track.start) }
-            if let Some(end) = &track.end { { remove_button(dispatch, end) } }
+        <li {key}>
+            if let Some(quantity) = time {
+                <NumberField name={format!("Time to {text}")} description={None::<String>} {quantity} dispatch={dispatch.clone()} />
+            }
+            <p>{ text }if !view.trouble.is_empty() { <small>{ view.trouble }</small> }</p>
+            { button(dispatch, remove.into(), "", &label, icon(GlyphKind::IconClose)) }
         </li>
-    }
-}
-
-/// Slider that moves a script entry in time. Empty for an entry that is triggered by a condition.
-fn slider(dispatch: &Callback<Input>, entry: &ScriptEntryView, last_event: u32) -> Html {
-    let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
-    let (dispatch, entry_index) = (dispatch.clone(), entry.index());
-    let onchange = Callback::from(move |event: Event| {
-        if let Some(event) = browser::field_number(&event) {
-            dispatch.emit(ScriptMessage::Move { cue: entry_index, event }.into());
-        }
-    });
-    html! {
-        <input type="range" min="0" max={last_event.to_string()} value={event.to_string()} {onchange}
-            aria-label={entry.sentence.clone()} aria-valuetext={format!("before event {}", event + 1)} title={entry.sentence.clone()} />
-    }
-}
-
-fn remove_button(dispatch: &Callback<Input>, entry: &ScriptEntryView) -> Html {
-    let label = format!("Remove: {}", entry.sentence);
-    html! {
-        <button type="button" class="verb" aria-label={label.clone()} title={label}
-            onclick={on_click_send(dispatch, ScriptMessage::Remove { cue: entry.index() })}>{ icon(GlyphKind::IconClose) }</button>
     }
 }
 
@@ -129,8 +74,9 @@ fn new_entry_form(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let add_dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let number = |id: &str| field_value(id).trim().parse::<u32>().ok();
+        let number_or = |id: &str, usual| if field_value(id).is_empty() { Some(usual) } else { number(id) };
         let (Some(action_index), Some(count), Some(delay_ms)) =
-            (number(ACTION_FIELD_ID), number(COUNT_FIELD_ID), number(DELAY_FIELD_ID))
+            (number(ACTION_FIELD_ID), number_or(COUNT_FIELD_ID, 1), number_or(DELAY_FIELD_ID, 0))
         else {
             return add_dispatch.emit(
                 PanelMessage::Say("Choose an action, and enter integers for the delay and the occurrence.".to_owned())
@@ -148,15 +94,15 @@ fn new_entry_form(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         .map(|(group, actions)| (group, actions.into_iter().map(|(name, _)| name).collect::<Vec<_>>()))
         .collect();
     html! {
-        <div class="tracks-form">
+        <div class="fields">
             <FaultPicker id={ACTION_FIELD_ID} {groups} />
-            <label><span>{ "when" }</span>
+            <label><span>{ "When" }</span>
                 <select id={MOMENT_FIELD_ID}>
                     <option value="" selected=true>{ "at the current step" }</option>
                     for (index, (name, _)) in moments.iter().enumerate() { <option value={index.to_string()}>{ name.clone() }</option> }
                 </select>
             </label>
-            <label><span>{ "at process" }</span>
+            <label class="on-event"><span>{ "At process" }</span>
                 <select id={PROCESS_FIELD_ID}>
                     <option value="" selected=true>{ "any" }</option>
                     for process in ProcessId::all(shown.recording().plan().processes) {
@@ -164,9 +110,11 @@ fn new_entry_form(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     }
                 </select>
             </label>
-            <label><span>{ "occurrence number" }</span><input id={COUNT_FIELD_ID} class="field" type="number" min="1" value="1" /></label>
-            <label><span>{ "delay in ms" }</span><input id={DELAY_FIELD_ID} class="field" type="number" min="0" value="0" /></label>
-            <button type="button" class="button" {onclick}>{ "Add to the script" }</button>
+            // These two have no `value`, which every frame of a playground would restore.
+            <label class="on-event"><span>{ "Occurrence" }</span><input id={COUNT_FIELD_ID} class="field" type="number" min="1" placeholder="1" /></label>
+            <label><span>{ "Delay in ms" }</span><input id={DELAY_FIELD_ID} class="field" type="number" min="0" placeholder="0" /></label>
+            <button type="button" class="boxed" {onclick}>{ "Add to the script" }</button>
+            { text_button(dispatch, ScriptMessage::Keep.into(), "boxed", html! { "Add my changes to the script" }) }
         </div>
     }
 }

@@ -1,51 +1,108 @@
-//! Setup of a run: processes, links, seed, parameters, rules.
+//! The Settings tool: rules, parameters, the network, scheduled faults, and the seed.
 
 use yew::prelude::*;
 
-use crate::model::ProcessId;
+use super::schedule;
+use crate::catalog;
+use crate::model::{ProcessId, Variant};
 use crate::scene::input::scene_input::Selection;
+use crate::session::control::Setting;
+use crate::session::setup::algorithm::{consequence, parameters, process_count, rules, seed};
 use crate::session::setup::plan::{
     self, link_table, links_summary, network_preset_field, setup_groups, single_link_fields,
 };
 use crate::session::{
-    Input, LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
+    FieldId, FieldView, GroupView, Input, LinkCellView, LinkField, PlayMessage, RunMessage, SelectionMessage,
+    SetupMessage, Shown,
 };
-use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
+use crate::ui::widgets::cached::cached;
+use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::fields;
 
+/// Any further rules and parameters are folded away.
+const MAX_FIRST_RULES: usize = 5;
+const MAX_FIRST_PARAMETERS: usize = 4;
+
 pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let (card, plan) = (shown.card(), shown.recording().plan());
-    let process_range = card.processes;
+    let control = |setting: &Setting| fields::setting(setting, dispatch, html! {});
+    let (mut rules, mut parameters, mut groups) = (rules(shown), parameters(shown), setup_groups(shown));
+    let more_rules = rules.split_off(rules.len().min(MAX_FIRST_RULES));
+    let more_parameters = parameters.split_off(parameters.len().min(MAX_FIRST_PARAMETERS));
+    let is_common = |field: &mut FieldView| {
+        matches!(field.id(), FieldId::Links(None, LinkField::Least | LinkField::Spread | LinkField::Loss))
+    };
+    let common = groups.iter_mut().flat_map(|group| group.fields.extract_if(.., is_common));
+    let network: Vec<FieldView> = [network_preset_field(shown)].into_iter().chain(common).collect();
+    let off_count = more_rules.iter().filter(|(rule, _)| shown.has_variant(rule.id)).count();
+    let more =
+        html! { <>{ "More rules and options" }if off_count > 0 { <small>{ format!("{off_count} off") }</small> }</> };
     html! {
-        <div class="setup">
-            { unmet_assumptions(shown) }
-            <p class="hint">{ "Every change restarts the run. A built-in scenario keeps its script, but Orrery skips any entries that no longer apply." }</p>
-            <div class="fields">
-                { number_field(dispatch, "Processes", &format!("{} to {}", process_range.min, process_range.max), i64::from(plan.processes), (i64::from(process_range.min), i64::from(process_range.max)),
-                    |value| u16::try_from(value).ok().map(SetupMessage::Processes)) }
-                { number_field(dispatch, "Seed", "the same seed gives the same run", i64::try_from(plan.seed).unwrap_or(0), (0, i64::MAX),
-                    |value| u64::try_from(value).ok().map(SetupMessage::Seed)) }
-                { fields::field(&network_preset_field(shown), dispatch) }
-                for parameter in card.parameters.iter() {
-                    { number_field(dispatch, parameter.name, parameter.meaning, shown.parameter(parameter.name), (parameter.min, parameter.max), {
-                        let name = parameter.name.to_owned();
-                        move |value| Some(SetupMessage::Parameter(name.clone(), value))
-                    }) }
-                }
-            </div>
-            <p>{ text_button(dispatch, SessionMessage::Panel(PanelMessage::Show(Panel::Sweep)), "boxed", html! { "Run many seeds" }) }</p>
-            for group in setup_groups(shown).iter() {
-                { fields::group(group, dispatch, false, if group.name == "Clocks" && !plan.clocks.is_empty() {
-                    text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::PerfectClocks)), "boxed", html! { "Make every clock perfect" })
-                } else { html! {} }) }
+        <>
+            if !rules.is_empty() {
+                <h3>{ "Rules" }<small>{ "turn one off to see why it exists" }</small></h3>
+                <div class="fields is-brief">{ rule_switches(shown, &rules, dispatch) }</div>
             }
-            { link_settings(shown, dispatch) }
-            <details class="fold" open={shown.view.looks.tracks}><summary><b>{ "Scheduled faults" }</b></summary>{ super::schedule::tracks(shown, dispatch) }</details>
-            <h3>{ "Rules (uncheck one to disable it)" }</h3>
-            { rule_switches(shown, dispatch) }
-        </div>
+            <h3>{ "Parameters" }<small>{ "a change restarts the run" }</small></h3>
+            <div class="fields is-brief">{ for process_count(shown).iter().chain(&parameters).map(control) }</div>
+            <div class="is-brief">{ fields::fields(&network, dispatch) }</div>
+            { unmet_assumptions(shown) }
+            <div class="tool-rows">
+                if !more_rules.is_empty() || !more_parameters.is_empty() {
+                    <Disclosure class="tool-fold" summary={more}>
+                        <div class="fields is-brief">{ rule_switches(shown, &more_rules, dispatch) }</div>
+                        <div class="fields">{ for more_parameters.iter().map(control) }</div>
+                    </Disclosure>
+                }
+                <Disclosure class="tool-fold" summary={html! { "Links, clocks, and disks" }}>
+                    { system_settings(shown, &groups, dispatch) }
+                </Disclosure>
+                { schedule::fold(shown, dispatch) }
+                <div class="verbs is-brief seed-row">
+                    { control(&seed(shown)) }
+                    if shown.is_live() {
+                        <button type="button" onclick={on_click_send(dispatch, Input::Play(PlayMessage::StartAgain))}>{ "Start again" }</button>
+                    }
+                </div>
+            </div>
+        </>
     }
+}
+
+/// A switch for each rule. One that is off says what can now go wrong.
+pub fn rule_switches(shown: &Shown, rules: &[(&'static Variant, Setting)], dispatch: &Callback<Input>) -> Html {
+    let switch = |(rule, setting): &(&'static Variant, Setting)| {
+        let example = (shown.run.entry.card.id, rule.id, shown.run.shipped.as_ref().map(|scenario| scenario.id));
+        let note = html! {
+            if shown.has_variant(rule.id) {
+                <p class="consequence">{ consequence(shown, rule) }{ " " }{ cached(example, dispatch, example_button) }</p>
+            }
+        };
+        fields::setting(setting, dispatch, note)
+    };
+    rules.iter().map(switch).collect()
+}
+
+/// Opens the first scenario of the algorithm that disables only this rule, unless that one is open.
+fn example_button(&(algorithm, rule, open): &(&str, &str, Option<&str>), dispatch: &Callback<Input>) -> Html {
+    let mut scenarios = catalog::find(algorithm).into_iter().flat_map(|entry| (entry.scenarios)());
+    let example = scenarios.find(|scenario| scenario.plan.variants.iter().eq([rule]));
+    let Some(example) = example.filter(|scenario| Some(scenario.id) != open) else { return html! {} };
+    let load = RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(example.id.to_owned()) };
+    html! { <button type="button" title={example.title} onclick={on_click_send(dispatch, load)}>{ "Show me" }</button> }
+}
+
+fn system_settings(shown: &Shown, groups: &[GroupView], dispatch: &Callback<Input>) -> Html {
+    let group = |group: &GroupView| {
+        let has_clocks = group.fields.iter().any(|field| matches!(field.id(), FieldId::Offset(_)));
+        let reset = html! {
+            if has_clocks && !shown.recording().plan().clocks.is_empty() {
+                { text_button(dispatch, RunMessage::Configure(SetupMessage::PerfectClocks).into(), "boxed", html! { "Make every clock perfect" }) }
+            }
+        };
+        fields::group(group, dispatch, false, reset)
+    };
+    html! { <div>{ for groups.iter().map(group) }{ link_settings(shown, dispatch) }</div> }
 }
 
 /// Assumptions of the algorithm that this run does not meet.
@@ -83,7 +140,7 @@ fn link_settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             }
             { fields::fields(&single_link_fields(shown), dispatch) }
             if !shown.recording().plan().links.is_empty() {
-                { text_button(dispatch, SessionMessage::Run(RunMessage::Configure(SetupMessage::Alike)), "boxed", html! { "Make all links the same" }) }
+                { text_button(dispatch, RunMessage::Configure(SetupMessage::Alike).into(), "boxed", html! { "Make all links the same" }) }
             }
         </details>
     }
@@ -98,52 +155,5 @@ fn link_cell(cell: &LinkCellView, dispatch: &Callback<Input>) -> Html {
     html! {
         <button type="button" title={name.clone()} aria-label={name} aria-pressed={selected.to_string()}
             onclick={on_click_send(dispatch, SelectionMessage::Select(Selection::Link(from, to)))}>{ sign }</button>
-    }
-}
-
-fn number_field(
-    dispatch: &Callback<Input>,
-    name: &str,
-    meaning: &str,
-    value: i64,
-    (min, max): (i64, i64),
-    setting: impl Fn(i64) -> Option<SetupMessage> + 'static,
-) -> Html {
-    let (dispatch, field_name) = (dispatch.clone(), name.to_owned());
-    let onchange = Callback::from(move |event: Event| {
-        let typed = browser::field_text(&event);
-        match typed.trim().parse().ok().and_then(&setting) {
-            Some(setting) => dispatch.emit(RunMessage::Configure(setting).into()),
-            None => dispatch.emit(PanelMessage::Say(format!("{field_name} must be an integer.")).into()),
-        }
-    });
-    html! {
-        <label><span>{ name.to_owned() }</span>
-            <input class="field" type="number" min={min.to_string()} max={max.to_string()} value={value.to_string()} {onchange} />
-            <small>{ meaning.to_owned() }</small>
-        </label>
-    }
-}
-
-/// A checkbox for each rule of the algorithm; ticked means as in the paper.
-pub fn rule_switches(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    html! {
-        <ul class="rules">
-            for variant in shown.run.entry.card.variants.iter() {
-                <li>
-                    <label class="check">
-                        <input type="checkbox" checked={!shown.has_variant(variant.id)} onchange={
-                            let (dispatch, message) = (dispatch.clone(), shown.toggle_variant_message(variant.id));
-                            Callback::from(move |_: Event| dispatch.emit(message.clone().into()))
-                        } />
-                        <span>{ variant.rule }<small>{ format!("Without it: {}", variant.instead) }{ (!variant.breaks.is_empty()).then(|| format!(" This can violate: {}.", variant.breaks)) }</small>
-                            if let Some(why) = shown.idle_variant(variant.id) {
-                                <small class="idle">{ format!("This rule has no effect here: {why}.") }</small>
-                            }
-                        </span>
-                    </label>
-                </li>
-            }
-        </ul>
     }
 }

@@ -57,7 +57,7 @@ impl Component for FaultPicker {
         let first_match = matching_groups.first().and_then(|(_, matching)| matching.first()).map(|(index, _)| *index);
         html! {
             <>
-                <label><span>{ "Find" }</span>
+                <label><span>{ "Find an action to add" }</span>
                     <input class="field" type="search" placeholder="crash B, clock, split" value={self.query.clone()} {oninput} autocomplete="off" spellcheck="false" />
                 </label>
                 <label><span>{ "Action" }</span>

@@ -9,6 +9,7 @@ use super::{check, exercise, history, keys, open, record, share, states, sweep};
 use crate::paint::colours::Colours;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::interfere::fault_form::{fault_form_groups, target_field};
+use crate::session::setup::algorithm::rules;
 use crate::session::write::change::has_program;
 use crate::session::{Input, Panel, PanelMessage, Session, Shown, WriteMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
@@ -148,8 +149,8 @@ fn algorithm_card(session: &Session, dispatch: &Callback<Input>) -> Html {
                 <table class="state"><tbody>
                     for (role, duty) in card.roles.iter() { <tr><th scope="row">{ role.to_string() }</th><td class="words">{ duty.to_string() }</td></tr> }
                 </tbody></table>
-                <h4>{ "Rules (uncheck one to disable it)" }</h4>
-                { settings::rule_switches(shown, dispatch) }
+                <h4>{ "Rules" }</h4>
+                <div class="fields">{ settings::rule_switches(shown, &rules(shown), dispatch) }</div>
                 <h4>{ "Simplifications" }</h4>
                 { list(card.simplified) }
                 <h4>{ "Sources" }</h4>

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::model::Variant;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::labels::rule_name;
 use crate::session::page::parameters::playground_steppers;
 use crate::session::watch::live::violated_property;
 use crate::session::{Input, Shown, Tool};
@@ -50,16 +51,21 @@ fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 }
 
 fn rules_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let rule = |variant: &Variant<&str>| {
+    let rule = |variant: &Variant| {
         let onclick = on_click_send(dispatch, shown.toggle_variant_message(variant.id));
         html! {
-            <label class="play-switch" title={format!("Without this rule: {}", variant.instead)}>
-                <input type="checkbox" checked={!shown.has_variant(variant.id)} {onclick} />{ variant.rule.to_owned() }
+            <label class="play-switch" title={format!("{} Without this rule: {}", variant.rule, variant.instead)}>
+                <input type="checkbox" checked={!shown.has_variant(variant.id)} {onclick} />{ rule_name(shown, variant) }
             </label>
         }
     };
-    let rules =
-        shown.card().variants.iter().filter(|rule| shown.has_variant(rule.id) || shown.idle_variant(rule.id).is_none());
+    let rules = shown
+        .run
+        .entry
+        .card
+        .variants
+        .iter()
+        .filter(|rule| shown.has_variant(rule.id) || shown.idle_variant(rule.id).is_none());
     let all_settings = on_click_send(dispatch, Input::Tool(Tool::Settings));
     html! {
         <details class="foot-menu play-rules" onkeydown={menu::close_on_escape}>

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::watch::chips::{Chip, ChipKind};
+use crate::session::watch::chips::{Chip, ChipKind, fitted};
 use crate::session::{Input, Shown};
 use crate::ui::browser::browser;
 use crate::ui::calm::NARROW_WINDOW_QUERY;
@@ -17,13 +17,14 @@ const MAX_IN_ROW_ON_PHONE: usize = 2;
 
 /// The chips, followed by `extra`. Until the user has acted in a playground, the row says how to do that.
 pub fn chip_bar(shown: &Shown, chips: &[Chip], extra: Html, dispatch: &Callback<Input>) -> Html {
+    let class_of = |chip: &Chip| match chip.kind {
+        ChipKind::Broken => "fault-chip is-broken",
+        ChipKind::Degraded => "fault-chip is-degraded",
+        ChipKind::Rule => "fault-chip is-broken is-rule",
+        ChipKind::Setting => "fault-chip",
+    };
     let chip = |chip: &Chip| {
-        let class = match chip.kind {
-            ChipKind::Broken => "fault-chip is-broken",
-            ChipKind::Degraded => "fault-chip is-degraded",
-            ChipKind::Rule => "fault-chip is-broken is-rule",
-            ChipKind::Setting => "fault-chip",
-        };
+        let class = class_of(chip);
         let name = format!("{}. {}", chip.label, chip.remedy);
         html! {
             <button type="button" {class} aria-label={name.clone()} title={name} onclick={on_click_send(dispatch, chip.message.clone())}>
@@ -32,16 +33,24 @@ pub fn chip_bar(shown: &Shown, chips: &[Chip], extra: Html, dispatch: &Callback<
         }
     };
     let most = if browser::matches_media(NARROW_WINDOW_QUERY) { MAX_IN_ROW_ON_PHONE } else { MAX_IN_ROW };
-    let (in_row, rest) = chips.split_at(if chips.len() > most { most - 1 } else { chips.len() });
-    html! {
-        <div class="fault-chips" role="group" aria-label="Active faults">
-            { for in_row.iter().map(chip) }
-            if !rest.is_empty() {
+    let group = |(label, group): (String, Vec<&Chip>)| {
+        let (first, is_rest) = (group[0], label == format!("+{}", group.len()));
+        html! {
+            if group.len() == 1 { { chip(first) } } else {
                 <details class="foot-menu" onkeydown={menu::close_on_escape}>
-                    <summary class="fault-chip" aria-label={format!("{} more", rest.len())}>{ format!("+{}", rest.len()) }</summary>
-                    <div class="foot-list">{ for rest.iter().map(chip) }</div>
+                    if is_rest {
+                        <summary class="fault-chip" aria-label={format!("{} more", group.len())}>{ label }</summary>
+                    } else {
+                        <summary class={class_of(first)}>{ sized_icon(first.icon, 14, "") }<span>{ label }</span></summary>
+                    }
+                    <div class="foot-list">{ for group.into_iter().map(chip) }</div>
                 </details>
             }
+        }
+    };
+    html! {
+        <div class="fault-chips" role="group" aria-label="Active faults">
+            { for fitted(chips, most).into_iter().map(group) }
             { extra }
             if shown.is_live() && !shown.is_changed() { <p>{ "Click a process, a link, or a message to break it." }</p> }
         </div>

@@ -1,11 +1,12 @@
-//! Groups of fields, drawn from what the session says of them.
+//! Switches, choices, and numbers, drawn from what the session says of them.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::session::{FieldControl, FieldId, FieldView, GroupView, Input, SelectionMessage, SessionMessage};
+use super::buttons::{action_button, on_click_send};
+use super::number_field::NumberField;
+use crate::session::control::{Choice, Control, Setting};
+use crate::session::{FieldView, GroupView, Input};
 use crate::ui::browser::browser;
-use crate::ui::widgets::buttons::{action_button, on_click_send};
 
 /// Change handler that sends the message made of the field's text.
 pub fn on_change<M: Into<Input>>(
@@ -17,8 +18,9 @@ pub fn on_change<M: Into<Input>>(
 
 /// A collapsible group, with `extra_content` under its fields.
 pub fn group(view: &GroupView, dispatch: &Callback<Input>, open: bool, extra_content: Html) -> Html {
+    let refusal = view.acts.first().and_then(|action| action.refused.clone());
     html! {
-        <details class="fold" {open}>
+        <details key={view.name} class="fold" {open}>
             <summary><b>{ view.name }</b><span>{ view.state.clone() }</span></summary>
             if !view.hint.is_empty() { <p class="hint">{ view.hint }</p> }
             { fields(&view.fields, dispatch) }
@@ -27,63 +29,79 @@ pub fn group(view: &GroupView, dispatch: &Callback<Input>, open: bool, extra_con
                 <div class="verbs">
                     for action in view.acts.iter() { { action_button(action, dispatch) } }
                 </div>
-                if let Some(refusal) = view.acts.iter().find_map(|action| action.refused.clone()) { <p class="hint">{ refusal }</p> }
+                if let Some(refusal) = refusal { <p class="hint">{ refusal }</p> }
             }
         </details>
     }
 }
 
 pub fn fields(views: &[FieldView], dispatch: &Callback<Input>) -> Html {
+    html! { <div class="fields">{ for views.iter().map(|view| setting(&view.into(), dispatch, html! {})) }</div> }
+}
+
+pub fn switch(name: &str, description: &str, is_on: bool, onchange: Callback<Event>) -> Html {
+    let description = Some(description.to_owned()).filter(|text| !text.is_empty());
     html! {
-        <div class="fields">
-            for view in views.iter() { { field(view, dispatch) } }
+        <label class="switch" title={description.clone()}>
+            <span>{ name.to_owned() }</span>
+            <input type="checkbox" role="switch" checked={is_on} aria-description={description} {onchange} />
+        </label>
+    }
+}
+
+/// A setting with its description, and with `note` under that. The key keeps its focus when another setting appears.
+pub fn setting(setting: &Setting, dispatch: &Callback<Input>, note: Html) -> Html {
+    let Setting { name, description, control } = setting;
+    let hint = Some(description.clone()).filter(|text| !text.is_empty());
+    let control = match control {
+        Control::Switch(is_on, message) => {
+            let message = message.clone();
+            switch(name, description, *is_on, dispatch.reform(move |_| message.clone().into()))
+        }
+        Control::Number(quantity) => html! {
+            <NumberField name={name.clone()} description={hint.clone()} quantity={quantity.clone()} dispatch={dispatch.clone()} />
+        },
+        Control::List(choices) => list(name, hint.clone(), choices, dispatch),
+        Control::Segments(choices) | Control::Toggles(choices) => {
+            let can_unchoose = matches!(control, Control::Toggles(_));
+            html! {
+                <div class="many" role="group" aria-label={name.clone()} aria-description={hint.clone()}>
+                    <span>{ name.clone() }</span>
+                    <div class="seg">
+                        for Choice { name, is_chosen, message, .. } in choices.iter() {
+                            <button type="button" aria-pressed={is_chosen.to_string()}
+                                onclick={(can_unchoose || !is_chosen).then(|| on_click_send(dispatch, message.clone()))}>{ name.clone() }</button>
+                        }
+                    </div>
+                </div>
+            }
+        }
+    };
+    html! {
+        <div key={name.clone()} class="setting" title={hint.clone()}>
+            { control }
+            if let Some(hint) = hint { <small aria-hidden="true">{ hint }</small> }
+            { note }
         </div>
     }
 }
 
-pub fn field(view: &FieldView, dispatch: &Callback<Input>) -> Html {
-    let (change_dispatch, id) = (dispatch.clone(), view.id());
-    let control = match &view.control {
-        FieldControl::Number { value, fraction } => {
-            let onchange = Callback::from(move |event: Event| {
-                change_dispatch.emit(SessionMessage::Field(id, browser::field_text(&event)).into());
-            });
-            let step = if *fraction { "any" } else { "1" };
-            html! { <input class="field" type="number" {step} value={value.clone()} {onchange} /> }
-        }
-        FieldControl::Choice { options, chosen } => {
-            let onchange = Callback::from(move |event: Event| {
-                if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                    change_dispatch.emit(SessionMessage::Field(id, select.value()).into());
-                }
-            });
-            html! {
-                <select data-now={chosen.clone()} {onchange}>
-                    for (value, name) in options.iter() {
-                        <option value={value.clone()} selected={value == chosen}>{ name.clone() }</option>
-                    }
-                </select>
-            }
-        }
-        FieldControl::Many(processes) => {
-            let message = |process| match id {
-                FieldId::To => SessionMessage::Field(FieldId::Receiver(process), "1".to_owned()),
-                _ => SessionMessage::Select(SelectionMessage::ToggleGroup(process)),
-            };
-            return html! {
-                <div class="many" role="group" aria-label={view.name.clone()}>
-                    <span>{ view.name.clone() }</span>
-                    <div class="seg">
-                        for (process, is_chosen) in processes.iter() {
-                            <button type="button" aria-pressed={is_chosen.to_string()} onclick={on_click_send(dispatch, message(*process))}>{ process.to_string() }</button>
-                        }
-                    </div>
-                    <small>{ view.meaning }</small>
-                </div>
-            };
+fn list(name: &str, description: Option<String>, choices: &[Choice], dispatch: &Callback<Input>) -> Html {
+    let chosen = choices.iter().find(|choice| choice.is_chosen).map(|choice| choice.value.clone());
+    let (offered, dispatch) = (choices.to_vec(), dispatch.clone());
+    let onchange = move |event: Event| {
+        let value = browser::field_text(&event);
+        if let Some(choice) = offered.iter().find(|choice| choice.value == value) {
+            dispatch.emit(choice.message.clone().into());
         }
     };
     html! {
-        <label><span>{ view.name.clone() }</span>{ control }<small>{ view.meaning }</small></label>
+        <label><span>{ name.to_owned() }</span>
+            <select data-now={chosen.unwrap_or_default()} aria-description={description} {onchange}>
+                for choice in choices.iter() {
+                    <option value={choice.value.clone()} selected={choice.is_chosen}>{ choice.name.clone() }</option>
+                }
+            </select>
+        </label>
     }
 }

@@ -6,6 +6,7 @@ pub mod disclosure;
 pub mod fields;
 pub mod icon;
 pub mod menu;
+pub mod number_field;
 pub mod notice;
 pub mod process_list;
 pub mod text_field;
