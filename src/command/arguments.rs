@@ -233,8 +233,8 @@ pub struct RenderArguments {
     /// Start the diagram at this event. Use 0 for the whole run (default: as many events as fit).
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub from: Option<u32>,
-    /// Draw the diagram (space-time), the network view (`arena`), both, the Simple view with its narration (watch),
-    /// the Simple view with a given picture (timeline or network), or the charts of a program's measures.
+    /// Draw only the Timeline (space-time), only the Network picture (`arena`), or both. To add the state table and
+    /// the narration, use timeline, network, or watch for the run's usual picture. Use charts for a program's measures.
     #[arg(long, value_parser = one_of(values::VIEWS), default_value = "space-time")]
     pub view: values::PictureView,
     /// Set the color theme. For print, use `greys`.

@@ -2,11 +2,10 @@
 
 use std::io::Write;
 
-use orrery_scene::internal::moments;
+use orrery_scene::internal::{moments, upward};
 
 use crate::document::full_title;
 use crate::paint::colours::Colours;
-use crate::scene::diagram::turn::upward;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::arrangement::ArenaArrangement;
@@ -14,10 +13,10 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
 use crate::session::page::calm_export::screen_for;
-use crate::session::view::export::{figure_frame_height, figure_heading, figure_with};
+use crate::session::page::figure::{NETWORK_SHARE, figure_frame_height, figure_heading, figure_with};
 use crate::session::watch::outline::column_choice;
 use crate::session::{
-    Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Picture, Session, Zoom, outside,
+    Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Picture, Session, outside,
 };
 use crate::sim::PropertyStatus;
 
@@ -29,8 +28,6 @@ use super::picture::FinishedPicture;
 use super::source;
 use super::values::{PictureView, VIEWS};
 
-/// Share of the height that the diagram takes in a picture of both views.
-const DIAGRAM_HEIGHT_SHARE: f32 = 0.63;
 /// Length of a step along time with `--from`, unless a size is given, px.
 const PX_PER_STEP: f32 = 26.0;
 /// The least and the greatest length of a step in a counterexample, which leave room for its labels, px.
@@ -41,7 +38,7 @@ const COUNTEREXAMPLE_LENGTH: f32 = 1_800.0;
 const PX_PER_LABELED_LANE: f32 = 105.0;
 const MAX_SPREAD_LANES: f32 = 6.0;
 /// The room for the names of the lanes, px.
-const LANE_NAME_ROOM: f32 = 100.0;
+const LANE_NAME_ROOM: f32 = 200.0;
 /// The greatest number of moments in one picture.
 const MAX_MOMENTS: usize = 12;
 
@@ -64,11 +61,11 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
         PictureView::Watch(picture) => calm_picture(session, picture, options)?,
         // Charts have their own function, so they never get here.
         PictureView::Charts => calm_picture(session, None, options)?,
-        PictureView::Tools(views) => {
-            let (session, export_options) = lay_out_views(session, views, options, is_counterexample)?;
+        PictureView::Bare(views) => {
+            let export_options = sized_options(&session, views, options, is_counterexample)?;
             let upwards = options.time == TimeDirection::Up;
             let orient = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
-            (figure_with(&session, &export_options, event as f32, orient), export_options)
+            (figure_with(&session, &export_options, event as f32, options.from, orient), export_options)
         }
     };
     let colours = match export_options.ink {
@@ -108,10 +105,10 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String, bool), Co
     if event > last_event {
         return Err(CommandError::EventBeyondLimit { option: "--at", at: event, last: last_event });
     }
-    // A counterexample ends at its violation, so its picture has no faded future.
     let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
     let is_violated = recording.world_at(event).property_statuses().iter().any(is_broken);
     let is_counterexample = !has_end && options.at.is_none() && branch > 0 && is_violated;
+    // A counterexample ends at its violation.
     if is_counterexample && options.moments.is_empty() {
         *recording = recording.truncated_with(event, []);
     }
@@ -123,7 +120,8 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String, bool), Co
         Some(layout) => ArenaArrangement { layout, ..ArenaArrangement::default() },
         None => ArenaArrangement::read(document.view.layout.as_deref(), &document.view.moved),
     };
-    session.view.looks.turned = Some(options.time != TimeDirection::Right);
+    session.view.looks.turned =
+        matches!(options.view, PictureView::Bare(_)).then_some(options.time != TimeDirection::Right);
     session.run.title = document.title.clone();
     if matches!(options.view, PictureView::Watch(_)) || !options.moments.is_empty() {
         // A shipped scenario has its own texts for the start and the end.
@@ -183,20 +181,20 @@ fn calm_picture(
     Ok((session.calm_figure(&export_options), export_options))
 }
 
-/// Computes the size of the picture, and lays out the session's diagram for the requested range of events.
-fn lay_out_views(
-    mut session: Session,
+/// The options for these views, in a size that has room for the requested range of events.
+fn sized_options(
+    session: &Session,
     views: ExportViews,
     options: &RenderArguments,
     is_counterexample: bool,
-) -> Result<(Session, ExportOptions), CommandError> {
+) -> Result<ExportOptions, CommandError> {
     let is_vertical = options.time != TimeDirection::Right;
     let mut export_options = ExportOptions { views, ..common_options(options) };
     let (theme, event) = (export_options.colours(), session.playback.event);
     let scale = theme.enlargement();
     let view = if views == ExportViews::Arena { "arena" } else { "space-time" };
     let unknown = || CommandError::Picture(format!("unknown view “{view}”"));
-    let (mut width, mut height) = outside::usual_size(&session, view, theme).ok_or_else(unknown)?;
+    let (mut width, mut height) = outside::usual_size(session, view, theme).ok_or_else(unknown)?;
     if let Some(from) = options.from {
         if from >= event {
             return Err(CommandError::EmptyEventRange { from, at: event });
@@ -218,22 +216,14 @@ fn lay_out_views(
             // A run that is too long even for the largest picture shows its last steps.
             let steps = session.time_scale().end() + 3.0;
             let step = (COUNTEREXAMPLE_LENGTH / steps).clamp(PX_PER_LABELED_STEP.0, PX_PER_LABELED_STEP.1) * scale;
-            session.diagram.zoom = Zoom::At(step);
             *axis_length = axis_length.max(steps * step + LANE_NAME_ROOM * scale);
         }
     }
     if views == ExportViews::Both {
-        height /= DIAGRAM_HEIGHT_SHARE;
+        height /= 1.0 - NETWORK_SHARE;
     }
     let side = |side: f32| (side.ceil() as u32).clamp(*EXPORT_SIZE_RANGE.start(), *EXPORT_SIZE_RANGE.end());
     export_options.width = options.width.unwrap_or(side(width));
-    // The legend names what the diagram shows, so the diagram is laid out first.
-    let diagram_size = |height: f32| {
-        (export_options.width as f32, if views == ExportViews::Both { height * DIAGRAM_HEIGHT_SHARE } else { height })
-    };
-    session.lay_out(options.from.map(|from| (from, event)), diagram_size(height), scale);
-    export_options.height = options.height.unwrap_or(side(height + figure_frame_height(&session, &export_options)));
-    let available_height = export_options.height as f32 - figure_frame_height(&session, &export_options);
-    session.lay_out(options.from.map(|from| (from, event)), diagram_size(available_height.max(1.0)), scale);
-    Ok((session, export_options))
+    export_options.height = options.height.unwrap_or(side(height + figure_frame_height(session, &export_options)));
+    Ok(export_options)
 }

@@ -27,17 +27,17 @@ pub const EXPECTED_EVENT: &str = "an event number";
 pub enum PictureView {
     /// The calm view with its sentence, and with this picture or else the run's default.
     Watch(Option<Picture>),
-    /// Pictures of the view “All tools”: the diagram, the arena, or both.
-    Tools(ExportViews),
+    /// The Timeline, the Network picture, or both, without the state table.
+    Bare(ExportViews),
     /// The charts of a program's measures.
     Charts,
 }
 
 /// The views of a run by their names.
 pub const VIEWS: [(&str, PictureView); 7] = [
-    ("space-time", PictureView::Tools(ExportViews::Diagram)),
-    ("arena", PictureView::Tools(ExportViews::Arena)),
-    ("both", PictureView::Tools(ExportViews::Both)),
+    ("space-time", PictureView::Bare(ExportViews::Diagram)),
+    ("arena", PictureView::Bare(ExportViews::Arena)),
+    ("both", PictureView::Bare(ExportViews::Both)),
     ("watch", PictureView::Watch(None)),
     ("timeline", PictureView::Watch(Some(Picture::Timeline))),
     ("network", PictureView::Watch(Some(Picture::Network))),

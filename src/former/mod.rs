@@ -6,6 +6,7 @@
 //! them from its `mod.rs`.
 
 mod forwarders;
+mod legend;
 mod renamed;
 
 pub mod document;

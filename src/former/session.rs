@@ -11,6 +11,13 @@ pub use crate::session::{
     SubmissionView as HandedView,
 };
 
+/// Row of the charts at the playhead, as text: its name, and its value for each process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChartRow {
+    pub name: String,
+    pub values: Vec<String>,
+}
+
 /// Lets `session.workspace.panel` mean `session.view.panel`, and likewise every other field of the view.
 #[doc(hidden)]
 impl Deref for Workspace {

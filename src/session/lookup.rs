@@ -6,7 +6,7 @@ use crate::sim::{InFlight, PendingEvent, World};
 use crate::trace::Recording;
 
 /// Messages in flight, in reverse order of arrival.
-pub(super) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item = &InFlight> + Clone {
+pub(crate) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item = &InFlight> + Clone {
     world.pending().iter().filter_map(|pending| match &pending.what {
         PendingEvent::Message(message) => Some(message),
         PendingEvent::Timer { .. } => None,

@@ -124,21 +124,21 @@ impl Component for App {
             session.update(address::open_message(run));
         } else if let Some(algorithm) = address::named_algorithm() {
             address::open_algorithm(&mut session, algorithm);
-        } else if tool.is_none() && embed.is_none_or(|embed| embed.is_calm) {
+        } else if tool.is_none() && embed.is_none_or(|embed| embed.views.is_none()) {
             session.update(calm::first_question_message());
         }
         match tool {
             Some(tool) => session.handle(Input::Tool(tool)),
             None => open_usual_tool(&mut session),
         }
-        if let Some(picture) = address::named_picture() {
+        if let Some(picture) = embed.and_then(Embed::picture).or_else(address::named_picture) {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
         }
         let address = Address::new(&session);
         session.view.looks.theme = browser::theme();
         session.view.looks.touched = browser::matches_media("(pointer: coarse), (max-width: 500px)");
         session.view.keymap = Keymap::read(&browser::stored_keymap());
-        if embed.is_some_and(|embed| !embed.is_calm) {
+        if embed.is_some_and(|embed| embed.views.is_some()) {
             // A frame that has only the pictures has no room for answers.
             session.update(QuestionMessage::Leave);
         }

@@ -1,16 +1,26 @@
 //! The page inside another page: what `?embed=1` and its `view` ask for.
 
+use orrery_scene::internal::{RunOptions, RunPicture, Screen};
 use yew::prelude::*;
 
 use super::browser::browser;
+use super::calm::WatchParts;
+use super::watch::{playback_controls, story_timeline};
+use super::widgets::icon::icon;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::input::scene_input::SceneInput;
+use crate::session::page::figure::draw_views;
+use crate::session::page::heading::Heading;
+use crate::session::{ExportViews, Input, Picture, Session, Shown};
+
+/// A frame that is lower than this has no room for the legend, px.
+const MIN_HEIGHT_FOR_LEGEND: f32 = 420.0;
 
 /// Options of an embedded page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Embed {
-    /// The class that hides the picture which was not asked for.
-    class: &'static str,
-    /// Whether it shows the calm view (`view=watch`).
-    pub is_calm: bool,
+    /// The pictures that it shows by themselves, or `None` for the whole view with its narration (`view=watch`).
+    pub views: Option<ExportViews>,
     /// Refusal of an unknown view in the address.
     pub view_error: Option<&'static str>,
 }
@@ -21,18 +31,56 @@ impl Embed {
         if !browser::is_embedded() {
             return None;
         }
-        let view = browser::query_parameter("view");
-        let (class, view_error) = match view.as_deref() {
-            Some("watch") => ("is-watched", None),
-            None | Some("" | "both") => ("", None),
-            Some("diagram" | "space-time") => ("only-diagram", None),
-            Some("arena") => ("only-arena", None),
-            Some(_) => ("", Some("The URL specifies an unknown view. Use watch, diagram, arena, or both.")),
+        let unknown = "The URL specifies an unknown view. Use watch, diagram, arena, or both.";
+        let (views, view_error) = match browser::query_parameter("view").as_deref() {
+            Some("watch") => (None, None),
+            None | Some("" | "both") => (Some(ExportViews::Both), None),
+            Some("diagram" | "space-time") => (Some(ExportViews::Diagram), None),
+            Some("arena") => (Some(ExportViews::Arena), None),
+            Some(_) => (Some(ExportViews::Both), Some(unknown)),
         };
-        Some(Embed { class, is_calm: view.as_deref() == Some("watch"), view_error })
+        Some(Embed { views, view_error })
+    }
+
+    /// The picture that the pointer acts on, if the address decides it.
+    pub fn picture(self) -> Option<Picture> {
+        self.views.map(|views| if views == ExportViews::Arena { Picture::Network } else { Picture::Timeline })
     }
 
     pub fn class(self) -> Classes {
-        classes!("is-embedded", self.class)
+        classes!("is-embedded", if self.views.is_some() { "only-pictures" } else { "is-watched" })
+    }
+}
+
+/// Draws the pictures of a frame. Its shape decides which way time runs.
+pub fn draw(
+    shown: &Shown,
+    input: &SceneInput<'_>,
+    views: ExportViews,
+    options: &RunOptions,
+    size: (f32, f32),
+) -> RunPicture {
+    let options =
+        RunOptions { screen: Screen::Laptop, hides_legend: size.1 < MIN_HEIGHT_FOR_LEGEND, ..options.clone() };
+    draw_views(shown, input, (views, &options), size, |timeline| timeline)
+}
+
+/// The parts around those pictures, which are only one row of controls.
+pub fn parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
+    let (view, fragment) = (session.watch_view(), browser::fragment());
+    let full_page_url = format!("{}{fragment}", browser::address().split('?').next().unwrap_or_default());
+    let footer = html! {
+        <footer class="row">
+            { playback_controls(session, dispatch) }
+            <span class="count"><b>{ session.playback.event }</b>{ format!(" of {}", session.recording().last()) }</span>
+            if let Some(view) = view.as_ref().filter(|_| !session.is_live()) { { story_timeline(session, view, dispatch) } }
+            <a class="row-full" href={full_page_url} target="_blank" rel="noopener">{ icon(GlyphKind::IconOrrery) }<span>{ "Open in Orrery" }</span></a>
+        </footer>
+    };
+    WatchParts {
+        heading: html! { <h1 class="unseen">{ session.run.title.clone() }</h1> },
+        footer,
+        announcement: view.map(|view| Heading::of_run(session, &view).spoken()).unwrap_or_default(),
+        ..WatchParts::default()
     }
 }

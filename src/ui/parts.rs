@@ -39,7 +39,7 @@ pub fn is_first_visit() -> bool {
 
 /// Whether the run in the address opens with the drawer, or in a frame that has only the pictures.
 pub fn link_opens_drawer() -> bool {
-    address::named_tool().is_some() || Embed::from_address().is_some_and(|embed| !embed.is_calm)
+    address::named_tool().is_some() || Embed::from_address().is_some_and(|embed| embed.views.is_some())
 }
 
 /// Whether this message has to wait for parts that haven't arrived.

@@ -37,10 +37,12 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
 use crate::session::watch::playground::clock::live_clock;
-use crate::session::{ExportOptions, Input, LoadingView, Session, Shown, Tool};
+use crate::session::{ExportOptions, ExportViews, Input, LoadingView, Session, Shown, Tool};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
 type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<String, String>;
+
+type FrameFn = fn(&Shown, &SceneInput<'_>, ExportViews, &RunOptions, (f32, f32)) -> RunPicture;
 
 type PictureFn = fn(&Shown, &SceneInput<'_>, &Outline, &RunOptions, (f32, f32)) -> RunPicture;
 
@@ -104,11 +106,14 @@ pub struct Tools {
     pub fill_print_sheet: fn(&Session) -> Option<()>,
     /// Pictures for scripts.
     pub svg: SvgFn,
+    /// The pictures of a frame that has nothing else, and the controls under them.
+    pub draw_frame: FrameFn,
+    pub frame_parts: fn(&Session, &Callback<Input>) -> WatchParts,
     pub marks: fn(&SharedPicture, &Session, &str) -> Result<JsValue, String>,
     pub png: fn(&Shown, &ExportOptions) -> Result<Promise, String>,
     /// The calm view for scripts.
-    pub calm_svg: fn(&mut Session, &ExportOptions) -> String,
-    pub calm_png: fn(&mut Session, &ExportOptions) -> Result<Promise, String>,
+    pub calm_svg: fn(&Session, &ExportOptions) -> String,
+    pub calm_png: fn(&Session, &ExportOptions) -> Result<Promise, String>,
     /// In a worker: see the functions of the same names.
     pub sweep_prepare: fn(&str, u32) -> bool,
     pub sweep_run: fn(u32, u32) -> String,
@@ -201,6 +206,8 @@ pub fn install_tools() {
         sync_jobs: jobs::sync_tool_jobs,
         fill_print_sheet: export::fill_print_sheet,
         svg: api::picture_svg,
+        draw_frame: super::embed::draw,
+        frame_parts: super::embed::parts,
         marks: api::canvas_marks,
         png: export::png,
         calm_svg: export::calm_svg,

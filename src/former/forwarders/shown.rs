@@ -11,8 +11,7 @@ use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::geometry::Viewport;
 use crate::scene::overview::legend::LegendEntry;
-use crate::session::page::run_picture::timeline_with_tools;
-use crate::session::page::timeline::extent_of;
+use crate::session::page::timeline::{extent_of, timeline_with_tools};
 use crate::session::watch::outline::outline_at;
 use crate::session::{
     Claim, CodeLineView, CompareView, DiagramExtent, DraftView, EventFilter, EventListView, ExplanationView,
@@ -181,7 +180,7 @@ impl Shown {
     }
 
     pub fn figure(&self, options: &ExportOptions, moment: f32) -> DisplayList {
-        view::export::figure(self, options, moment)
+        page::figure::figure(self, options, moment)
     }
 
     pub fn figure_with(
@@ -190,11 +189,11 @@ impl Shown {
         moment: f32,
         finish: impl FnOnce(DisplayList) -> DisplayList,
     ) -> DisplayList {
-        view::export::figure_with(self, options, moment, finish)
+        page::figure::figure_with(self, options, moment, None, finish)
     }
 
     pub fn figure_frame_height(&self, options: &ExportOptions) -> f32 {
-        view::export::figure_frame_height(self, options)
+        page::figure::figure_frame_height(self, options)
     }
 
     pub fn figure_name(&self, options: &ExportOptions) -> String {
@@ -222,7 +221,7 @@ impl Shown {
     }
 
     pub fn exports_calm_view(&self) -> bool {
-        view::export::exports_calm_view(self)
+        self.is_narrated() && !self.view.exports_tools_view
     }
 
     pub fn inspector(&self) -> InspectorView {
@@ -230,7 +229,7 @@ impl Shown {
     }
 
     pub fn legend(&self) -> Vec<LegendEntry> {
-        view::legend::legend(self)
+        crate::former::legend::legend(self)
     }
 
     pub fn lenses(&self) -> OptionGroupView {

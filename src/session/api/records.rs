@@ -7,19 +7,22 @@ use orrery_core::internal::{OpenQuestions, RunVerdict};
 
 use crate::causality::TimestampScan;
 use crate::model::{Map, ProcessId};
-use crate::scene::arena::{MAX_DETAILED_PROCESSES, arena};
 use crate::scene::draw::display_list::{DisplayList, HitShape};
 use crate::scene::draw::hit::reachable_hits;
 use crate::scene::draw::path::Rect;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::words::sentence;
+use crate::session::ExportViews;
+use crate::session::page::figure::{draw_views, prepare};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{Action, DeliveryStatus, PropertyStatus};
 
 /// Longest JSON text of an action, in bytes.
 const MAX_ACTION_BYTES: usize = 100_000;
+/// The Timeline has at most this many lanes.
+const MAX_LANES: u16 = 9;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct EnabledRecord {
@@ -243,16 +246,16 @@ pub const VIEWS: [&str; 2] = ["space-time", "arena"];
 /// Default size of this view of the run, px. `None` if there is no such view.
 pub fn usual_size(shown: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)> {
     let processes = shown.recording().plan().processes;
-    let (lanes, scale) = (f32::from(processes), theme.enlargement());
+    let (lanes, scale) = (f32::from(processes.min(MAX_LANES)), theme.enlargement());
     let is_vertical = view == "space-time" && shown.view.looks.turned == Some(true);
     let height = match view {
         "space-time" if is_vertical => 900.0,
-        "space-time" => (110.0 + 60.0 * (lanes - 1.0)).clamp(290.0, 900.0),
-        "arena" if processes <= MAX_DETAILED_PROCESSES => 290.0,
+        "space-time" => (50.0 + 66.0 * lanes).max(290.0),
+        "arena" if processes <= MAX_LANES => 380.0,
         "arena" => 560.0,
         _ => return None,
     };
-    let width = if is_vertical { (130.0 + 62.0 * (lanes - 1.0)).clamp(290.0, 1046.0) } else { 1046.0 };
+    let width = if is_vertical { (20.0 + 110.0 * lanes).max(390.0) } else { 1046.0 };
     Some((width * scale, height * scale))
 }
 
@@ -269,12 +272,15 @@ pub fn picture_on(
     theme: Theme,
     (width, height): (f32, f32),
 ) -> Result<DisplayList, String> {
-    let input = shown.scene_input_on(shown.time_scale_on(axis), shown.playback.event as f32, None, theme.enlargement());
-    let mut list = match view {
-        "arena" => arena(&input, width, height),
-        "space-time" => shown.diagram(&input, shown.viewport(&input, width, height), width, height),
+    let views = match view {
+        "arena" => ExportViews::Arena,
+        "space-time" => ExportViews::Diagram,
         other => return Err(format!("unknown view “{other}”; expected space-time or arena")),
     };
+    let input = shown.scene_input_on(shown.time_scale_on(axis), shown.playback.event as f32, None, 1.0);
+    let (input, mut options) = prepare(shown, input, theme);
+    options.hides_legend = true;
+    let mut list = draw_views(shown, &input, (views, &options), (width, height), |timeline| timeline).list;
     for hit in list.hits.iter_mut().filter(|hit| hit.label.is_empty() && matches!(hit.shape, HitShape::Circle(..))) {
         hit.label = sentence::hit(&input, hit.id);
     }

@@ -4,22 +4,21 @@ use orrery_scene::internal::{RunOptions, Screen, heading};
 
 use crate::document::full_title;
 use crate::model::ProcessId;
-use crate::scene::draw::display_list::{DisplayList, DrawItem, ItemGroup};
+use crate::scene::draw::display_list::{DisplayList, ItemGroup};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::overview::page_frame;
 use crate::session::page::calm_picture::is_playhead_away_from;
+use crate::session::page::figure::{MAX_PHONE_WIDTH, figure, remove_background};
 use crate::session::page::run_picture::run_options;
+use crate::session::page::timeline::timeline_with_tools;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::view::export::{exports_calm_view, figure};
 use crate::session::watch::outline::outline_at;
 use crate::session::watch::view::watched_text_at;
-use crate::session::{ExportOptions, QuestionView};
+use crate::session::{ExportOptions, Picture, QuestionView};
 
-/// Greatest width of an upright picture in which time runs down, px.
-const MAX_PHONE_WIDTH: u32 = 720;
 /// Least height of the run between header and footer, px.
 const MIN_RUN_HEIGHT: f32 = 120.0;
 /// Fraction of a step in which its message travels.
@@ -32,7 +31,7 @@ type Heading = [String; 3];
 
 pub(crate) fn screen_for(export: &ExportOptions) -> Screen {
     match export.colours() {
-        _ if export.width <= MAX_PHONE_WIDTH && export.height > export.width => Screen::Phone,
+        _ if export.width as f32 <= MAX_PHONE_WIDTH && export.height > export.width => Screen::Phone,
         Theme::Projector => Screen::Room,
         Theme::Light | Theme::Dark => Screen::Laptop,
     }
@@ -76,7 +75,13 @@ pub(crate) fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
 pub(crate) fn calm_frame(shown: &Shown, export: &ExportOptions, moment: f32) -> DisplayList {
     let (moment, scroll_lag) = calm_timing(moment.floor(), moment.fract());
     let options = RunOptions { screen: screen_for(export), scroll_lag, ..RunOptions::default() };
+    let options = with_chosen_parts(shown, export, options);
     compose(shown, export, &options, moment, (&step_heading(shown, moment as u32), DisplayList::new(0.0, 0.0)))
+}
+
+/// Leaves out the state table and the legend if the export form says so.
+fn with_chosen_parts(shown: &Shown, export: &ExportOptions, options: RunOptions) -> RunOptions {
+    RunOptions { hides_table: shown.view.exports_tools_view, hides_legend: !export.legend, ..options }
 }
 
 fn step_heading(shown: &Shown, event: u32) -> Heading {
@@ -106,12 +111,11 @@ fn compose(
     let (top, run_height) = (header.height, (height - header.height - footer.height).max(MIN_RUN_HEIGHT));
     let mut input = shown.scene_input(moment, None, 1.0);
     input.selection = Selection::Nothing;
-    let mut run = shown.draw_picture(&input, &outline_at(shown, input.event), options, (width, run_height)).list;
+    let is_timeline = shown.picture() == Picture::Timeline || shown.compared_fork().is_some();
+    let draw = if is_timeline { timeline_with_tools } else { Shown::draw_picture };
+    let mut run = draw(shown, &input, &outline_at(shown, input.event), options, (width, run_height)).list;
     if export.clear {
-        // The list begins with the rectangles of its background.
-        let background_count =
-            run.items.iter().take(2).take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
-        run.items.drain(..background_count);
+        remove_background(&mut run);
     }
     let mut list = DisplayList::new(width, height);
     list.place(header, pt(0.0, 0.0));
@@ -154,28 +158,25 @@ impl Session {
 
     /// The run view at the current step, with nothing of the future. The options `views` and `legend` have no effect.
     pub fn calm_figure(&self, export: &ExportOptions) -> DisplayList {
-        let (shown, screen) = (self.calm_run(), screen_for(export));
-        let question = shown.question_view().filter(|question| export.words && !is_playhead_away_from(shown, question));
-        let answers = question.iter().flat_map(|question| &question.answers);
-        let answers: Vec<(&str, bool)> = answers.map(|answer| (answer.text.as_str(), answer.happened)).collect();
-        let font_size = if screen == Screen::Room { 22.0 } else { 13.0 };
-        let footer = page_frame::answers(&answers, export.width as f32, font_size);
-        compose(
-            shown,
-            export,
-            &run_options(self, screen),
-            shown.playback.event as f32,
-            (&current_heading(self), footer),
-        )
+        run_figure(self, export, &run_options(self, screen_for(export)))
     }
 
-    /// The picture that the person has chosen to save: the calm view, or those of all tools.
+    /// The picture that the export form describes. A session that doesn't narrate draws the `views` of the options.
     pub fn chosen_figure(&self, export: &ExportOptions) -> DisplayList {
-        let shown = self.visible();
-        if exports_calm_view(self) {
-            self.calm_figure(export)
-        } else {
-            figure(shown, export, shown.playback.event as f32)
+        if !self.is_narrated() {
+            return figure(self.visible(), export, self.visible().playback.event as f32);
         }
+        run_figure(self, export, &with_chosen_parts(self, export, run_options(self, screen_for(export))))
     }
+}
+
+/// The current step under its heading, and above the answers to its question.
+fn run_figure(session: &Session, export: &ExportOptions, options: &RunOptions) -> DisplayList {
+    let shown = session.calm_run();
+    let question = shown.question_view().filter(|question| export.words && !is_playhead_away_from(shown, question));
+    let answers = question.iter().flat_map(|question| &question.answers);
+    let answers: Vec<(&str, bool)> = answers.map(|answer| (answer.text.as_str(), answer.happened)).collect();
+    let font_size = if options.screen == Screen::Room { 22.0 } else { 13.0 };
+    let footer = page_frame::answers(&answers, export.width as f32, font_size);
+    compose(shown, export, options, shown.playback.event as f32, (&current_heading(session), footer))
 }

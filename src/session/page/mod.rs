@@ -4,6 +4,7 @@ pub(crate) mod calm_export;
 pub(crate) mod calm_picture;
 pub(in crate::session) mod controls;
 pub(in crate::session) mod features;
+pub(crate) mod figure;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod heading;

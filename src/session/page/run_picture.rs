@@ -5,7 +5,6 @@ use orrery_scene::internal::{Outline, QuestionMarks, RunOptions, RunPicture, Scr
 use crate::faults::Fault;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::session::page::calm_picture::{answer_target, is_playhead_away_from, lesson_cut, question_cut};
-pub(crate) use crate::session::page::timeline::timeline_with_tools;
 use crate::session::questions::exercise;
 use crate::session::session::Session;
 use crate::session::shown::Shown;

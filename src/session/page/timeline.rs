@@ -56,7 +56,7 @@ pub(crate) fn timeline_with_tools(
         Zoom::Whole => Magnification::Whole,
         Zoom::At(unit) => Magnification::At(unit),
     };
-    let mut tools = TimelineTools { axis: shown.view.looks.axis, zoom, overlaid: other, ..TimelineTools::default() };
+    let mut tools = TimelineTools { axis: input.time_scale().axis, zoom, overlaid: other, ..TimelineTools::default() };
     if !shown.withholds_tools() {
         tools.marks = causal_marks(shown, input);
         tools.cut = drawn_cut(shown, input.event).filter(|_| options.cuts.is_empty());

@@ -2,7 +2,6 @@
 
 use crate::document::MAX_NAME;
 use crate::model::Set;
-use crate::scene::overview::scrubber::BranchTrack;
 use crate::session::ComparisonSetup;
 use crate::session::message::BranchMessage;
 use crate::session::run::stage::Stage;
@@ -126,16 +125,6 @@ impl Shown {
             tracks.push(BranchTrackView { branch, leaves: Some((row, from)) });
             self.append_child_tracks(tracks.len() - 1, chosen, tracks);
         }
-    }
-
-    /// Tracks of the forks, as input of the strip's picture.
-    pub fn strip_tracks(&self) -> Vec<BranchTrack<'_>> {
-        let track = |view: &BranchTrackView| BranchTrack {
-            recording: &self.run.branches.get(view.branch).recording,
-            leaves: view.leaves,
-            current: view.branch == self.run.branch,
-        };
-        self.fork_tracks().iter().map(track).collect()
     }
 }
 

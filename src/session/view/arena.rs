@@ -3,10 +3,11 @@
 use crate::model::ProcessId;
 use crate::scene::input::arrangement::{ArenaLayout, ArenaOffset};
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{ArenaMessage, SessionMessage};
+use crate::session::message::{ArenaMessage, Picture, PinMessage, SessionMessage};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::view::options::{OptionGroupView, OptionView, option_view};
+use crate::session::view::pins::update_pins;
 
 /// Distance that one press of an arrow key moves a process, in thousandths of the arena.
 const NUDGE_PER_MILLE: i16 = 20;
@@ -69,20 +70,23 @@ pub(crate) fn key(shown: &Shown, key: &str, shift: bool) -> Option<SessionMessag
     nudge.or_else(|| shown.view.keymap.message(key, shift))
 }
 
+/// Chooses a layout, and shows the Network picture so that it can be seen.
 pub(in crate::session) fn set_layout(stage: &mut Stage<'_>, layout: ArenaLayout) {
     let arrangement = &mut stage.view.looks.arrangement;
-    if layout == ArenaLayout::Free && arrangement.layout != ArenaLayout::Free {
+    // Moves only make sense in the layout that they were made in.
+    if layout == ArenaLayout::Free && arrangement.layout != ArenaLayout::Free && arrangement.moved.is_empty() {
         arrangement.base = arrangement.layout;
     }
     arrangement.layout = layout;
-    let text = match layout {
-        ArenaLayout::Free => {
-            "Network layout: free. Drag a process, or select one and press Shift+M to move it with the arrow keys \
-             or a click."
-        }
-        _ => layout.command(),
-    };
-    stage.notify(format!("{}.", text.trim_end_matches('.')));
+    update_pins(stage, PinMessage::Picture(Picture::Network));
+    stage.notify(format!("{}.", layout.command()));
+}
+
+/// The next layout. The manual one is left out unless a link has saved positions for it.
+fn next_layout(shown: &Shown) -> ArenaLayout {
+    let arrangement = &shown.view.looks.arrangement;
+    let next = arrangement.layout.next();
+    if next == ArenaLayout::Free && arrangement.moved.is_empty() { next.next() } else { next }
 }
 
 pub(in crate::session) fn move_process_to(stage: &mut Stage<'_>, process: ProcessId, (right, down): ArenaOffset) {
@@ -125,7 +129,7 @@ pub(in crate::session) fn toggle_move_mode(stage: &mut Stage<'_>) {
 pub(in crate::session) fn update_arena(stage: &mut Stage<'_>, message: ArenaMessage) {
     match message {
         ArenaMessage::SetLayout(layout) => set_layout(stage, layout),
-        ArenaMessage::NextLayout => set_layout(stage, stage.view.looks.arrangement.layout.next()),
+        ArenaMessage::NextLayout => set_layout(stage, next_layout(stage)),
         ArenaMessage::MoveTo(process, shift) => move_process_to(stage, process, shift),
         ArenaMessage::MoveBy(process, shift) => move_process_by(stage, process, shift),
         ArenaMessage::ToggleMoving => toggle_move_mode(stage),

@@ -1,107 +1,36 @@
-//! The charts under the diagram: whether they are shown, and what they say in words.
+//! The charts that every run has, up to the current step.
+
+use std::rc::Rc;
+
+use orrery_scene::internal::{RunSamples, TimeCharts};
 
 use crate::model::ProcessId;
-use crate::scene::charts::charts;
-use crate::scene::charts::samples::{ChartSample, ChartSamples, FAMILY_FILLS, chart_count};
-use crate::scene::charts::space::ChartSpace;
-use crate::scene::diagram::explained;
-use crate::scene::diagram::space_time::space_time;
-use crate::scene::draw::display_list::DisplayList;
-use crate::scene::draw::path::pt;
-use crate::scene::input::geometry::{DiagramGeometry, Viewport};
-use crate::scene::input::scene_input::SceneInput;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::view::code::check_not_comparing;
+use crate::sim::Plan;
+use crate::trace::Decision;
 
 /// Samples for the charts, with the run that they belong to.
 #[derive(Default)]
 pub struct ChartCache {
-    /// Branch, address of the plan and number of decisions.
-    run_key: (usize, usize, usize),
-    samples: ChartSamples,
+    plan: Option<Rc<Plan>>,
+    decisions: Vec<Decision>,
+    /// In one process's view, that process and the number of events that it knows, which are renumbered as it learns more.
+    lens: Option<(ProcessId, u32)>,
+    samples: RunSamples,
 }
 
-/// Row of the charts at the playhead, as text: its name, and its value for each process.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChartRow {
-    pub name: String,
-    pub values: Vec<String>,
-}
-
-impl Shown {
-    /// Space of the charts in a diagram of this size, if they are shown.
-    fn chart_space(&self, input: &SceneInput<'_>, view: Viewport, size: (f32, f32)) -> Option<ChartSpace> {
-        self.view.looks.charts.then(|| ChartSpace::of(input, view, size)).flatten()
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) fn run_charts(shown: &Shown) -> TimeCharts {
+    let (recording, mut cache) = (shown.recording(), shown.caches.charts.borrow_mut());
+    let lens = shown.lens.viewpoint().map(|viewpoint| (viewpoint.process, recording.len()));
+    let is_same_plan = cache.plan.as_ref().is_some_and(|plan| Rc::ptr_eq(plan, recording.plan()));
+    if !is_same_plan || cache.lens != lens || cache.decisions != recording.decisions() {
+        let (plan, decisions) = (Some(recording.plan().clone()), recording.decisions().to_vec());
+        *cache = ChartCache { plan, decisions, lens, samples: RunSamples::default() };
     }
-
-    /// The size that is left for the diagram itself.
-    pub fn diagram_size(&self, input: &SceneInput<'_>, view: Viewport, (width, height): (f32, f32)) -> (f32, f32) {
-        match (self.chart_space(input, view, (width, height)), view.vertical) {
-            (Some(space), true) => (width - space.taken, height),
-            (Some(space), false) => (width, height - space.taken),
-            (None, _) => (width, height),
-        }
-    }
-
-    /// The diagram with the charts, if they are shown: below it, or beside it if time runs down.
-    pub fn diagram(&self, input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DisplayList {
-        let size = self.diagram_size(input, view, (width, height));
-        let mut list = space_time(input, view, size.0, size.1);
-        explained::highlight(&mut list, input, view, &self.explained_events());
-        if let Some(space) = self.chart_space(input, view, (width, height)) {
-            let geometry = DiagramGeometry::of(input, view, size.0, size.1);
-            let mut cache = self.caches.charts.borrow_mut();
-            let run_key = (
-                self.run.branch,
-                std::rc::Rc::as_ptr(input.recording.plan()) as usize,
-                input.recording.decisions().len(),
-            );
-            if cache.run_key != run_key {
-                *cache = ChartCache { run_key, samples: ChartSamples::default() };
-            }
-            (list.width, list.height) = (width, height);
-            let at = if view.vertical { pt(size.0, 0.0) } else { pt(0.0, size.1) };
-            list.place(charts(input, &geometry, space, &mut cache.samples), at);
-        }
-        list
-    }
-
-    /// Number of charts that fit beside or below the diagram, and of all charts.
-    pub fn charts_drawn(&self) -> (usize, usize) {
-        let input =
-            self.scene_input(self.playback.event as f32, None, self.last_extent().map_or(1.0, |extent| extent.scale));
-        let space = self.last_extent().and_then(|extent| self.chart_space(&input, extent.view, extent.size));
-        (space.map_or(0, |space| space.rows), chart_count(&input))
-    }
-
-    /// Values of the charts at the playhead.
-    pub fn chart_rows(&self) -> Vec<ChartRow> {
-        let world = self.world();
-        let sample = ChartSample::of(self.recording(), &world, self.playback.event, self.lens.viewpoint());
-        let mut rows: Vec<ChartRow> = FAMILY_FILLS
-            .iter()
-            .zip(sample.flying)
-            .map(|((family, ..), count)| ChartRow {
-                name: format!("in flight: {family}"),
-                values: vec![count.to_string()],
-            })
-            .collect();
-        if world.algorithm().has_leader() {
-            let leaders = sample.leaders.iter().map(|(process, badge)| format!("{process} ({badge})")).collect();
-            rows.push(ChartRow { name: "leaders".to_owned(), values: leaders });
-        }
-        for (index, name) in world.algorithm().charted().iter().enumerate() {
-            let value = |(process, values): (ProcessId, &Option<Vec<u32>>)| match values {
-                Some(values) => Some(format!("{process} {}", values[index])),
-                None if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) => None,
-                None => Some(format!("{process} down")),
-            };
-            let values = ProcessId::all(world.plan().processes).zip(sample.chart_values()).filter_map(value).collect();
-            rows.push(ChartRow { name: (*name).to_owned(), values });
-        }
-        rows
-    }
+    cache.samples.charts(&shown.scene_input(shown.playback.event as f32, None, 1.0))
 }
 
 pub(in crate::session) fn toggle_charts(stage: &mut Stage<'_>) {

@@ -1,21 +1,10 @@
-//! Pictures of a moment, the same for the screen, for a file and for paper.
+//! The options of an exported picture or video, and the form that sets them.
 
-use orrery_scene::internal::{incident_heading, legend_rows};
-
-use crate::document::full_title;
-use crate::scene::arena::arena;
-use crate::scene::draw::display_list::{DisplayList, Stroke};
-use crate::scene::draw::path::pt;
-use crate::scene::draw::theme::{Theme, Tone};
-use crate::scene::overview::legend::LegendMark;
-use crate::scene::overview::page_frame;
-use crate::scene::words::sentence;
+use crate::scene::draw::theme::Theme;
 use crate::session::field::{FieldView, TWO_DECIMALS, choice_field, number_field, parse_decimal, to_strings};
-use crate::session::lookup::messages_in_flight;
 use crate::session::message::{ExportField, FieldId};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::view::legend::colored_legend;
 
 /// Options of an exported picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,10 +43,7 @@ pub enum ExportColours {
     Greys,
 }
 
-const VIEW_LABELS: [&str; 3] = ["network and diagram", "diagram", "network"];
-
-/// First choice while the calm view is shown.
-const AS_SHOWN_LABEL: &str = "as shown";
+const CONTENT_LABELS: [&str; 2] = ["with the state table", "without the state table"];
 const COLOUR_LABELS: [&str; 4] = ["light", "dark", "projector", "grayscale, for print"];
 
 const SHARPNESS_LABELS: [&str; 3] = ["1×", "2×", "3×"];
@@ -107,90 +93,6 @@ impl ExportOptions {
     }
 }
 
-/// The exported picture at this moment.
-pub(crate) fn figure(shown: &Shown, options: &ExportOptions, moment: f32) -> DisplayList {
-    figure_with(shown, options, moment, |diagram| diagram)
-}
-
-/// Like [`figure`], with a diagram that was changed by `finish`.
-pub(crate) fn figure_with(
-    shown: &Shown,
-    options: &ExportOptions,
-    moment: f32,
-    finish: impl FnOnce(DisplayList) -> DisplayList,
-) -> DisplayList {
-    let (width, height) = (options.width as f32, options.height as f32);
-    let input = shown.scene_input(moment, None, options.colours().enlargement());
-    let mut list = DisplayList::new(width, height);
-    let [header, footer] = header_and_footer(shown, options, input.event);
-    let available_height = (height - header.height - footer.height).max(80.0);
-    let (top, arena_origin, footer_origin) = (header.height, pt(0.0, header.height), pt(0.0, height - footer.height));
-    let arena_fraction = match options.views {
-        ExportViews::Both => 0.37,
-        ExportViews::Diagram => 0.0,
-        ExportViews::Arena => 1.0,
-    };
-    list.place(header, pt(0.0, 0.0));
-    let divider_y = top + available_height * arena_fraction;
-    if arena_fraction > 0.0 {
-        list.place(arena(&input, width, available_height * arena_fraction), arena_origin);
-    }
-    if arena_fraction < 1.0 {
-        let size = (width, available_height * (1.0 - arena_fraction));
-        let diagram = shown.diagram(&input, shown.viewport(&input, size.0, size.1), size.0, size.1);
-        list.place(finish(diagram), pt(0.0, divider_y));
-    }
-    if options.views == ExportViews::Both {
-        list.line(pt(0.0, divider_y), pt(width, divider_y), Stroke::new(Tone::Hairline, 1.0));
-    }
-    list.place(footer, footer_origin);
-    list
-}
-
-/// The title of a picture, and the sentence under it. At the end of a counterexample, the title is the violation.
-pub(crate) fn figure_heading(shown: &Shown, event: u32, has_diagram: bool) -> (String, String) {
-    let Some(incident) = shown.incident().filter(|incident| incident.end == event) else {
-        let sentence = format!("Step {event}. {}", sentence::event(shown.recording(), event));
-        return (full_title(shown.card().name, &shown.subject()), sentence);
-    };
-    let (headline, detail) = incident_heading(shown.recording(), &incident);
-    let sentence = format!("Counterexample in {}. {detail}", shown.card().name);
-    if !has_diagram {
-        return (headline, sentence);
-    }
-    let bars = if incident.calls.is_empty() { "" } else { " Each bar is a client operation." };
-    // The messages in flight are part of an endless loop, if there is one, so they aren't faded.
-    let is_in_flight =
-        incident.loop_start.is_none() && messages_in_flight(&shown.recording().world_at(event)).next().is_some();
-    let faded = match (incident.idle.is_empty(), is_in_flight) {
-        (true, false) => "",
-        (true, true) => " The faded messages haven't arrived yet.",
-        (false, false) => " The faded messages change nothing.",
-        (false, true) => " The faded messages change nothing or haven't arrived yet.",
-    };
-    (headline, sentence + bars + faded)
-}
-
-/// The header with title and sentence, and the footer with the legend.
-fn header_and_footer(shown: &Shown, options: &ExportOptions, event: u32) -> [DisplayList; 2] {
-    let (width, scale) = (options.width as f32, options.colours().enlargement());
-    let header = if options.words {
-        let (title, sentence) = figure_heading(shown, event, options.views != ExportViews::Arena);
-        page_frame::head(&title, &sentence, width, scale)
-    } else {
-        page_frame::head("", "", width, scale)
-    };
-    let mut marks = if options.legend { colored_legend(shown) } else { Vec::new() };
-    // An exported picture does not show the status of properties.
-    marks.retain(|entry| entry.mark < LegendMark::Holds);
-    [header, legend_rows(&marks, width, scale)]
-}
-
-/// Height of the title, the sentence and the legend of a picture, px.
-pub(crate) fn figure_frame_height(shown: &Shown, options: &ExportOptions) -> f32 {
-    header_and_footer(shown, options, shown.playback.event).iter().map(|part| part.height).sum()
-}
-
 /// The name of a file with this picture, without its ending.
 pub(crate) fn figure_name(shown: &Shown, options: &ExportOptions) -> String {
     export_file_name(shown, options, &shown.playback.event.to_string())
@@ -204,7 +106,7 @@ pub(crate) fn film_name(shown: &Shown, options: &ExportOptions, (from, to): (u32
 fn export_file_name(shown: &Shown, options: &ExportOptions, steps: &str) -> String {
     let origin = shown.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
     let view = match options.views {
-        _ if exports_calm_view(shown) => "",
+        _ if shown.is_narrated() => "",
         ExportViews::Both => "",
         ExportViews::Diagram => "-diagram",
         ExportViews::Arena => "-arena",
@@ -240,11 +142,15 @@ pub(crate) fn figure_fields(shown: &Shown) -> Vec<FieldView> {
         ExportColours::Greys => 3,
     };
     let no_yes = ["no", "yes"];
-    let is_calm = shown.is_narrated();
-    let views: Vec<&str> = is_calm.then_some(AS_SHOWN_LABEL).into_iter().chain(VIEW_LABELS).collect();
-    let view = if exports_calm_view(shown) { 0 } else { options.views as usize + usize::from(is_calm) };
-    let mut fields = vec![
-        choice_field("content", "the view to export", field_id(ExportField::Views), to_strings(&views), view),
+    let content = usize::from(shown.view.exports_tools_view);
+    vec![
+        choice_field(
+            "content",
+            "the picture on screen",
+            field_id(ExportField::Views),
+            to_strings(&CONTENT_LABELS),
+            content,
+        ),
         choice_field(
             "colors",
             "every color also has its own shape",
@@ -276,25 +182,20 @@ pub(crate) fn figure_fields(shown: &Shown) -> Vec<FieldView> {
             options.words.into(),
         ),
         choice_field(
+            "legend",
+            "below the image",
+            field_id(ExportField::Legend),
+            to_strings(&no_yes),
+            options.legend.into(),
+        ),
+        choice_field(
             "background",
             "behind the image",
             field_id(ExportField::Ground),
             to_strings(&["filled", "transparent"]),
             options.clear.into(),
         ),
-    ];
-    // The calm picture labels its marks, so it needs no legend.
-    if !exports_calm_view(shown) {
-        let legend = choice_field(
-            "legend",
-            "below the image",
-            field_id(ExportField::Legend),
-            to_strings(&no_yes),
-            options.legend.into(),
-        );
-        fields.insert(fields.len() - 1, legend);
-    }
-    fields
+    ]
 }
 
 /// Fields for a film.
@@ -312,11 +213,6 @@ pub(crate) fn film_fields(shown: &Shown) -> Vec<FieldView> {
             TWO_DECIMALS,
         ),
     ]
-}
-
-/// Whether exports show the calm view.
-pub(crate) fn exports_calm_view(shown: &Shown) -> bool {
-    shown.is_narrated() && !shown.view.exports_tools_view
 }
 
 /// Sets an option of the exported picture. An invalid value is refused, and nothing changes.
@@ -377,28 +273,8 @@ pub(in crate::session) fn set_export_field(stage: &mut Stage<'_>, field_id: Expo
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::draw::display_list::DrawItem;
     use crate::session::Session;
     use crate::session::SessionMessage;
-
-    fn texts(list: &DisplayList) -> String {
-        let text = |item: &DrawItem| match item {
-            DrawItem::Text(text) => Some(text.text.clone()),
-            _ => None,
-        };
-        list.items.iter().filter_map(text).collect::<Vec<_>>().join("|")
-    }
-
-    #[test]
-    fn a_figure_holds_what_was_asked_for() {
-        let session = Session::landing();
-        let all = figure(&session, &ExportOptions::default(), session.playback.event as f32);
-        assert!(texts(&all).contains(&session.run.title) && texts(&all).contains("stale leader"), "{}", texts(&all));
-        let bare = ExportOptions { words: false, legend: false, ..ExportOptions::default() };
-        let bare = figure(&session, &bare, session.playback.event as f32);
-        assert!(!texts(&bare).contains(&session.run.title) && !texts(&bare).contains("stale leader"));
-        assert_eq!((bare.width, bare.height), (1280.0, 720.0));
-    }
 
     #[test]
     fn numbers_out_of_range_are_refused_and_nothing_changes() {

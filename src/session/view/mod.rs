@@ -1,13 +1,12 @@
 //! View of the run: contents and style of the page.
 
 pub(crate) mod arena;
-pub(in crate::session) mod charts;
+pub(crate) mod charts;
 pub(crate) mod code;
 pub(in crate::session) mod drawer;
 pub(crate) mod export;
 pub(crate) mod inspector;
 pub(in crate::session) mod lanes;
-pub(crate) mod legend;
 pub(crate) mod lens;
 pub(crate) mod options;
 pub(in crate::session) mod pins;

@@ -13,6 +13,7 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::address::part_message;
 use crate::session::outside;
+use crate::session::page::figure::NETWORK_SHARE;
 use crate::session::{
     ActMessage, BranchMessage, ExportColours, ExportOptions, ExportViews, Picture, PlaybackMessage, RunMessage,
     Session, SessionMessage, Shown,
@@ -221,9 +222,7 @@ impl Orrery {
             let (ink, width, height) =
                 (ExportColours::Theme(theme), size_option("width", 1280), size_option("height", 720));
             let export_options = ExportOptions { ink, width, height, ..ExportOptions::default() };
-            return with_session(|session, _| {
-                Ok((tools::require()?.calm_svg)(&mut session.borrow_mut(), &export_options))
-            });
+            return with_session(|session, _| Ok((tools::require()?.calm_svg)(&session.borrow(), &export_options)));
         }
         let size = (size_option("width", 1046) as f32, size_option("height", 384) as f32);
         let parse_axis = |name: String| {
@@ -266,7 +265,7 @@ impl Orrery {
             ..ExportOptions::default()
         };
         if is_calm {
-            return with_session(|session, _| (tools::require()?.calm_png)(&mut session.borrow_mut(), &export_options));
+            return with_session(|session, _| (tools::require()?.calm_png)(&session.borrow(), &export_options));
         }
         with_session(|session, _| (tools::require()?.png)(session.borrow().visible(), &export_options))
     }
@@ -341,6 +340,11 @@ pub(in crate::ui) fn canvas_marks(picture: &SharedPicture, session: &Session, vi
         other => return Err(format!("unknown view “{other}”; expected space-time or arena")),
     };
     let picture = picture.borrow();
-    let shown = picture.as_ref().filter(|_| session.calm_run().picture() == wanted);
-    to_js_value(&shown.map_or(Vec::new(), |picture| picture.marks(session)))
+    let mut marks = picture.as_ref().map_or(Vec::new(), |picture| picture.marks(session));
+    let has_both = picture.as_ref().is_some_and(|picture| picture.framed_views == Some(ExportViews::Both));
+    // In a frame, the canvas starts at the top of the window.
+    let divider = browser::element("sheet").filter(|_| has_both).map(|it| NETWORK_SHARE * it.client_height() as f32);
+    let shown = session.calm_run().picture();
+    marks.retain(|mark| wanted == if divider.is_some_and(|y| mark.y < y) { Picture::Network } else { shown });
+    to_js_value(&marks)
 }

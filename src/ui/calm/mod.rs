@@ -65,7 +65,9 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
     // While a question is open, this holds nothing that comes later.
     let shown = session.visible();
     let (question, tools) = (shown.question_view(), tools::loaded());
+    let in_frame = tools.filter(|_| app.embed.is_some_and(|embed| embed.views.is_some()));
     let parts = tools::watching().and_then(|watching| match session.is_live() {
+        _ if in_frame.is_some() => in_frame.map(|tools| (tools.frame_parts)(session, dispatch)),
         true => Some((watching.playground_parts)(session, dispatch)),
         false => (watching.watch_parts)(session, dispatch),
     });

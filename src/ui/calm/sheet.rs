@@ -18,10 +18,11 @@ use crate::session::outside::{self, MarkRecord};
 use crate::session::page::calm_export::calm_timing;
 use crate::session::page::run_picture::run_options;
 use crate::session::watch::outline::outline;
-use crate::session::{Picture, Session, Shown};
+use crate::session::{ExportViews, Picture, Session, Shown};
 use crate::ui::browser::browser;
 use crate::ui::canvas::motion::Motion;
 use crate::ui::canvas::surface::Surface;
+use crate::ui::embed::Embed;
 use crate::ui::input::listeners::Listener;
 use crate::ui::tools;
 
@@ -65,6 +66,8 @@ pub struct CalmPicture {
     geometry: Option<Geometry>,
     /// These listen to the canvas for as long as it is shown.
     _listeners: Vec<Listener>,
+    /// In a frame that has only pictures, which ones.
+    pub framed_views: Option<ExportViews>,
     /// The message under the pointer, which gets a full label, or the event whose causal past and future are marked.
     pub hover: Option<HitTarget>,
 }
@@ -84,6 +87,7 @@ impl CalmPicture {
             followed_event: None,
             geometry: None,
             _listeners: listeners,
+            framed_views: Embed::from_address().and_then(|embed| embed.views),
             hover: None,
         })
     }
@@ -190,6 +194,9 @@ impl CalmPicture {
             // With reduced motion, the picture jumps from one event to the next.
             options.clock =
                 Some(if self.reduces_motion { LiveClock { now: input.world.now(), ..clock } } else { clock });
+        }
+        if let Some((tools, views)) = tools::loaded().zip(self.framed_views) {
+            return (tools.draw_frame)(shown, &input, views, &options, size);
         }
         options.has_switch = shown.has_picture_switch();
         (watching.draw_picture)(shown, &input, &outline(shown), &options, size)

@@ -17,11 +17,9 @@ use crate::paint::svg::{SvgOptions, element, svg_in};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
-use crate::scene::words::sentence;
-use crate::session::view::export::{exports_calm_view, figure, figure_fields, figure_name, film_fields, film_length};
-use crate::session::{
-    Density, ExportColours, ExportOptions, Input, Panel, PanelMessage, Session, SessionMessage, Shown,
-};
+use crate::session::page::figure::figure;
+use crate::session::view::export::{figure_fields, figure_name, film_fields, film_length};
+use crate::session::{ExportColours, ExportOptions, Input, Panel, PanelMessage, Session, SessionMessage, Shown};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::draw;
@@ -59,40 +57,27 @@ fn background_tone(export_options: &ExportOptions) -> Option<Tone> {
     (!export_options.clear).then_some(Tone::Canvas)
 }
 
-/// The picture as an SVG document that stands alone.
-pub fn svg(full_session: &Session, export_options: &ExportOptions) -> String {
-    let (session, list) = (full_session.visible(), full_session.chosen_figure(export_options));
+/// A picture of the run view as an SVG document that stands alone.
+fn svg(full_session: &Session, list: &DisplayList, export_options: &ExportOptions) -> String {
+    let session = full_session.visible();
     let title = format!("{}, step {}", full_title(session.card().name, &session.run.title), session.playback.event);
-    let description = match exports_calm_view(full_session) {
-        true => full_session.calm_heading().1,
-        false => sentence::event(session.recording(), session.playback.event),
-    };
     let options = SvgOptions {
         title: &title,
-        description: &description,
+        description: &full_session.calm_heading().1,
         background: background_tone(export_options),
         ..SvgOptions::default()
     };
-    svg_in(&list, &export_colours(export_options), &options)
+    svg_in(list, &export_colours(export_options), &options)
 }
 
-/// The calm view as an SVG document, whichever view the page shows.
-pub fn calm_svg(session: &mut Session, export_options: &ExportOptions) -> String {
-    with_calm_view(session, |session| svg(session, export_options))
+/// The picture with its state table as an SVG document, whatever the export form says.
+pub fn calm_svg(session: &Session, export_options: &ExportOptions) -> String {
+    svg(session, &session.calm_figure(export_options), export_options)
 }
 
-/// A promise of the calm view as a PNG.
-pub fn calm_png(session: &mut Session, export_options: &ExportOptions) -> Result<Promise, String> {
-    with_calm_view(session, |session| png_of(&session.calm_figure(export_options), export_options))
-}
-
-/// Draws as if the calm view were shown and chosen, and leaves the session as it was.
-fn with_calm_view<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
-    let before = (session.view.density, session.view.exports_tools_view);
-    (session.view.density, session.view.exports_tools_view) = (Density::Simple, false);
-    let drawn = draw(session);
-    (session.view.density, session.view.exports_tools_view) = before;
-    drawn
+/// A promise of the same as a PNG.
+pub fn calm_png(session: &Session, export_options: &ExportOptions) -> Result<Promise, String> {
+    png_of(&session.calm_figure(export_options), export_options)
 }
 
 /// A canvas of its own, outside the page, and what paints on it.
@@ -153,39 +138,18 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
         return draw::fill_print_sheet(&full_session.workspace.drawing);
     }
     let session = full_session.visible();
-    // The calm picture contains its own heading.
-    let is_calm = exports_calm_view(full_session);
     let export_options =
-        ExportOptions { width: 1120, height: 700, words: is_calm, clear: true, ..session.view.picture.clone() };
+        ExportOptions { width: 1120, height: 700, words: true, clear: true, ..session.view.picture.clone() };
     let list = full_session.chosen_figure(&export_options);
     let options = SvgOptions { background: background_tone(&session.view.picture), ..SvgOptions::default() };
     let picture = svg_node(&list, &export_colours(&export_options), &options)?;
     let print_sheet = document.create_element("div").ok()?;
     print_sheet.set_class_name("paper");
-    let line = |tag: &str, text: &str| -> Option<()> {
-        let line = document.create_element(tag).ok()?;
-        line.set_text_content(Some(text));
-        print_sheet.append_child(&line).ok().map(drop)
-    };
-    if !is_calm {
-        line("h1", &full_title(session.card().name, &session.run.title))?;
-        line(
-            "p",
-            &format!(
-                "Step {}. {}",
-                session.playback.event,
-                sentence::event(session.recording(), session.playback.event)
-            ),
-        )?;
-    }
     print_sheet.append_child(&picture).ok()?;
-    let address = if is_calm {
-        share::share_url(full_session)
-    } else {
-        format!("{}{}", browser::share_address(), session.fragment())
-    };
-    let printed_address = if address.len() <= MAX_PRINTED_ADDRESS { address } else { browser::share_address() };
-    line("p", &printed_address)?;
+    let address = Some(share::share_url(full_session)).filter(|address| address.len() <= MAX_PRINTED_ADDRESS);
+    let line = document.create_element("p").ok()?;
+    line.set_text_content(Some(&address.unwrap_or_else(browser::share_address)));
+    print_sheet.append_child(&line).ok()?;
     document.body()?.append_child(&print_sheet).ok().map(drop)
 }
 
@@ -220,7 +184,7 @@ pub fn perform(
     let file_name = |extension: &str| format!("{}.{extension}", figure_name(session, export_options));
     match command {
         ExportCommand::Svg => {
-            let text = svg(&full_session, export_options);
+            let text = svg(&full_session, &full_session.chosen_figure(export_options), export_options);
             browser::download(&file_name("svg"), "image/svg+xml", &text).is_none().then(|| download_error.to_owned())
         }
         ExportCommand::Png => match png_of(&full_session.chosen_figure(export_options), export_options) {

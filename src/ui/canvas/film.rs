@@ -18,7 +18,7 @@ use crate::paint::colours::Colours;
 use crate::paint::webm::{Frame, webm};
 use crate::scene::draw::theme::Tone;
 use crate::session::page::calm_export::calm_frame;
-use crate::session::view::export::{exports_calm_view, figure, film_length, film_name, film_range};
+use crate::session::view::export::{film_length, film_name, film_range};
 use crate::session::{ExportOptions, Shown};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser::{self, call_method, js_array, js_object, listen};
@@ -41,8 +41,6 @@ pub struct Film {
     painter: CanvasPainter,
     colours: Rc<Colours>,
     export_options: ExportOptions,
-    /// Whether it shows the calm view.
-    is_calm: bool,
     first_event: f64,
     last_event: f64,
     /// Length of the film, ms.
@@ -87,7 +85,6 @@ impl Film {
             first_event: f64::from(from),
             last_event: f64::from(to),
             has_ended: false,
-            is_calm: exports_calm_view(shown),
             _frame_timer: Interval::new(interval_ms, move || {
                 timer_link.send_message(AppMessage::Export(ExportCommand::NextFrame))
             }),
@@ -102,8 +99,7 @@ impl Film {
     /// Paints the run as it is `time_ms` after the film's beginning.
     fn paint(&mut self, shown: &Shown, time_ms: u32) {
         let moment = self.first_event + f64::from(time_ms) / 1000.0 * f64::from(self.export_options.pace) / 100.0;
-        let draw = if self.is_calm { calm_frame } else { figure };
-        let list = draw(shown, &self.export_options, moment.min(self.last_event) as f32);
+        let list = calm_frame(shown, &self.export_options, moment.min(self.last_event) as f32);
         if let Err(error) = self.painter.paint(&list, &self.colours, Some(Tone::Canvas)) {
             web_sys::console::error_1(&error.to_string().into());
         }

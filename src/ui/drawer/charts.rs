@@ -1,4 +1,4 @@
-//! Charts: the measures that an algorithm reports, which grow with the run.
+//! Charts: the measures that an algorithm reports, and the charts that every run has. They grow with the run.
 
 use std::rc::Rc;
 
@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::document::MAX_EVENTS;
 use crate::model::Time;
 use crate::scene::draw::theme::{Theme, Tone};
+use crate::session::view::charts::run_charts;
 use crate::session::watch::playground::clock::now;
 use crate::session::{ChartsCommand, Input, Shown};
 use crate::sim::{DynAlgorithm, Plan};
@@ -21,25 +22,77 @@ use crate::ui::own_page::Canvases;
 use crate::ui::widgets::buttons::on_click_send;
 
 const BOX_ID: &str = "play-charts";
+const RUN_BOX_ID: &str = "run-charts";
 /// Catching up with a long run takes several tasks of this many events, so that the page stays responsive.
 const EVENTS_PER_TASK: u32 = 250;
 /// The charts are computed again when the run has grown by this share of its length, which is about one pixel.
 const LEAST_GROWTH: u32 = 300;
 
 pub fn charts(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let (charts, now) = (Rc::new(run_charts(shown)), shown.world().now());
     html! {
         <>
             if has_measures(shown) && shown.lens.process.is_none() { { measures(shown, dispatch) } }
-            <table class="state">
-                <caption>{ format!("At step {}", shown.playback.event) }</caption>
-                <tbody>
-                    for row in shown.chart_rows() {
-                        <tr><th scope="row">{ row.name }</th><td>{ if row.values.is_empty() { "none".to_owned() } else { row.values.join(", ") } }</td></tr>
-                    }
-                </tbody>
-            </table>
+            <RunCharts charts={charts.clone()} {now} theme={shown.view.looks.theme} />
+            <details class="chart-values">
+                <summary>{ "Show as a table" }</summary>
+                <table class="state">
+                    <caption>{ format!("At step {}", shown.playback.event) }</caption>
+                    <tbody>
+                        for (title, values) in charts.values(now) {
+                            <tr><th scope="row">{ title }</th><td>{ values }</td></tr>
+                        }
+                    </tbody>
+                </table>
+            </details>
         </>
     }
+}
+
+#[derive(Properties)]
+struct RunProps {
+    charts: Rc<TimeCharts>,
+    now: Time,
+    theme: Theme,
+}
+
+/// The page only renders when the run or the window has changed, so every render counts.
+impl PartialEq for RunProps {
+    fn eq(&self, _: &RunProps) -> bool {
+        false
+    }
+}
+
+/// The charts that every run has.
+struct RunCharts(Canvases);
+
+impl Component for RunCharts {
+    type Message = ();
+    type Properties = RunProps;
+
+    fn create(_: &Context<Self>) -> Self {
+        RunCharts(Canvases::new(1))
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let description = ctx.props().charts.description(ctx.props().now);
+        html! { <div id={RUN_BOX_ID}><canvas ref={self.0.nodes[0].clone()} role="img" aria-label={description} /></div> }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        let RunProps { charts, now, theme } = ctx.props();
+        paint(&mut self.0, RUN_BOX_ID, charts, *now, *theme);
+    }
+}
+
+/// Paints charts in the box with this id, which grows until they are legible.
+fn paint(canvases: &mut Canvases, id: &str, charts: &TimeCharts, now: Time, theme: Theme) -> Option<()> {
+    canvases.prepare(theme);
+    let now = Some(now.min(charts.end));
+    let least = least_height(charts, canvases.size(0)?.0, now);
+    browser::set_style(id, &[("--least-height", format!("{least}px"))]);
+    canvases.show(0, time_picture(charts, canvases.size(0)?, now).list, Tone::Canvas);
+    Some(())
 }
 
 fn measures(shown: &Shown, dispatch: &Callback<Input>) -> Html {
@@ -111,16 +164,6 @@ impl LiveCharts {
         }
         true
     }
-
-    fn paint(&mut self, props: &Props) -> Option<()> {
-        self.canvases.prepare(props.theme);
-        let (charts, _) = self.charts.as_ref()?;
-        let now = Some(props.now.min(charts.end));
-        let least = least_height(charts, self.canvases.size(0)?.0, now);
-        browser::set_style(BOX_ID, &[("--least-height", format!("{least}px"))]);
-        self.canvases.show(0, time_picture(charts, self.canvases.size(0)?, now).list, Tone::Canvas);
-        Some(())
-    }
 }
 
 impl Component for LiveCharts {
@@ -163,6 +206,8 @@ impl Component for LiveCharts {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        self.paint(ctx.props());
+        if let Some((charts, _)) = &self.charts {
+            paint(&mut self.canvases, BOX_ID, charts, ctx.props().now, ctx.props().theme);
+        }
     }
 }

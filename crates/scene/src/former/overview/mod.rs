@@ -3,5 +3,4 @@
 pub mod minimap;
 pub mod scrubber;
 pub mod legend;
-pub mod legend_item;
 pub mod page_frame;

@@ -1,16 +1,32 @@
 //! The released legend and texts around an exported picture.
 
-use super::legend::LegendEntry;
-use super::legend_item::{LegendItem, legend_rows};
+use super::legend::{LegendEntry, SAMPLE_SIZE};
 use crate::scene::draw::display_list::{DisplayList, Text};
 use crate::scene::draw::path::pt;
-use crate::scene::draw::text::{Font, FontTable, FontWeight, wrap};
+use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure, wrap};
 use crate::scene::draw::theme::Tone;
-use crate::scene::overview::page_frame::CALM_MARGIN;
+use crate::scene::overview::page_frame::{CALM_MARGIN, MARGIN};
 
 /// The legend under the pictures, in as many rows as it needs.
 pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
-    legend_rows(&entries.iter().cloned().map(LegendItem::from).collect::<Vec<_>>(), width, scale)
+    let mut list = DisplayList::new(width, 0.0);
+    let (margin, font) = (MARGIN * scale, Font::SECONDARY.scaled(scale));
+    let (mut x, mut y) = (margin, 0.0);
+    let row_height = 20.0 * scale;
+    for LegendEntry { mark, words } in entries {
+        let entry_width = SAMPLE_SIZE.0 + 6.0 * scale + FontTable.width(words, font);
+        if x > margin && x + entry_width > width - margin {
+            (x, y) = (margin, y + row_height);
+        }
+        list.place(mark.sample(), pt(x, y + (row_height - SAMPLE_SIZE.1) / 2.0));
+        let at = pt(x + SAMPLE_SIZE.0 + 6.0 * scale, y + row_height / 2.0 + font.baseline_offset());
+        list.text(Text::new(words.clone(), at, font, Tone::Ink0));
+        x += entry_width + 18.0 * scale;
+    }
+    if !entries.is_empty() {
+        list.height = y + row_height + margin * 0.6;
+    }
+    list
 }
 
 /// A small line of this size in pixels, and a large sentence under it, as the calm view has them.

@@ -1,10 +1,11 @@
-//! Charts of the measures that a program reports: over time, as a queue, and across a sweep.
+//! Charts of any run, and of the measures that a program reports: over time, as a queue, and across a sweep.
 
 mod axis;
 mod bars;
 mod choices;
 mod choices_reader;
 mod formula;
+mod general;
 mod lanes;
 mod over_time;
 mod panels;
@@ -15,6 +16,7 @@ mod style;
 mod sweep;
 
 pub use choices::{ChartChoices, LoadChoice};
+pub use general::RunSamples;
 pub use over_time::{TimePicture, least_height, time_picture};
 pub use panels::{Split, TimeCharts};
 pub use plotted::Plotted;

@@ -13,7 +13,7 @@ use crate::scene::draw::theme::Hue;
 use crate::sim::MeasureKind;
 
 /// The number of processes up to which a gauge gets a lane for each of them by default.
-const MAX_DEFAULT_LANES: usize = 8;
+pub(super) const MAX_DEFAULT_LANES: usize = 8;
 const MAX_COUNTERS_PER_CHART: usize = 6;
 /// The greatest numbers of points in the line of a counter, a latency, and a gauge.
 const RATE_POINTS: u64 = 64;
@@ -98,7 +98,7 @@ pub(super) struct Lane {
 }
 
 impl Curve {
-    fn new(label: String, hue: Hue, form: Form, points: Vec<(Time, Option<Amount>)>) -> Curve {
+    pub fn new(label: String, hue: Hue, form: Form, points: Vec<(Time, Option<Amount>)>) -> Curve {
         Curve { label, hue, form, is_filled: false, points, peaks: Vec::new(), quoted: Vec::new() }
     }
 
@@ -107,7 +107,7 @@ impl Curve {
         values[..values.partition_point(|(from, _)| *from <= at)].last()?.1
     }
 
-    fn range(&self) -> ValueRange {
+    pub fn range(&self) -> ValueRange {
         let all = self.points.iter().chain(&self.peaks).chain(&self.quoted);
         all.filter_map(|(_, value)| *value).fold(ValueRange::default(), ValueRange::including)
     }
@@ -192,19 +192,27 @@ impl TimeCharts {
         lines.next().map(|(_, amount)| *amount)
     }
 
+    /// The title of each chart over time, with its values at a moment.
+    pub fn values(&self, at: Time) -> Vec<(&str, String)> {
+        let values = |panel: &Panel| {
+            let lanes = panel.lanes.iter().take(MAX_DEFAULT_LANES).map(|lane| (&lane.name, &lane.curve));
+            let values = panel.curves.iter().map(|curve| (&curve.label, curve)).chain(lanes).map(|(label, curve)| {
+                let value = curve.value_at(at).map_or("none".to_owned(), |value| value.text(panel.is_duration));
+                format!("{label} {value}").trim().to_owned()
+            });
+            values.collect::<Vec<_>>().join(", ")
+        };
+        self.panels.iter().map(|panel| (panel.title.as_str(), values(panel))).collect()
+    }
+
     /// A text alternative that gives each chart's values at a moment.
     pub fn description(&self, at: Time) -> String {
         let mut text = format!("Charts from 0 to {}. At {}:", duration_text(self.end.0), duration_text(at.0));
         for bars in &self.bars {
             text += &format!(" {}", bars.description(at.min(self.run_end)));
         }
-        for panel in &self.panels {
-            let lanes = panel.lanes.iter().take(MAX_DEFAULT_LANES).map(|lane| (&lane.name, &lane.curve));
-            let values = panel.curves.iter().map(|curve| (&curve.label, curve)).chain(lanes).map(|(label, curve)| {
-                let value = curve.value_at(at).map_or("none".to_owned(), |value| value.text(panel.is_duration));
-                format!("{label} {value}").trim().to_owned()
-            });
-            text += &format!(" {}: {}.", panel.title, values.collect::<Vec<_>>().join(", "));
+        for (title, values) in self.values(at) {
+            text += &format!(" {title}: {values}.");
         }
         let is_in_force = |fault: &FaultInterval| fault.from <= at && fault.until.is_none_or(|until| at < until);
         for (fault, name) in self.faults.iter().filter(|(fault, _)| is_in_force(fault)) {

@@ -74,7 +74,7 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     };
     let mut network = Network::new(input, outline, options, geometry.plot, true);
     network.draw(&mut list, captions.as_ref().unwrap_or(&table), &path);
-    if options.clock.is_none() {
+    if options.clock.is_none() && !options.hides_table {
         phases::draw(&mut list, &outline.phases(input.event), &geometry, options.has_switch, false);
     }
     let legend = legend::draw(&mut list, network.symbols, (&table, &plan), &geometry);

@@ -82,16 +82,13 @@ pub fn lay_out(
         plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, is_live, pitch, sizes }
             .beside(room);
     }
-    geometry.plot = network_area(&geometry, if is_vertical { 6.0 } else { geometry.disc_radius() + 8.0 });
+    let (past, top) = (geometry.past(), CONTROLS_HEIGHT * sizes.scale);
+    let right = if is_vertical { 6.0 } else { geometry.disc_radius() + 8.0 };
+    geometry.plot = Rect::new(6.0, top, (past.w - right - 6.0).max(1.0), (past.h - top - 6.0).max(1.0));
     (geometry, plan)
 }
 
-fn network_area(geometry: &Geometry, right_margin: f32) -> Rect {
-    let (past, top) = (geometry.past(), CONTROLS_HEIGHT * geometry.sizes.scale);
-    Rect::new(6.0, top, (past.w - right_margin - 6.0).max(1.0), (past.h - top - 6.0).max(1.0))
-}
-
-/// Gives the table's room to the network, and returns what the table would have shown for every process.
+/// Gives the whole picture to the network, and returns what the table would have shown for every process.
 pub fn hide(
     input: &SceneInput<'_>,
     outline: &Outline,
@@ -105,7 +102,8 @@ pub fn hide(
     let table = live_table(input, outline, options, geometry, &std::mem::take(plan));
     geometry.now = if geometry.is_vertical() { geometry.height - geometry.sizes.legend } else { geometry.width };
     (geometry.table, geometry.lanes) = (Rect::default(), Vec::new());
-    geometry.plot = network_area(geometry, 6.0);
+    let past = geometry.past();
+    geometry.plot = Rect::new(6.0, 6.0, (past.w - 12.0).max(1.0), (past.h - 12.0).max(1.0));
     table
 }
 

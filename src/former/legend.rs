@@ -1,18 +1,17 @@
-//! Legend of the visible marks, in the words of this algorithm. Marks that cannot be seen are left out.
+//! The released legend of the visible marks, in the words of this algorithm.
 
-use orrery_scene::internal::{LegendItem, Palette, message_name};
+use orrery_scene::internal::message_name;
 
 use orrery_core::internal::RunVerdict;
 
 use crate::model::{IndicationKind, LogCell, MessageFamily, ProcessId, ReplyVerdict, RoleStyle, Set};
 use crate::scene::arena::{MAX_DETAILED_PROCESSES, erased};
-use crate::scene::draw::theme::Hue;
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
 use crate::scene::input::scene_input::{SceneInput, family_of};
 use crate::scene::overview::legend::{LegendEntry, LegendMark};
 use crate::scene::symbols::arrow::ArrowFamily;
+use crate::session::Shown;
 use crate::session::lookup::messages_in_flight;
-use crate::session::shown::Shown;
 use crate::sim::{DeliveryStatus, EventKind, EventRow, Host, ProcessStatus, PropertyStatus, World, flags};
 use crate::trace::MessageRow;
 
@@ -68,37 +67,6 @@ pub(crate) fn legend(shown: &Shown) -> Vec<LegendEntry> {
         .into_iter()
         .map(|mark| LegendEntry { mark, words: mark_name(shown, mark, &input.world, (from, to)) })
         .collect()
-}
-
-/// Like [`legend`], with one entry for each shape and color that the visible messages have.
-pub(crate) fn colored_legend(shown: &Shown) -> Vec<LegendItem> {
-    let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
-    let (from, to, level) = visible_range_and_level(shown, &input);
-    let (recording, algorithm) = (shown.recording(), &**shown.recording().algorithm());
-    let in_flight = messages_in_flight(&input.world).map(|message| message.serial);
-    let drawn = (level >= DetailLevel::Marks).then(|| recording.sent_between(from, to)).into_iter().flatten();
-    let palette = Palette::of_run(recording);
-    let rows = in_flight.chain(drawn).filter_map(|serial| recording.message(serial));
-    let looks: Set<_> = rows.map(|row| ((family_of(algorithm.kinds(), row), palette.hue(row)), row.kind)).collect();
-    let looks: Vec<_> = looks.into_iter().collect();
-    let messages = looks.chunk_by(|a, b| a.0 == b.0).filter_map(|same| {
-        let words = join_names(same.iter().map(|(_, kind)| message_name(algorithm, *kind)))?;
-        Some(LegendItem { mark: family_mark(same[0].0.0)?, arrow: Some(same[0].0), words })
-    });
-    // One name can have several looks, as when a request also serves as a heartbeat or a reply is a rejection.
-    let mut used_words: Set<String> = Set::new();
-    let messages = messages.filter_map(|item| {
-        let is_rejection = item.arrow.is_some_and(|(_, hue)| hue == Hue::Magenta);
-        let qualified = format!("{} ({})", item.words, if is_rejection { "rejection" } else { item.mark.words() });
-        let plain = Some(item.words.clone()).filter(|_| !is_rejection);
-        let words = plain.into_iter().chain([qualified]).find(|words| used_words.insert(words.clone()))?;
-        Some(LegendItem { words, ..item })
-    });
-    let is_message = |mark| ArrowFamily::ALL.into_iter().any(|family| family_mark(family) == Some(mark));
-    let others = legend(shown).into_iter().filter(|entry| !is_message(entry.mark)).map(LegendItem::from);
-    let mut items: Vec<LegendItem> = others.chain(messages).collect();
-    items.sort_by_key(|item| item.mark);
-    items
 }
 
 /// The names of messages as a list without repetitions, or `None` if there are none.
