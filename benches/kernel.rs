@@ -16,7 +16,6 @@ use orrery::document::{Document, open};
 use orrery::faults::When;
 use orrery::history::{ConsistencyModel, HistoryLimits, SequentialSpec, check, read};
 use orrery::model::{MILLISECOND, ProcessId, Time};
-use orrery::scene::diagram::space_time::space_time;
 use orrery::scene::draw::display_list::HitTarget;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::time_scale::TimeAxis;

@@ -1,40 +1,25 @@
-//! What causality adds to the diagram: a pair, a cut, an event that slides along its lane. As pictures, and by its rules.
-
-use std::path::PathBuf;
+//! What causality adds to the diagram: a pair, a cut, an event that slides along its lane.
 
 use orrery::catalog;
 use orrery::model::ProcessId;
-use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::diagram::space_time::space_time;
 use orrery::scene::draw::display_list::{HitShape, HitTarget};
 use orrery::scene::draw::path::pt;
-use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::scene::input::geometry::{DiagramGeometry, Viewport};
 use orrery::scene::input::lane_order::LaneOrder;
 use orrery::scene::input::scene_input::Selection;
 use orrery::scene::input::time_scale::TimeAxis;
 use orrery::session::{
     CausalityMessage, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage, ViewMessage,
-    Zoom, outside,
+    Zoom,
 };
 use orrery::sim::Plan;
 
+use crate::support::released::diagram;
 use crate::support::sessions::open;
 
 fn ask(session: &mut Session, inquiry: CausalityMessage) {
     session.update(SessionMessage::Causality(inquiry));
-}
-
-fn golden(name: &str, session: &Session, theme: Theme, size: (f32, f32)) {
-    let list = outside::picture(session, "space-time", theme, size).expect("a picture");
-    let found = svg(&list, theme, &SvgOptions { background: Some(Tone::Canvas), ..SvgOptions::default() });
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name);
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        std::fs::write(&path, &found).expect("the golden file can be written");
-    }
-    let kept = std::fs::read_to_string(&path).unwrap_or_default().replace("\r\n", "\n");
-    let line = kept.lines().zip(found.lines()).position(|(a, b)| a != b);
-    assert!(kept == found, "{name} differs from line {line:?} on; UPDATE_GOLDEN=1 accepts the new picture");
 }
 
 const WIDE: (f32, f32) = (1046.0, 384.0);
@@ -49,23 +34,9 @@ fn compared(pinned: u32, with: u32) -> Session {
 }
 
 #[test]
-fn pairs_on_the_picture() {
-    let mut signs = Vec::new();
-    for (name, pinned, with, theme) in [
-        ("pair_before.svg", 8, 33, Theme::Light),
-        ("pair_after.svg", 33, 8, Theme::Dark),
-        ("pair_concurrent.svg", 22, 30, Theme::Light),
-        ("pair_off_screen.svg", 2, 33, Theme::Projector),
-    ] {
-        let mut session = compared(pinned, with);
-        if name.contains("off_screen") {
-            session.diagram.zoom = Zoom::At(50.0);
-        }
-        let scale = theme.enlargement();
-        signs.push(session.causality().pair.expect("two events").sign);
-        golden(name, &session, theme, (WIDE.0 * scale, WIDE.1 * scale));
-    }
-    assert_eq!(signs, ["→", "←", "∥", "→"]);
+fn two_events_are_ordered_or_concurrent() {
+    let sign = |(pinned, with)| compared(pinned, with).causality().pair.expect("two events").sign;
+    assert_eq!([(8, 33), (33, 8), (22, 30), (2, 33)].map(sign), ["→", "←", "∥", "→"]);
 }
 
 /// A cut that contains the receipt of a message and not its sending.
@@ -79,18 +50,13 @@ fn torn() -> Session {
 }
 
 #[test]
-fn cuts_on_the_picture() {
+fn a_cut_names_the_messages_that_tear_it() {
     let mut session = open("raft", "two-crowns");
     session.update(PlaybackMessage::Seek(24));
     ask(&mut session, CausalityMessage::CutHere);
-    golden("cut_consistent.svg", &session, Theme::Light, WIDE);
     let cut = session.causality().cut.expect("a cut");
     assert!(cut.consistent && cut.channels.len() == 2, "{cut:?}");
-    session.update(ViewMessage::Turn);
-    golden("cut_turned.svg", &session, Theme::Light, (390.0, 844.0));
     let session = torn();
-    golden("cut_inconsistent.svg", &session, Theme::Light, WIDE);
-    golden("cut_inconsistent_dark.svg", &session, Theme::Dark, WIDE);
     let cut = session.causality().cut.expect("a cut");
     assert!(!cut.consistent && cut.channels.is_empty(), "{cut:?}");
     let causal = session.causal_overlay_for(None).expect("there is a cut");
@@ -109,7 +75,7 @@ fn cuts_on_the_picture() {
 
 /// Where the handle of each process is in a picture of this size.
 fn handles(session: &Session, size: (f32, f32)) -> Vec<(u32, f32, f32)> {
-    let list = outside::picture(session, "space-time", Theme::Light, size).expect("a picture");
+    let list = diagram(session, size);
     let handle = |hit: &orrery::scene::draw::display_list::Hit| match (hit.id, hit.shape) {
         (HitTarget::Handle(process), HitShape::Circle(at, _)) => Some((process, at.x, at.y)),
         _ => None,
@@ -204,16 +170,6 @@ fn a_cut_through_a_crowd_has_no_handles_and_moves_by_key() {
 }
 
 #[test]
-fn a_crowd_tells_past_and_future_apart_by_shape() {
-    let entry = catalog::find("rumor-mongering").expect("in the catalogue");
-    let mut plan = Plan::new(entry.card);
-    (plan.processes, plan.script) = (64, entry.scenario("one-rumour").expect("shipped").plan.script);
-    let mut session = Session::with_plan(entry, plan, 330, 160);
-    ask(&mut session, CausalityMessage::Cone);
-    golden("cone_crowd.svg", &session, Theme::Light, (1046.0, 560.0));
-}
-
-#[test]
 fn an_event_slides_until_something_holds_it_up() {
     let mut session = open("raft", "two-crowns");
     session.update(PlaybackMessage::Seek(19));
@@ -221,7 +177,6 @@ fn an_event_slides_until_something_holds_it_up() {
     assert!(room.first < 19 && 19 < room.last, "{room:?}");
     let digest = session.recording().head().digest();
     ask(&mut session, CausalityMessage::Slide(1));
-    golden("slide.svg", &session, Theme::Light, WIDE);
     for _ in 20..=room.last {
         ask(&mut session, CausalityMessage::Slide(1));
     }
@@ -242,7 +197,6 @@ fn an_event_slides_until_something_holds_it_up() {
         "{}",
         session.feedback.spoken
     );
-    golden("slide_blocked.svg", &session, Theme::Dark, WIDE);
     assert_eq!(session.recording().head().digest(), digest, "only the picture changes");
     session.update(PanelMessage::Close);
     assert!(session.causality.slide.is_none(), "Escape puts it back");

@@ -1,4 +1,4 @@
-//! Charts stand on the diagram's time axis, whichever it is and wherever time runs, and know how much room they may take.
+//! The released charts stand on the diagram's time axis, whichever it is and wherever time runs, and know how much room they may take.
 
 use orrery::catalog;
 use orrery::model::ProcessId;
@@ -8,11 +8,12 @@ use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
 use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::scene::input::geometry::{DiagramGeometry, Viewport};
 use orrery::scene::input::time_scale::TimeAxis;
-use orrery::session::{DiagramMessage, LensMessage, PlaybackMessage, Session, Shown, ViewMessage, outside};
+use orrery::session::{DiagramMessage, LensMessage, PlaybackMessage, Session, ViewMessage};
 use orrery::sim::{DeliveryStatus, Plan};
 use orrery::trace::NEVER;
 
 use crate::support::golden as kept;
+use crate::support::released::diagram;
 use crate::support::sessions::open;
 use kept::golden;
 
@@ -20,16 +21,6 @@ fn writes() -> Session {
     let mut session = open("raft", "two-crowns");
     session.update(ViewMessage::ToggleCharts);
     session
-}
-
-fn drawn(name: &str, session: &Shown, theme: Theme, size: (f32, f32)) -> DisplayList {
-    let size = (size.0 * theme.enlargement(), size.1 * theme.enlargement());
-    let list = outside::picture(session, "space-time", theme, size).expect("a picture");
-    let ground = Some(Tone::Canvas);
-    let says = "Charts and diagram share one axis.";
-    let options = SvgOptions { title: name, description: says, background: ground, style: "", tooltips: false };
-    golden(&format!("{name}.svg"), &svg(&list, theme, &options));
-    list
 }
 
 fn texts(list: &DisplayList) -> Vec<&str> {
@@ -45,26 +36,23 @@ fn texts(list: &DisplayList) -> Vec<&str> {
 #[test]
 fn on_every_axis_and_wherever_time_runs() {
     let mut session = writes();
-    for axis in [TimeAxis::Logical, TimeAxis::Local] {
+    let options = SvgOptions { background: Some(Tone::Canvas), ..SvgOptions::default() };
+    golden("released_charts.svg", &svg(&diagram(&session, (1046.0, 620.0)), Theme::Light, &options));
+    for axis in TimeAxis::ALL {
         session.update(ViewMessage::SetAxis(axis));
-        drawn(&format!("charts_{}", axis.name()), &session, Theme::Light, (1046.0, 620.0));
+        for turned in [false, true] {
+            session.view.looks.turned = Some(turned);
+            assert!(texts(&diagram(&session, (1046.0, 620.0))).contains(&"in flight"), "{axis:?}");
+        }
     }
-    session.update(ViewMessage::Turn);
-    drawn("charts_local_down", &session, Theme::Dark, (820.0, 620.0));
-    session.update(ViewMessage::SetAxis(TimeAxis::Step));
-    for (name, theme) in [("light", Theme::Light), ("projector", Theme::Projector)] {
-        drawn(&format!("charts_down_{name}"), &session, theme, (820.0, 620.0));
-    }
-    drawn("charts_down_phone", &session, Theme::Light, (390.0, 560.0));
 }
 
 #[test]
 fn through_the_eyes_of_a_process() {
     let mut session = writes();
     session.update(LensMessage::SeeAs(Some(ProcessId(2))));
-    drawn("charts_lens", session.visible(), Theme::Light, (1046.0, 620.0));
     session.update(ViewMessage::SetAxis(TimeAxis::Local));
-    let list = drawn("charts_lens_local", session.visible(), Theme::Light, (1046.0, 620.0));
+    let list = diagram(session.visible(), (1046.0, 620.0));
     assert!(texts(&list).contains(&"in flight"), "charts are drawn");
     let whole = session.chart_rows();
     let known = session.visible().chart_rows();
@@ -79,7 +67,7 @@ fn through_the_eyes_of_a_process() {
 fn a_request_is_a_bar_that_says_how_it_ended() {
     let mut session = writes();
     session.update(PlaybackMessage::Newest);
-    let list = outside::picture(&session, "space-time", Theme::Light, (1046.0, 620.0)).expect("a picture");
+    let list = diagram(&session, (1046.0, 620.0));
     let ends = ["It returns its result at step", "No result yet."];
     for end in ends {
         let bar = list.hits.iter().find(|hit| matches!(hit.id, HitTarget::Event(_)) && hit.label.contains(end));
@@ -118,7 +106,7 @@ fn on_the_axis_of_depth_in_flight_means_sent_by_that_depth_and_not_received_by_i
             };
             most = most.max((0..recording.messages()).filter(flies).count());
         }
-        let list = outside::picture(&session, "space-time", Theme::Light, (4000.0, 620.0)).expect("a picture");
+        let list = diagram(&session, (4000.0, 620.0));
         let range = format!("0–{most}");
         assert!(texts(&list).contains(&range.as_str()), "{id} {scenario}: {range} is not among {:?}", texts(&list));
     }

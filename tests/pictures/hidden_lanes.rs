@@ -3,10 +3,11 @@
 use orrery::faults::Fault;
 use orrery::model::ProcessId;
 use orrery::scene::draw::display_list::{HitShape, HitTarget};
-use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::Selection;
-use orrery::session::{ActMessage, LaneMessage, PlaybackMessage, SelectionMessage, Session, ViewMessage, outside};
+use orrery::session::{ActMessage, LaneMessage, PlaybackMessage, SelectionMessage, Session, ViewMessage};
 use orrery::sim::Action;
+
+use crate::support::released::diagram;
 
 const FIRST: ProcessId = ProcessId(0);
 const LAST: ProcessId = ProcessId(4);
@@ -24,7 +25,7 @@ fn fork() -> Session {
 #[test]
 fn the_abandoned_future_is_drawn_on_the_shown_lanes_only() {
     let session = fork();
-    let picture = outside::picture(&session, "space-time", Theme::Light, (1600.0, 400.0)).unwrap();
+    let picture = diagram(&session, (1600.0, 400.0));
     let abandoned = &session.run.branches.list()[0].recording;
     let process = |target| match target {
         HitTarget::Other(event) => abandoned.row(event)?.at_process(),

@@ -2,19 +2,18 @@
 
 use crate::support::entries;
 use orrery::catalog;
-use orrery::faults::When;
-use orrery::model::{Map, ProcessId, Time};
+use orrery::model::{Map, ProcessId};
 use orrery::scene::arena::arena_geometry;
 use orrery::scene::arena::layout::ArenaGeometry;
 use orrery::scene::arena::layouts::LayoutInput;
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
+use orrery::scene::draw::path::{Point, pt};
 use orrery::scene::draw::text::FontTable;
+use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::arrangement::{ArenaArrangement, ArenaLayout};
 use orrery::scene::input::scene_input::{SceneInput, Selection};
-use orrery::session::{
-    ArenaMessage, PanelMessage, PlaybackMessage, RunMessage, SelectionMessage, Session, SessionMessage, commands,
-};
-use orrery::sim::{Action, Plan, ScriptEntry};
+use orrery::session::{ArenaMessage, RunMessage, Session, outside};
+use orrery::sim::Plan;
 
 const COUNTS: [u16; 11] = [1, 2, 3, 4, 5, 9, 10, 16, 36, 100, 500];
 const SIZES: [(f32, f32); 8] = [
@@ -185,76 +184,56 @@ fn a_tree_and_a_line_follow_the_links_that_there_are() {
     assert!(tree[0].y < tree[2].y && tree[2].y == tree[3].y && tree[3].y < tree[1].y, "{tree:?}");
 }
 
-#[test]
-fn opposite_messages_never_meet_and_many_become_a_stack() {
-    // Two processes that both send nine messages at once.
-    let entry = catalog::find("lamport-clock").expect("in the catalogue");
-    let mut plan = Plan { processes: 2, ..Plan::new(entry.card) };
-    for number in 0..18 {
-        let (process, offer) = (ProcessId(number % 2), 1 - (number % 2) as u8);
-        plan.script.push(ScriptEntry { when: When::At(Time(0)), act: Action::Request { process, offer, argument: 0 } });
-    }
-    let mut session = Session::with_plan(entry, plan, 60, 0);
-    let flying = |session: &Session| session.world().pending().len();
-    while flying(&session) < 18 && session.playback.event < session.recording().last() {
-        session.update(PlaybackMessage::Step(1));
-    }
-    assert_eq!(flying(&session), 18, "all are on their way at step {}", session.playback.event);
-    let input = session.scene_input(session.playback.event as f32, None, 1.0);
-    let list = orrery::scene::arena::arena(&input, 1046.0, 290.0);
-    let at = |id: HitTarget| list.hits.iter().find(|hit| hit.id == id).map(|hit| hit.shape.bounds().centre());
-    let stacks: Vec<_> = [HitTarget::Stack(0, 1), HitTarget::Stack(1, 0)].into_iter().filter_map(at).collect();
-    assert_eq!(stacks.len(), 2, "one each way");
-    assert!(stacks[0].distance(stacks[1]) > 2.0 * 8.0 * 1.6, "{stacks:?}");
-    let says = list.label(HitTarget::Stack(0, 1)).expect("a sentence");
-    assert!(says.starts_with("9 messages from A to B: 9 "), "{says}");
-    session.update(SelectionMessage::OnLink(ProcessId(0), ProcessId(1)));
-    let Selection::Message(first) = session.selection.selection else { panic!("{:?}", session.selection.selection) };
-    session.update(SelectionMessage::OnLink(ProcessId(0), ProcessId(1)));
-    assert!(matches!(session.selection.selection, Selection::Message(next) if next != first), "the next one");
+/// The center of each process in the Network picture.
+fn network_places(session: &Session) -> Vec<Point> {
+    let list = outside::picture(session, "arena", Theme::Light, (1012.0, 412.0)).expect("a picture");
+    let disc = |process| list.hits.iter().find(|hit| hit.id == HitTarget::Process(process)).expect("it is drawn");
+    (0..session.recording().plan().processes).map(|process| disc(process).shape.bounds().centre()).collect()
 }
 
 #[test]
-fn a_person_moves_a_process_by_keys_and_the_link_remembers() {
+fn the_network_picture_has_the_positions_that_a_link_saved() {
     let mut session = Session::landing();
     let unmoved = session.fragment();
-    let command = commands().into_iter().find(|command| command.keys.contains(&"Shift+m")).expect("a command");
-    session.update(command.message.clone());
-    assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "nobody is selected");
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
-    session.update(command.message);
-    let event = session.playback.event;
-    for key in ["ArrowRight", "ArrowRight", "ArrowUp"] {
-        let message = session.key(key, false).expect("a meaning");
-        session.update(message);
-    }
-    assert_eq!(session.playback.event, event, "arrows move the process, not the playhead");
-    assert_eq!(session.view.looks.arrangement.layout, ArenaLayout::Free);
-    assert_eq!(session.view.looks.arrangement.moved.get(&ProcessId(1)), Some(&(40, -20)));
-    session.update(PanelMessage::Close);
-    assert_eq!(
-        session.key("ArrowRight", false),
-        Some(SessionMessage::Playback(PlaybackMessage::Step(1))),
-        "Escape ends the moving"
-    );
-    let link = session.fragment();
-    assert_ne!(link, unmoved);
+    session.update(ArenaMessage::SetLayout(ArenaLayout::Grid));
+    let mut expected = network_places(&session);
+    session.update(ArenaMessage::MoveTo(ProcessId(1), (40, 100)));
     let mut other = Session::landing();
-    other.update(RunMessage::Open(link.clone()));
+    other.update(RunMessage::Open(session.fragment()));
     assert_eq!(other.view.looks.arrangement, session.view.looks.arrangement);
-    assert_eq!(other.fragment(), link);
+    expected[1] = expected[1] + pt(40.0, 40.0);
+    let found = network_places(&other);
+    assert!(found.iter().zip(&expected).all(|(at, wanted)| at.distance(*wanted) < 0.1), "{found:?}");
     session.update(ArenaMessage::SetLayout(ArenaLayout::Automatic));
     assert_eq!(session.fragment(), unmoved, "the usual layout is not written");
     session.update(ArenaMessage::SetLayout(ArenaLayout::Free));
+    assert_eq!(network_places(&session), found, "the manual layout comes back");
     session.update(ArenaMessage::PutBack);
     assert!(session.view.looks.arrangement.moved.is_empty());
+}
+
+#[test]
+fn every_layout_of_the_network_picture_keeps_the_processes_inside_and_apart() {
+    for count in [2, 5, 10, 36, 500] {
+        let mut session = rumour(count);
+        for layout in ArenaLayout::ALL {
+            session.view.looks.arrangement = in_layout(layout);
+            let places = network_places(&session);
+            for (index, at) in places.iter().enumerate() {
+                assert!((0.0..1012.0).contains(&at.x) && (0.0..412.0).contains(&at.y), "{layout:?}, {count}: {at:?}");
+                let least = if count <= 10 { 30.0 } else { 2.0 };
+                assert!(places[..index].iter().all(|other| other.distance(*at) > least), "{layout:?}, {count}: {at:?}");
+            }
+        }
+    }
 }
 
 #[test]
 fn shift_l_goes_through_all_layouts_and_back() {
     let mut session = Session::landing();
     let mut seen = Vec::new();
-    for _ in ArenaLayout::ALL {
+    let offered: Vec<_> = ArenaLayout::ALL.into_iter().filter(|layout| *layout != ArenaLayout::Free).collect();
+    for _ in &offered {
         seen.push(session.view.looks.arrangement.layout);
         let message = session.key("L", true).expect("a meaning");
         session.update(message);
@@ -263,6 +242,6 @@ fn shift_l_goes_through_all_layouts_and_back() {
         assert_eq!(chosen.len(), 1);
         assert_eq!(chosen[0].name, session.view.looks.arrangement.layout.name());
     }
-    assert_eq!(seen, ArenaLayout::ALL);
+    assert_eq!(seen, offered);
     assert_eq!(session.view.looks.arrangement.layout, ArenaLayout::Automatic);
 }

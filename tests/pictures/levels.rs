@@ -64,6 +64,7 @@ fn is_pin(kind: GlyphKind) -> bool {
 #[test]
 fn crashes_decisions_and_acts_of_the_person_are_seen_at_every_zoom_on_every_axis() {
     let mut session = eventful(6_000);
+    session.playback.event = session.recording().last();
     let recording = session.recording();
     let weighty: Vec<u32> = recording
         .rows(1, recording.last())
@@ -119,6 +120,7 @@ fn crashes_decisions_and_acts_of_the_person_are_seen_at_every_zoom_on_every_axis
 #[test]
 fn a_picture_costs_what_its_pixels_cost() {
     let mut session = eventful(40_000);
+    session.playback.event = session.recording().last();
     for axis in TimeAxis::ALL {
         session.update(ViewMessage::SetAxis(axis));
         session.update(DiagramMessage::Follow);

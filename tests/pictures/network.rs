@@ -19,7 +19,7 @@ use orrery_scene::internal::{
     ColumnChoice, LiveClock, Outline, RunOptions, RunPicture, Screen, network_view, run_view,
 };
 
-use super::overlaps::Found;
+use super::watched::Found;
 use super::watched::{LAPTOP, PHONE, PROJECTOR, Watched, report, texts};
 use super::watched_beyond::{check, discs};
 use crate::support::entries;

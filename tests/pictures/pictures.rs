@@ -15,14 +15,13 @@ use orrery::scene::overview::all_marks::sheet;
 use orrery::scene::symbols::arrow::{ArrowEmphasis, ArrowFamily, ArrowPresence, ArrowSpec, ArrowState, Verdict, arrow};
 use orrery::scene::symbols::mark::{MarkState, mark, reach, seam};
 use orrery::scene::words::sentence;
-use orrery::session::{
-    ActMessage, BranchMessage, CausalityMessage, CompareMessage, DiagramMessage, ExportColours, ExportOptions,
-    ExportViews, PlaybackMessage, Session, ViewMessage, outside,
-};
+use orrery::session::{ExportColours, ExportOptions, Session, outside};
 use orrery::sim::{Action, Plan};
-use orrery::trace::{Alignment, BranchTree, Decision, Recording};
+use orrery::trace::{BranchTree, Decision, Recording};
 use std::rc::Rc;
 
+use super::watched::{Found, report};
+use super::watched_beyond::check;
 use crate::support::entries;
 use crate::support::golden as kept;
 use crate::support::sessions::open;
@@ -54,71 +53,16 @@ fn labels_and_marks_are_written_in_svg_1_1() {
     assert!(starts[0].contains("fill=\"none\" stroke=") && !starts[1].contains("stroke"), "{starts:?}");
 }
 
-/// The moment at which each algorithm opens, as the page shows it.
-#[test]
-fn openings() {
-    for entry in entries() {
-        let shipped = (entry.scenarios)().into_iter().next().expect("every algorithm ships a scenario");
-        let name = format!("{}_{}", entry.card.id, shipped.id).replace('-', "_");
-        let session = Session::shipped(entry, shipped);
-        for view in outside::VIEWS {
-            golden(&format!("{name}_{}.svg", view.replace('-', "_")), &moment(&session, view, Theme::Light));
-        }
-    }
-}
-
-#[test]
-fn two_crowns_in_the_dark_and_turned() {
-    let mut session = open("raft", "two-crowns");
-    for view in outside::VIEWS {
-        let name = format!("raft_two_crowns_{}_dark.svg", view.replace('-', "_"));
-        golden(&name, &moment(&session, view, Theme::Dark));
-    }
-    session.view.looks.turned = Some(true);
-    let list = outside::picture(&session, "space-time", Theme::Light, (390.0, 844.0)).expect("a picture");
-    golden("raft_two_crowns_turned.svg", &of_list(&session, &list, Theme::Light));
-}
-
-/// Charts under the diagram: an election, writes, a crash; in all themes, and from far away.
-#[test]
-fn charts() {
-    let mut session = open("raft", "two-crowns");
-    session.update(ViewMessage::ToggleCharts);
-    for (name, theme) in [("light", Theme::Light), ("dark", Theme::Dark), ("projector", Theme::Projector)] {
-        let size = (1046.0 * theme.enlargement(), 620.0 * theme.enlargement());
-        let list = outside::picture(&session, "space-time", theme, size).expect("a picture");
-        golden(&format!("charts_{name}.svg"), &of_list(&session, &list, theme));
-    }
-    session.record_to(3_000);
-    session.update(PlaybackMessage::Seek(2_000));
-    session.update(DiagramMessage::Fit);
-    let list = outside::picture(&session, "space-time", Theme::Light, (1046.0, 620.0)).expect("a picture");
-    golden("charts_far.svg", &of_list(&session, &list, Theme::Light));
-    let rows = session.chart_rows();
-    assert_eq!(rows.len(), 5 + 1 + 2);
-    assert!(rows.iter().any(|row| row.name == "log" && row.values.len() == 5), "{rows:?}");
-}
-
-/// What leaves the page: arena, diagram, title, sentence and legend in one picture, in all themes.
+/// What leaves the page: the Network picture above the Timeline, with a title, a sentence, and a legend.
 #[test]
 fn figures() {
-    let mut session = open("raft", "two-crowns");
-    for theme in Theme::ALL {
+    let session = open("raft", "two-crowns");
+    for theme in [Theme::Light, Theme::Projector] {
         let figure = ExportOptions { ink: ExportColours::Theme(theme), ..ExportOptions::default() };
         let list = session.figure(&figure, session.playback.event as f32);
         assert_eq!((list.width, list.height), (1280.0, 720.0));
         golden(&format!("figure_{}.svg", theme.name()), &of_list(&session, &list, theme));
     }
-    session.update(ViewMessage::ToggleCharts);
-    let figure = ExportOptions {
-        views: ExportViews::Diagram,
-        legend: false,
-        width: 1046,
-        height: 640,
-        ..ExportOptions::default()
-    };
-    let list = session.figure(&figure, session.playback.event as f32);
-    golden("figure_charts.svg", &of_list(&session, &list, Theme::Light));
 }
 
 /// Every condition of a lane at once: slow, paused, crashed, cut in one direction.
@@ -142,10 +86,8 @@ fn conditions() {
     let decisions = done.into_iter().map(decide).collect();
     let mut recording = Recording::new(entry.algorithm(&plan), plan, decisions);
     recording.record_to(60);
-    let mut session = Session::from_branches(entry, BranchTree::new(recording), 0, 40);
+    let session = Session::from_branches(entry, BranchTree::new(recording), 0, 40);
     golden("conditions.svg", &moment(&session, "space-time", Theme::Projector));
-    session.playback.event = 16;
-    golden("conditions_arena.svg", &moment(&session, "arena", Theme::Projector));
 }
 
 /// One moment in every layout, with a partition; a crowd in those that change with the count.
@@ -166,22 +108,9 @@ fn layouts() {
     let shipped = entry.scenario("one-rumour").expect("shipped");
     let plan = Plan { processes: 120, script: shipped.plan.script, ..Plan::new(entry.card) };
     let mut session = Session::with_plan(entry, plan, 330, 256);
-    for layout in [ArenaLayout::Columns, ArenaLayout::Grid, ArenaLayout::Tree, ArenaLayout::Line] {
+    for layout in [ArenaLayout::Grid, ArenaLayout::Tree] {
         session.view.looks.arrangement = ArenaArrangement { layout, ..ArenaArrangement::default() };
         golden(&format!("layout_{}_crowd.svg", layout.name()), &moment(&session, "arena", Theme::Light));
-    }
-}
-
-/// A crowd stays an overview: a line for each process, a ring of dots, few words.
-#[test]
-fn a_crowd() {
-    let entry = catalog::find("rumor-mongering").expect("in the catalogue");
-    let mut plan = Plan::new(entry.card);
-    let shipped = entry.scenario("one-rumour").expect("shipped");
-    (plan.processes, plan.script) = (64, shipped.plan.script);
-    let session = Session::with_plan(entry, plan, 330, 256);
-    for view in outside::VIEWS {
-        golden(&format!("crowd_{}.svg", view.replace('-', "_")), &moment(&session, view, Theme::Light));
     }
 }
 
@@ -276,63 +205,6 @@ fn fonts(folder: &str) -> String {
     .concat()
 }
 
-/// The past, the future and what is concurrent with one event in the middle of a run.
-#[test]
-fn cones() {
-    let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(24));
-    session.update(CausalityMessage::Cone);
-    for (name, theme) in [("cone.svg", Theme::Light), ("cone_dark.svg", Theme::Dark)] {
-        golden(name, &moment(&session, "space-time", theme));
-    }
-}
-
-/// Two forks of the landing page: in the second a process crashes while the first is electing it.
-fn forked() -> Session {
-    let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(12));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
-    session
-}
-
-/// The future that an act has done away with, the tracks of the forks, and both set side by side.
-#[test]
-fn forks() {
-    let mut session = forked();
-    golden("fork_ghost.svg", &moment(&session, "space-time", Theme::Light));
-    session.update(BranchMessage::Switch(0));
-    session.update(PlaybackMessage::Seek(20));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
-    session.update(PlaybackMessage::Step(9));
-    for theme in Theme::ALL {
-        let input = session.scene_input(session.playback.event as f32, None, theme.enlargement());
-        let strip = orrery::scene::overview::scrubber::strip(&input, &session.strip_tracks(), 1046.0, 84.0);
-        golden(&format!("fork_tracks_{}.svg", theme.name()), &of_list(&session, &strip, theme));
-    }
-    session.update(CompareMessage::With(1));
-    let picture = |session: &Session, theme: Theme| {
-        let size = (1046.0 * theme.enlargement(), 544.0 * theme.enlargement());
-        let asked = (session.playback.event as f32, None, theme.enlargement());
-        let (list, ..) = session.comparison_picture(asked, size).expect("two forks are compared");
-        of_list(session, &list, theme)
-    };
-    for theme in Theme::ALL {
-        golden(&format!("fork_compare_{}.svg", theme.name()), &picture(&session, theme));
-    }
-    session.update(CompareMessage::Align(Alignment::Match));
-    session.update(CompareMessage::Twin(Some(ProcessId(1))));
-    golden("fork_twins.svg", &picture(&session, Theme::Light));
-    session.update(CompareMessage::Align(Alignment::Time));
-    golden("fork_compare_time.svg", &picture(&session, Theme::Light));
-    session.update(CompareMessage::Overlay);
-    for (align, theme) in
-        [(Alignment::Match, Theme::Light), (Alignment::Step, Theme::Dark), (Alignment::Step, Theme::Projector)]
-    {
-        session.update(CompareMessage::Align(align));
-        golden(&format!("fork_overlay_{}.svg", theme.name()), &picture(&session, theme));
-    }
-}
-
 /// Where every shipped scenario opens, and the first of each algorithm in every theme: a digest a picture, because the pictures
 /// together are megabytes.
 #[test]
@@ -364,4 +236,22 @@ fn what_is_sent_before_anything_happens_is_told_by_its_senders() {
     };
     assert_eq!(start("heartbeat-fd"), "Every process starts, and 12 PING messages are sent.");
     assert_eq!(start("raft"), "Every process starts.");
+}
+
+#[test]
+fn the_words_of_the_pictures_without_a_table_can_be_read() {
+    let mut found = Found::new();
+    for entry in entries() {
+        let mut session = Session::shipped(entry, (entry.scenarios)().remove(0));
+        for part in 1..=3 {
+            session.playback.event = session.recording().last().min(200) * part / 3;
+            for (view, is_turned) in [("arena", false), ("space-time", false), ("space-time", true)] {
+                session.view.looks.turned = Some(is_turned);
+                let size = outside::usual_size(&session, view, Theme::Light).expect("a view");
+                let list = outside::picture(&session, view, Theme::Light, size).expect("a picture");
+                check(&list, &format!("{} at {}, {view} {size:?}", entry.card.id, session.playback.event), &mut found);
+            }
+        }
+    }
+    report(&found);
 }

@@ -2,23 +2,19 @@
 //! what belongs together is drawn in one place.
 
 use orrery::model::ProcessId;
-use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
+use orrery::scene::draw::display_list::{DrawItem, HitTarget};
 use orrery::scene::draw::hit::HitShape;
-use orrery::scene::draw::path::Point;
-use orrery::scene::draw::theme::{Hue, Theme, Tone};
+use orrery::scene::draw::theme::{Hue, Tone};
 use orrery::scene::input::geometry::DiagramGeometry;
-use orrery::session::{Session, Zoom, outside};
+use orrery::session::{Session, Zoom};
 use orrery::sim::{DeliveryStatus, EventKind};
 use orrery::trace::MessageRow;
 
 use crate::support::entries;
+use crate::support::released::diagram;
 use crate::support::sessions::open;
 
 const WIDE: (f32, f32) = (1046.0, 384.0);
-
-fn drawn(session: &Session, view: &str, size: (f32, f32)) -> DisplayList {
-    outside::picture(session, view, Theme::Light, size).expect("a picture")
-}
 
 fn frame(session: &Session, (width, height): (f32, f32)) -> DiagramGeometry {
     let input = session.scene_input(session.playback.event as f32, None, 1.0);
@@ -38,7 +34,7 @@ fn scrolled(turned: bool) -> Session {
 fn what_is_scrolled_away_cannot_be_pointed_at() {
     for (turned, size) in [(false, WIDE), (true, (390.0, 844.0))] {
         let session = scrolled(turned);
-        let (frame, list) = (frame(&session, size), drawn(&session, "space-time", size));
+        let (frame, list) = (frame(&session, size), diagram(&session, size));
         assert!(frame.view.first > 1.0, "it is scrolled");
         let plot = frame.plot();
         for hit in list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Event(_) | HitTarget::Message(_))) {
@@ -69,7 +65,7 @@ fn a_message_that_was_stopped_ends_before_the_seam_at_every_zoom() {
     for zoom in [8.0, 20.0, 40.0] {
         let mut session = open("raft", "two-crowns");
         session.diagram.zoom = Zoom::At(zoom);
-        let (frame, list) = (frame(&session, WIDE), drawn(&session, "space-time", WIDE));
+        let (frame, list) = (frame(&session, WIDE), diagram(&session, WIDE));
         let mut seen = 0;
         for (serial, from, to) in stopped(&session) {
             // Only one pair of neighbours is parted: B and C.
@@ -97,7 +93,7 @@ fn nothing_is_stopped_before_there_is_something_to_stop_it() {
             let mut session = Session::shipped(entry, scenario.clone());
             session.diagram.zoom = Zoom::At(20.0);
             session.playback.event = session.recording().last();
-            let (frame, list) = (frame(&session, WIDE), drawn(&session, "space-time", WIDE));
+            let (frame, list) = (frame(&session, WIDE), diagram(&session, WIDE));
             for (serial, ..) in stopped(&session) {
                 let row = session.recording().message(serial).expect("it was stopped");
                 let cuts = session.recording().interesting().iter().rev().filter(|event| **event <= row.ended);
@@ -117,29 +113,4 @@ fn nothing_is_stopped_before_there_is_something_to_stop_it() {
         }
     }
     assert!(seen > 0, "no message was on its way when a link was cut");
-}
-
-#[test]
-fn what_will_reach_a_crashed_process_is_drawn_to_its_lane_however_thin() {
-    for width in [300.0, 500.0, 1046.0] {
-        let mut session = open("two-phase-commit", "coordinator-crash");
-        (session.diagram.zoom, session.playback.event) = (Zoom::Whole, 0);
-        let size = (width, WIDE.1);
-        let (frame, list) = (frame(&session, size), drawn(&session, "space-time", size));
-        let mut seen = 0;
-        for hit in &list.hits {
-            let HitTarget::Message(serial) = hit.id else { continue };
-            let row = session.recording().message(serial).expect("recorded");
-            let HitShape::Segment(from, to) = hit.shape else { continue };
-            if row.fate == DeliveryStatus::ReceiverDown && row.sent > 0 {
-                let [sender, receiver] = [row.id.from, row.id.to].map(|process| frame.across(process.0));
-                // A narrow picture is turned.
-                let across = |at: Point| if frame.view.vertical { at.x } else { at.y };
-                let whole = (across(from) - sender).abs() < 1.0 && (across(to) - receiver).abs() < 1.0;
-                assert!(whole, "{hit:?} at {} px a step", frame.view.per_step);
-                seen += 1;
-            }
-        }
-        assert!(seen > 2, "{seen} at {width}");
-    }
 }

@@ -7,7 +7,7 @@ use orrery::scene::draw::display_list::HitTarget;
 use orrery::session::{Density, Phase, QuestionMessage, QuestionView, Session};
 use orrery_scene::internal::{ColumnChoice, Outline, QuestionMarks, RunOptions, Screen};
 
-use super::overlaps::Found;
+use super::watched::Found;
 use super::watched::report;
 use crate::support::entries;
 use crate::support::run_view::{SCREENS, faults, picture};

@@ -12,7 +12,6 @@ use orrery::scene::input::scene_input::SceneInput;
 use orrery::trace::Recording;
 use orrery_scene::internal::{ColumnChoice, Outline, RunOptions, RunPicture, Screen, key_steps, moments, narration};
 
-use super::overlaps::Found;
 use crate::support::golden::golden;
 use crate::support::run_view::{SCREENS, picture, words};
 
@@ -204,6 +203,9 @@ fn the_diagram_scrolls_and_the_processes_stay() {
         );
     }
 }
+
+/// What is wrong, each with where it was seen.
+pub type Found = std::collections::BTreeMap<&'static str, Vec<String>>;
 
 /// Fails with some of the places of each kind of mistake.
 pub fn report(found: &Found) {

@@ -7,7 +7,7 @@ use orrery::scene::draw::display_list::{DisplayList, Hit, HitShape, HitTarget};
 use orrery::scene::draw::path::Point;
 use orrery_scene::internal::{RunOptions, Screen, network_view};
 
-use super::overlaps::Found;
+use super::watched::Found;
 use super::watched::{LAPTOP, Watched, report};
 use crate::support::run_view::{SCREENS, picture, words};
 

@@ -5,7 +5,7 @@ use orrery::scene::draw::display_list::DrawItem;
 use orrery::scene::draw::theme::{Hue, Tone};
 use orrery_scene::internal::narration;
 
-use super::overlaps::Found;
+use super::watched::Found;
 use super::watched::{LAPTOP, Watched, report};
 
 /// The narration names the property, and a red line joins the processes that contradict each other.

@@ -2,6 +2,7 @@
 
 mod calls;
 mod internal;
+mod painters;
 mod paths;
 mod session;
 mod table;

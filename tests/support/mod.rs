@@ -11,6 +11,7 @@ pub mod probe;
 pub mod probe_lab;
 pub mod random;
 pub mod recorded;
+pub mod released;
 pub mod run_view;
 pub mod sessions;
 pub mod shell;

@@ -134,7 +134,7 @@ impl Shown {
     }
 
     /// Causal marks of the diagram without the cone. None of them follows the pointer.
-    pub(in crate::session) fn causal_overlay(&self) -> Option<Rc<CausalOverlay>> {
+    pub(crate) fn causal_overlay(&self) -> Option<Rc<CausalOverlay>> {
         if self.causality.pinned.is_none() && self.causality.cut.is_none() && self.causality.slide.is_none() {
             return None;
         }

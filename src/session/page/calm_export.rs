@@ -111,8 +111,8 @@ fn compose(
     let (top, run_height) = (header.height, (height - header.height - footer.height).max(MIN_RUN_HEIGHT));
     let mut input = shown.scene_input(moment, None, 1.0);
     input.selection = Selection::Nothing;
-    let is_timeline = shown.picture() == Picture::Timeline || shown.compared_fork().is_some();
-    let draw = if is_timeline { timeline_with_tools } else { Shown::draw_picture };
+
+    let draw = if shown.picture() == Picture::Timeline { timeline_with_tools } else { Shown::draw_picture };
     let mut run = draw(shown, &input, &outline_at(shown, input.event), options, (width, run_height)).list;
     if export.clear {
         remove_background(&mut run);

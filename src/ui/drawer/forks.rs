@@ -1,12 +1,12 @@
 //! Forks: every run that has branched off this one, and the choice of one to compare with.
 
+use orrery_scene::internal::landmarks_of;
 use yew::prelude::*;
 
 use super::compare;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::pt;
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::overview::scrubber::landmarks_of;
 use crate::session::{BranchMessage, BranchView, Input, Session};
 use crate::trace::Recording;
 use crate::ui::browser::browser;

@@ -34,6 +34,7 @@ pub(super) fn space_time_in(input: &SceneInput<'_>, geometry: DiagramGeometry) -
         causal.pair.iter().for_each(|pair| pair::draw_path(list, &geometry, input, pair));
         diagram_at(list, input, &geometry);
         if geometry.level(input.time_scale().steps_between(from, to)) > DetailLevel::Density {
+            timeline::ticks(list, &geometry, input, from, to);
             folded::draw(list, &geometry, input, from, to);
             hidden_lanes::draw(list, &geometry, input, from, to);
             abandoned::draw_abandoned(list, &geometry, input);

@@ -87,7 +87,7 @@ pub(super) struct Curve {
     /// The highest value near each point, where the line is a mean.
     pub peaks: Vec<(Time, Option<Amount>)>,
     /// The values to quote, each of which holds from its time on. They are the points themselves if this is empty.
-    quoted: Vec<(Time, Option<Amount>)>,
+    pub quoted: Vec<(Time, Option<Amount>)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -7,12 +7,15 @@ use super::geometry::Geometry;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::time_axis::TimeAxis;
+use crate::model::Set;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
+use crate::trace::density::{is_decision, is_rare};
 
-/// With more events in view than this, only an even sample is drawn.
+/// With more events in view than this, only an even sample is drawn, and the key events that are this far apart.
 const MAX_EVENTS: u32 = 2_500;
+const KEY_EVENT_GAP: f32 = 4.0;
 /// Only this many of the newest events get captions.
 const MAX_CAPTIONED: u32 = 300;
 /// The number of steps that a typical message takes.
@@ -28,11 +31,14 @@ pub fn diagram_at(list: &mut DisplayList, input: &SceneInput<'_>, given: &Diagra
     let (from, to) = input.time_scale().visible_events(given);
     let to = to.min(input.event);
     let along = |moment: f32| given.along(input.time_scale().position_of_event(moment));
-    let stride = to.saturating_sub(from) / MAX_EVENTS + 1;
+    let (stride, mut taken) = (to.saturating_sub(from) / MAX_EVENTS + 1, Set::new());
     let rows = input.recording.rows(from, to).filter(|(event, row)| {
         let has_lane = row.at_process().is_none_or(|process| given.has_lane(process.0));
         let is_folded = input.time_scale().folds.as_ref().is_some_and(|folds| folds.is_folded(*event));
-        (event % stride == 0 || *event == to) && has_lane && input.shows(row) && !is_folded
+        let place = || (row.process, (along(*event as f32) / KEY_EVENT_GAP) as i32);
+        let is_sampled =
+            event % stride == 0 || *event == to || (is_rare(row) || is_decision(row)) && taken.insert(place());
+        is_sampled && has_lane && input.shows(row) && !is_folded
     });
     let events: Vec<(u32, f32)> = rows.map(|(event, _)| (event, along(event as f32))).collect();
     with_process_names(input.recording.process_names(), || {
