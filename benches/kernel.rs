@@ -16,8 +16,8 @@ use orrery::document::{Document, open};
 use orrery::faults::When;
 use orrery::history::{ConsistencyModel, HistoryLimits, SequentialSpec, check, read};
 use orrery::model::{MILLISECOND, ProcessId, Time};
-use orrery::scene::draw::display_list::HitTarget;
 use orrery::scene::draw::theme::Theme;
+use orrery::scene::input::scene_input::Selection;
 use orrery::scene::input::time_scale::TimeAxis;
 use orrery::session::{CausalityMessage, Session, ViewMessage, Zoom, outside};
 use orrery::sim::{Action, AlgorithmAdapter, Plan};
@@ -176,17 +176,16 @@ fn draw(c: &mut Criterion) {
             b.iter(|| layout(black_box("space-time")) + layout(black_box("arena")));
         });
     }
-    // Another event is hovered each time, so its cone is worked out anew.
+    // Another event is selected each time, so its cone is worked out anew.
     let entry = catalog::find("heartbeat-fd").expect("in the catalogue");
     let mut session = Session::with_plan(entry, Plan::new(entry.card).processes(20), RUN, RUN / 2);
     session.update(CausalityMessage::Cone);
     let mut event = RUN / 2 - 40;
     group.bench_function("100,000 events of 20: a cone and the diagram", |b| {
         b.iter(|| {
-            event = RUN / 2 - 40 + (event + 1) % 60;
-            let input = session.scene_input((RUN / 2) as f32, Some(HitTarget::Event(event)), 1.0);
-            let view = session.viewport(&input, 1046.0, 384.0);
-            space_time(&input, view, 1046.0, 384.0).items.len()
+            event = RUN / 2 - 40 + (event + 1) % 40;
+            session.selection.selection = Selection::Event(event);
+            outside::picture(&session, "space-time", Theme::Light, (1046.0, 384.0)).expect("a picture").items.len()
         });
     });
     // From far away: what a frame costs while a long run is shifted.
@@ -197,11 +196,11 @@ fn draw(c: &mut Criterion) {
         long.update(ViewMessage::SetAxis(axis));
         for (name, zoom) in [("whole", Zoom::Whole), ("0.1 px a step", Zoom::At(0.1)), ("4 px a step", Zoom::At(4.0))] {
             long.diagram.zoom = zoom;
-            let mut turn = 0.0;
+            let mut turn = 0;
             group.bench_function(format!("1,000,000 events, {} axis, {name}", axis.name()), |b| {
                 b.iter(|| {
-                    turn = (turn + 37.0) % 900.0;
-                    long.diagram.scroll = Some(turn);
+                    turn = (turn + 37) % 900;
+                    long.playback.event = LONG / 2 + turn;
                     outside::picture(&long, "space-time", Theme::Light, (1046.0, 384.0)).expect("a picture").items.len()
                 });
             });

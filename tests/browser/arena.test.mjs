@@ -1,8 +1,8 @@
-// The arena: its layouts, and moving a process by dragging, by clicks and by arrow keys.
+// The layouts of the Network picture, and the positions that a link has saved.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, marks, notice, open, painted, press, reload, start, where } from "./harness.mjs";
+import { axe, marks, notice, open, orrery, press, reload, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -10,48 +10,44 @@ after(() => site?.close());
 
 /** The middle of process B, as a point of the window. */
 async function ofB(page) {
-  const found = await marks(page, "arena");
-  return found.find(({ text }) => text.startsWith("B: "));
+  const { x, y } = (await marks(page, "arena")).find(({ text }) => text.startsWith("B: "));
+  return { x: Math.round(x), y: Math.round(y) };
 }
 
-test("goes through the layouts by key, and the name of the picture follows", async () => {
+test("a key goes through the layouts and switches to Network, and the link keeps the layout", async () => {
   const { page, context, faults } = await open(site);
-  const names = new Set();
-  for (let layout = 0; layout < 7; layout++) {
-    names.add(await page.locator("canvas.arena").getAttribute("aria-label"));
+  const network = page.getByRole("button", { name: "Network", exact: true });
+  assert.equal(await network.getAttribute("aria-pressed"), "false");
+  const places = new Map();
+  for (const name of ["ring", "columns", "grid", "tree", "line"]) {
     await press(page, "Shift+L");
+    assert.equal(await network.getAttribute("aria-pressed"), "true");
+    assert.match(await notice(page), new RegExp(`Network layout: ${name}`));
+    places.set(JSON.stringify(await ofB(page)), name);
   }
-  assert.equal(names.size, 7, [...names].join("\n"));
+  assert.equal(places.size, 5, [...places].join("\n"));
   assert.deepEqual(await axe(page), []);
+  await reload(page);
+  assert.equal(places.get(JSON.stringify(await ofB(page))), "line");
+  await press(page, "Shift+L");
+  assert.match(await notice(page), /Network layout: automatic/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("a process is dragged, clicked and pushed to its place, and the link remembers", async () => {
+test("a saved position is used until the positions are reset", async () => {
   const { page, context, faults } = await open(site);
-  const { event } = await where(page);
-  const from = await ofB(page);
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  await page.mouse.move(from.x + 60, from.y - 30, { steps: 4 });
-  await page.mouse.up();
-  await painted(page);
-  const dragged = await ofB(page);
-  assert.ok(Math.abs(dragged.x - from.x - 60) < 8 && Math.abs(dragged.y - from.y + 30) < 8, JSON.stringify([from, dragged]));
-  // It is selected now; the arrows move it, and the playhead stays.
-  await press(page, "Shift+M", "ArrowLeft", "ArrowLeft");
-  assert.match(await notice(page), /^$|move/);
-  const pushed = await ofB(page);
-  assert.ok(pushed.x < dragged.x - 20, JSON.stringify([dragged, pushed]));
-  await page.mouse.click(from.x, from.y + 10);
-  await painted(page);
-  const clicked = await ofB(page);
-  assert.ok(Math.abs(clicked.x - from.x) < 26, JSON.stringify([from, clicked]));
-  assert.equal((await where(page)).event, event);
-  await press(page, "Escape");
-  await reload(page);
-  const again = await ofB(page);
-  assert.ok(Math.abs(again.x - clicked.x) < 8 && Math.abs(again.y - clicked.y) < 8, JSON.stringify([clicked, again]));
+  const run = await orrery(page, "scenario");
+  const load = (moved) => orrery(page, "load", { ...run, view: { ...run.view, layout: "free-grid", moved } });
+  await load([]);
+  const usual = await ofB(page);
+  await load([[1, 100, 150]]);
+  const moved = await ofB(page);
+  assert.ok(moved.x > usual.x + 30 && moved.y > usual.y + 30, JSON.stringify([usual, moved]));
+  await press(page, "/");
+  await page.keyboard.type("Reset the process positions");
+  await press(page, "Enter");
+  assert.deepEqual(await ofB(page), usual);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

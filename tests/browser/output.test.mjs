@@ -20,7 +20,7 @@ async function saved(page, act) {
 /** Width and height of a PNG. */
 const size = (bytes) => [bytes.readUInt32BE(16), bytes.readUInt32BE(20)];
 
-test("an SVG holds both pictures, the title and the legend, in the theme asked for", async () => {
+test("an SVG holds the picture on screen, with or without its table and its legend, in the theme asked for", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "Shift+Y");
   await dialog(page).getByLabel("colors").selectOption({ label: "dark" });
@@ -28,7 +28,7 @@ test("an SVG holds both pictures, the title and the legend, in the theme asked f
   const event = await orrery(page, "event");
   assert.equal(name, `raft-two-crowns-step-${event}.svg`);
   const text = bytes.toString("utf8");
-  for (const part of ["Two leaders at once", `Step ${event}.`, "stale leader", "#0F141A", "<title>", "system-ui"]) {
+  for (const part of ["Two leaders at once", `step ${event}`, ">now<", ">in flight<", ">term<", "#0F141A", "<title>", "system-ui"]) {
     assert.ok(text.includes(part), part);
   }
   // This page's policy would refuse the one style that the document has.
@@ -39,7 +39,14 @@ test("an SVG holds both pictures, the title and the legend, in the theme asked f
   assert.equal(broken, "");
   await dialog(page).getByLabel("legend").selectOption({ label: "no" });
   const bare = await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click());
-  assert.ok(!bare.bytes.toString("utf8").includes("stale leader"));
+  assert.ok(!bare.bytes.toString("utf8").includes(">in flight<") && bare.bytes.toString("utf8").includes(">term<"));
+  await press(page, "Escape");
+  await page.getByRole("button", { name: "Network", exact: true }).click();
+  await press(page, "Shift+Y");
+  assert.deepEqual(await dialog(page).getByLabel("content").locator("option").allTextContents(), ["with the state table", "without the state table"]);
+  await dialog(page).getByLabel("content").selectOption({ label: "without the state table" });
+  const network = (await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click())).bytes.toString("utf8");
+  assert.deepEqual([">now<", ">term<", ">leader<"].map((part) => network.includes(part)), [false, false, true]);
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -125,11 +132,10 @@ test("paper holds the picture, its words and its address, and nothing else", asy
   await page.emulateMedia({ media: "print" });
   const paper = page.locator(".paper");
   const text = await paper.innerText();
-  assert.match(text, /Two leaders at once/);
-  assert.match(text, /Step \d+\. /);
+  assert.match(await paper.locator("svg").textContent(), /Two leaders at once/);
   assert.ok(text.includes(fragment) || fragment.length > 300, "the address");
   assert.ok((await paper.locator("svg text").count()) > 10, "the picture is drawn with words as words");
-  assert.equal(await page.locator(".head").isVisible(), false);
+  assert.equal(await page.locator(".top").isVisible(), false);
   const box = await paper.locator("svg").boundingBox();
   assert.ok(box.width > 600 && box.height > 300, `${box.width} × ${box.height}`);
   await page.emulateMedia({ media: null });
@@ -211,7 +217,7 @@ test("canvases whose memory the browser took are painted again", async () => {
 
 test("the person's own contrast and colours reach the canvases, and marks keep their shapes", async () => {
   const tones = (page) =>
-    page.$eval(".diagram", (canvas) => {
+    page.$eval(".picture canvas", (canvas) => {
       const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
       const seen = new Map();
       for (let at = 0; at < data.length; at += 4) {
