@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addressed, open, orrery, painted, press, ready, remember, start, until, where } from "./harness.mjs";
+import { addressed, open, openTool, orrery, painted, press, ready, start, until, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -79,7 +79,7 @@ test("whoever resizes the window after a panel was closed hears of no error", as
   await orrery(page, "load", { algorithm: "abd-register", scenario: "no-write-back" });
   for (const key of ["Shift+X", "Shift+X"]) {
     await press(page, key);
-    await page.getByRole("dialog").waitFor();
+    await page.getByRole("region", { name: "Client history" }).waitFor();
     await press(page, "Escape");
     await page.setViewportSize({ width: 1200 + Math.floor(Math.random() * 50), height: 700 });
     await painted(page);
@@ -114,9 +114,10 @@ test("a swipe stays on the page", async () => {
     globalThis.kept = [];
     addEventListener("wheel", ({ defaultPrevented }) => kept.push(defaultPrevented), { passive: true });
   });
-  for (const canvas of [".arena", ".diagram"]) {
-    const box = await page.locator(canvas).boundingBox();
-    await page.mouse.move(box.x + box.width / 2, box.y + 20);
+  for (const picture of ["Network", "Timeline"]) {
+    await page.getByRole("button", { name: picture, exact: true }).click();
+    const box = await page.locator(".sheet canvas").boundingBox();
+    await page.mouse.move(box.x + box.width / 4, box.y + box.height / 2);
     await page.mouse.wheel(-200, 0);
   }
   await page.waitForFunction(() => kept.length > 1);
@@ -144,7 +145,7 @@ for (const [width, height] of [[390, 844], [683, 328], [341, 164]]) {
             const [x, y] = [(Math.max(left, 0) + Math.min(right, innerWidth)) / 2, (top + bottom) / 2];
             const over = document.elementFromPoint(x, y);
             const name = (one) => `${one.tagName}.${one.className} “${(one.ariaLabel ?? one.textContent).trim().slice(0, 30)}”`;
-            const fixed = [...document.querySelectorAll(".transport, .touch, .notice")].filter((bar) => getComputedStyle(bar).position === "fixed");
+            const fixed = [...document.querySelectorAll(".foot, .notice")].filter((bar) => /fixed|sticky/.test(getComputedStyle(bar).position));
             const bar = fixed.find((bar) => !bar.contains(one) && bar.contains(over));
             const out = bottom <= 0 || top >= innerHeight;
             return bar ? `${name(one)} under ${bar.className}` : out ? `${name(one)} out of sight` : "";
@@ -161,7 +162,7 @@ for (const [width, height] of [[390, 844], [683, 328], [341, 164]]) {
 
 test("what opens by a key has the focus, and Escape closes it and gives the focus back", async () => {
   const { page, context, faults } = await open(site);
-  for (const [key, part] of [["Shift+V", ".looks"], ["f", ".tracks"]]) {
+  for (const [key, part] of [["f", ".tracks"], ["Shift+W", ".result"]]) {
     const opener = page.getByRole("button", { name: /Forward one step/ });
     await opener.focus();
     await press(page, key, "Tab");
@@ -170,20 +171,6 @@ test("what opens by a key has the focus, and Escape closes it and gives the focu
     assert.equal(await page.locator(part).count(), 0, `${part} stays open`);
     assert.ok(await opener.evaluate((one) => one === document.activeElement), `${part}: the focus is not given back`);
   }
-  await orrery(page, "load", { algorithm: "two-generals" });
-  await page.evaluate(() => {
-    const run = orrery.scenario();
-    run.plan.processes = 2;
-    orrery.load(run);
-  });
-  const list = page.locator(".lacks");
-  if ((await list.count()) > 0) {
-    await list.locator("summary").focus();
-    await press(page, "Enter");
-    assert.equal(await list.getAttribute("open"), "");
-    await press(page, "Escape");
-    assert.equal(await list.getAttribute("open"), null);
-  }
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -191,8 +178,7 @@ test("what opens by a key has the focus, and Escape closes it and gives the focu
 test("for a finger nothing is smaller than 24 px", async () => {
   const context = await site.browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 });
   const page = await context.newPage();
-  await remember(page, "tools");
-  await page.goto(site.origin);
+  await page.goto(`${site.origin}/?tool=steps`);
   await ready(page);
   const small = () =>
     page.$$eval("button, a[href], select, input, summary, textarea", (all) =>
@@ -209,11 +195,16 @@ test("for a finger nothing is smaller than 24 px", async () => {
   const found = { page: await small() };
   await press(page, "2", "ArrowDown");
   found.selected = await small();
-  for (const key of ["g", "s", "a", "y", "e", "?", ".", "Shift+N", "Shift+Y", "Shift+W", "d", "Shift+X"]) {
+  for (const key of ["g", "a", "y", "?", ".", "Shift+Y", "Shift+W", "d", "Shift+X"]) {
     await press(page, key);
-    await page.getByRole("dialog").waitFor();
+    await page.locator("[aria-modal=true], .result").waitFor();
     found[key] = await small();
     await press(page, "Escape");
+  }
+  await press(page, "Escape");
+  for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) {
+    await openTool(page, tool);
+    found[tool] = await small();
   }
   assert.deepEqual(Object.fromEntries(Object.entries(found).filter(([, all]) => all.length)), {});
   await context.close();

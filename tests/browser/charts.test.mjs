@@ -11,7 +11,7 @@ after(() => site?.close());
 
 const click = (page, name) => page.getByRole("button", { name, exact: true }).click();
 const hasHeadline = (page, expected) => until(async () => assert.match(await page.locator(".measures h1").innerText(), expected));
-const linkTo = (scenario) => `/?view=watch#s=${command()("link", STORM, "--scenario", scenario, "--at", "0").trim().split("#s=")[1]}`;
+const linkTo = (scenario) => `/#s=${command()("link", STORM, "--scenario", scenario, "--at", "0").trim().split("#s=")[1]}`;
 
 test("a large scenario opens as charts, which are scrubbed, changed, reloaded, compared, and watched", async () => {
   const { page, context, faults } = await open(site, { path: linkTo("storm"), height: 657, view: null });

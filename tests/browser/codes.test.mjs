@@ -41,7 +41,7 @@ for (const theme of ["light", "dark"]) {
     const panel = page.getByRole("dialog");
     await panel.locator(".qr").scrollIntoViewIfNeeded();
     const link = await panel.locator("textarea[readonly]").inputValue();
-    assert.ok(link.startsWith(`${site.origin}/#`), link);
+    assert.ok(link.startsWith(`${site.origin}/?tool=steps#`), link);
     assert.equal(await read(panel.locator(".share-code")), link);
     assert.deepEqual(await faults(), []);
     await context.close();

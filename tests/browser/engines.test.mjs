@@ -33,27 +33,27 @@ for (const name of NAMES) {
       await fine();
     });
 
-    test("all tools: each picture has a place of its own", async () => {
-      await page.visit("&view=tools");
-      // In a short window, the network view starts folded away.
-      await page.run(() => {
-        const folded = [...document.querySelectorAll('button[aria-expanded="false"]')];
-        folded.find((button) => button.textContent.trim() === "Network")?.click();
-      });
-      await page.says('button[aria-expanded="true"]', "Network");
-      const [arena, diagram, transport] = await page.run(() =>
-        ["canvas.arena", "canvas.diagram", ".transport"].map((part) => {
-          const { top, bottom } = document.querySelector(part).getBoundingClientRect();
-          return { top, bottom };
-        }),
-      );
-      assert.ok(arena.bottom - arena.top > 100 && diagram.bottom - diagram.top > 150, JSON.stringify({ arena, diagram }));
-      assert.ok(arena.bottom <= diagram.top + 1 && diagram.bottom <= transport.top + 1, JSON.stringify({ arena, diagram, transport }));
+    test("the picture, the drawer, and the controls each have a place of their own", async () => {
+      await page.visit("&tool=steps");
+      await page.says(".tool h2", "Steps");
+      for (const name of ["Network", "Timeline"]) {
+        await page.click(name);
+        await page.says('[aria-label="Picture"] [aria-pressed="true"]', name);
+        const boxes = await page.run(() =>
+          [".sheet canvas", "#drawer", ".foot"].map((part) => {
+            const { top, bottom, left, right } = document.querySelector(part).getBoundingClientRect();
+            return { top, bottom, left, right };
+          }),
+        );
+        const [picture, drawer, foot] = boxes;
+        assert.ok(picture.bottom - picture.top > 250 && drawer.right - drawer.left > 300, JSON.stringify(boxes));
+        assert.ok(picture.right <= drawer.left + 1 && Math.max(picture.bottom, drawer.bottom) <= foot.top + 1, JSON.stringify(boxes));
+      }
       await fine();
     });
 
     test("steps forward and back", async () => {
-      await page.visit("&view=tools");
+      await page.visit("&tool=steps");
       const moments = [await moment()];
       for (let step = 0; step < 4; step++) {
         await page.press("ArrowRight");
@@ -68,7 +68,7 @@ for (const name of NAMES) {
     });
 
     test("a process crashes in the past, and a link opens that run again", async () => {
-      await page.visit("&view=tools");
+      await page.visit("&tool=steps");
       await page.press("ArrowDown", "x");
       const event = await page.orrery("event");
       assert.match((await page.orrery("events", event, event))[0].sentence, /^Crash A/);
@@ -85,7 +85,7 @@ for (const name of NAMES) {
 
     test("the single file answers the first question, opens a link, and searches in a worker", async () => {
       const file = pathToFileURL(SINGLE_FILE).href;
-      await page.visit("&view=simple", "", file);
+      await page.visit("", "", file);
       await answerFirstQuestion();
       assert.ok(await page.run(() => [...document.fonts].some(({ status }) => status === "loaded")), "the fonts are in the file");
 
@@ -110,7 +110,7 @@ for (const name of NAMES) {
     });
 
     test("a run is drawn and stepped through", async () => {
-      await page.visit("&view=tools");
+      await page.visit("&tool=steps");
       await page.press("@");
       await page.click("New drawing");
       await page.run(() => document.getElementById("draw-room").focus());

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
+import { axe, notice, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
 import { firstQuestion, narrates, shippedQuestion } from "./texts.mjs";
 
 const { ask: QUESTION, consequence: CONSEQUENCE, answers: ANSWERS } = firstQuestion();
@@ -188,35 +188,39 @@ test("a cut is drawn by pressing lanes or by arrow keys, and is an answer", asyn
   await context.close();
 });
 
-test("all tools are one button away, and remembered", async () => {
+test("the tools are one button away once the question is answered, and the next visit starts without them", async () => {
   const { page, context, faults } = await visit();
+  const [tools, drawer] = [page.getByRole("button", { name: "Tools", exact: true }), page.locator("#drawer")];
+  assert.equal(await tools.getAttribute("aria-disabled"), "true");
+  await tools.press("Enter");
+  await until(async () => assert.match(await notice(page), /answer the question first/));
+  assert.equal(await drawer.count(), 0);
+  await page.getByRole("button", { name: WAIT }).click();
+  await narrates(page, CONSEQUENCE);
   const stop = await orrery(page, "event");
-  await page.locator(".top-end").getByRole("button", { name: "All tools" }).click();
-  await page.locator("canvas.diagram").waitFor();
+  await tools.click();
+  await drawer.getByRole("region", { name: "Steps", exact: true }).waitFor();
   assert.equal(await orrery(page, "event"), stop, "the run is another");
-  await page.goto(site.base);
-  await ready(page);
-  await page.locator("canvas.diagram").waitFor();
-  await page.getByRole("button", { name: "Simple view" }).click();
-  await page.locator(".sheet").waitFor();
   await page.goto(`${site.base}?again`);
   await ready(page);
   await says(page, QUESTION);
+  assert.equal(await drawer.count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("who was sent a run gets all tools", async () => {
+test("who was sent a run gets the drawer only if the link asks for it", async () => {
   const { page: first, context: other } = await open(site);
   await press(first, "ArrowRight");
-  await first.waitForFunction(() => location.hash.length > 1);
-  const path = await first.evaluate(() => `/${location.hash}`);
+  const [link, event] = [await orrery(first, "link"), await orrery(first, "event")];
   await other.close();
-  const { page, context, faults } = await visit({ path });
-  await page.locator("canvas.diagram").waitFor();
-  assert.equal(await page.locator(".sheet").count(), 0);
-  assert.deepEqual(await faults(), []);
-  await context.close();
+  for (const [query, tools] of [["", []], ["?view=watch", []], ["?view=simple", []], ["?view=tools", ["Steps"]], ["?tool=check", ["Check"]]]) {
+    const { page, context, faults } = await visit({ path: `/${query}${link}` });
+    await page.locator(".sheet canvas").waitFor();
+    assert.deepEqual([await page.locator(".tool h2").allTextContents(), await orrery(page, "event")], [tools, event], query);
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  }
 });
 
 test("every step that a person takes is painted", async () => {

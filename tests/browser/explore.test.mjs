@@ -103,7 +103,7 @@ test("pictures are drawn for the cards in sight, and for others when they come i
   await context.close();
 });
 
-test("in the simple view a card leads to its question", async () => {
+test("with the drawer closed, a card leads to its question", async () => {
   const { page, context, faults } = await open(site, { view: "simple" });
   await press(page, "g");
   await page.getByRole("navigation", { name: "Chapters" }).getByRole("button", { name: "Consensus" }).press("Enter");

@@ -106,7 +106,7 @@ test("a client history continues in the lab, and a healed partition has a distan
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "abd-register", scenario: "no-write-back" });
   await press(page, "Shift+X");
-  await tap(page, "What may a read return?");
+  await page.getByRole("region", { name: "Client history" }).getByRole("button", { name: "What may a read return?" }).click();
   await says(page, "Not linearizable");
   await page.evaluate(() => (location.hash = "#lab=partition/a0w1w2"));
   await page.getByRole("dialog", { name: "What a partition costs" }).waitFor();

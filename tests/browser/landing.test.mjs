@@ -33,17 +33,18 @@ test("a run of 200 processes opens and can be stepped through", async () => {
 });
 
 const PANELS = { g: "shelves", s: "setup", a: "card", "/": "find", y: "share", e: "events", "?": "keys" };
+const PANEL_OR_TOOL = ":is([role=dialog], .tool-body)";
 
 for (const [key, inside] of Object.entries(PANELS)) {
   test(`the panel behind ${key} can be used by everybody and fits a phone`, async () => {
     const { page, context, faults } = await open(site);
-    await press(page, key);
-    await page.locator(`[role=dialog] .${inside}`).waitFor();
+    await press(page, "Escape", key);
+    await page.locator(`${PANEL_OR_TOOL} .${inside}`).waitFor();
     assert.deepEqual(await axe(page), []);
     await page.setViewportSize({ width: 360, height: 740 });
     await painted(page);
     assert.ok((await overflow(page)) <= 0, "the page scrolls sideways");
-    const wider = await page.$eval("[role=dialog]", (panel) => panel.scrollWidth - panel.clientWidth);
+    const wider = await page.$eval(PANEL_OR_TOOL, (panel) => panel.scrollWidth - panel.clientWidth);
     assert.ok(wider <= 0, `the panel scrolls sideways by ${wider} px`);
     assert.deepEqual(await faults(), []);
     await context.close();
@@ -75,7 +76,7 @@ test("light, dark and projector: one button, and each looks different", async ()
   const looks = new Map();
   for (let turn = 0; turn < 3; turn++) {
     const theme = await page.getAttribute("html", "data-theme");
-    const look = await page.$eval("canvas.diagram", (canvas) => canvas.toDataURL());
+    const look = await page.$eval(".sheet canvas", (canvas) => canvas.toDataURL());
     looks.set(theme, look);
     if (theme === "projector") assert.deepEqual(await axe(page), []);
     await page.getByRole("button", { name: /theme; switch to/ }).click();
@@ -95,11 +96,11 @@ async function openPaused(reducedMotion) {
   return opened;
 }
 
-/** The diagram two frames after a step, and a while later. */
+/** The picture two frames after a step, and a while later. */
 async function twoLooks(page, ms) {
   await page.keyboard.press("ArrowRight");
   await page.clock.runFor(32);
-  const look = () => page.$$eval("canvas.diagram, canvas.arena", (all) => all.map((canvas) => canvas.toDataURL()));
+  const look = () => page.$$eval(".sheet canvas", (all) => all.map((canvas) => canvas.toDataURL()));
   const first = await look();
   await page.clock.runFor(ms);
   return [first, await look()];

@@ -14,11 +14,19 @@ const BEATS = 9;
 const strip = (page) => page.getByRole("region", { name: `Lesson: ${LESSON}` });
 const place = (page, beat) => strip(page).getByText(`${beat} of ${BEATS}`, { exact: true }).waitFor();
 
+/** The lesson's footer, and its exercise above the picture. */
+const lesson = (page) => strip(page).or(page.getByRole("main"));
+
 /** Presses a button of the lesson without a pointer. */
 async function choose(page, name, exact = true) {
-  const button = strip(page).getByRole("button", { name, exact });
+  const button = lesson(page).getByRole("button", { name, exact });
   await button.focus();
   await page.keyboard.press("Enter");
+}
+
+async function makeMove(page, name) {
+  await strip(page).getByText("Make a move", { exact: true }).press("Enter");
+  await choose(page, name, false);
 }
 
 /** The lesson's last word about a beat: after it the way on is called “Next”. */
@@ -50,7 +58,7 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
   // A cut: the whole run is none through the marked event.
   await place(page, 2);
   await choose(page, "Check this cut");
-  await strip(page).getByText("it isn't the one that the task asks for").waitFor();
+  await lesson(page).getByText("it isn't the one that the task asks for").waitFor();
   await choose(page, "Move the cut one event earlier at A");
   await choose(page, "Move the cut one event earlier at C");
   await choose(page, "Check this cut");
@@ -61,11 +69,11 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
   // Blanks: a wrong one names its rule.
   await place(page, 3);
   for (const [label, text] of [["at A", "50"], ["at B", "90"], ["at C", "90"], ["in transit", "7"]]) {
-    await strip(page).getByLabel(label).focus();
+    await lesson(page).getByLabel(label).focus();
     await page.keyboard.type(text);
   }
   await page.keyboard.press("Enter");
-  await strip(page).getByText("All four numbers must total 300").waitFor();
+  await lesson(page).getByText("All four numbers must total 300").waitFor();
   await page.keyboard.type("0");
   await page.keyboard.press("Enter");
   await told(page);
@@ -74,8 +82,8 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
   // An act in the run.
   await place(page, 4);
   await choose(page, "Hint");
-  await strip(page).getByText("C records its state when its first marker arrives").waitFor();
-  await choose(page, "Deliver now A→C MARKER", false);
+  await lesson(page).getByText("C records its state when its first marker arrives").waitFor();
+  await makeMove(page, "Deliver now A→C MARKER");
   await told(page);
   await choose(page, "Next");
 
@@ -86,8 +94,8 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
     await choose(page, "Next");
   }
   await place(page, BEATS);
-  await choose(page, "Delay B→C PAYMENT", false);
-  await strip(page).getByText("The marker ended the recording").waitFor();
+  await makeMove(page, "Delay B→C PAYMENT");
+  await lesson(page).getByText("The marker ended the recording").waitFor();
   await choose(page, "Finish the lesson");
   await page.getByRole("heading", { name: new RegExp(`^${LESSON}: \\d of ${BEATS} correct$`) }).waitFor();
   assert.deepEqual(await axe(page), []);
@@ -148,7 +156,7 @@ test("what was done is kept, handed in by a link, marked anew, and can be forgot
   await context.close();
 });
 
-test("a lesson fits on a phone, in the simple view", async () => {
+test("a lesson fits on a phone", async () => {
   const { page, context, faults } = await open(site, { width: 360, height: 740, view: "simple" });
   await toLesson(page);
   assert.equal(await overflow(page), 0);

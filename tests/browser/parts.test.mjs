@@ -109,7 +109,7 @@ test("a link to any algorithm can be stepped through with that algorithm's files
   assert.ok(links.length > 10);
   const { page, context, faults } = await openEarly("/");
   for (const { algorithm, link, events } of links) {
-    await page.goto(`${site.base}?view=watch&visit=${algorithm}${link}`);
+    await page.goto(`${site.base}?visit=${algorithm}${link}`);
     await booted(page);
     await press(page, "ArrowRight");
     assert.ok((await orrery(page, "event")) > 0, algorithm);
@@ -121,7 +121,7 @@ test("a link to any algorithm can be stepped through with that algorithm's files
 
 test("a link looks the same before and after the rest arrives, and keeps its step", async () => {
   const [{ link }] = await linksTo(["paxos"]);
-  const { page, context, faults, release, algorithms } = await openEarly(`/?view=watch${link}`);
+  const { page, context, faults, release, algorithms } = await openEarly(`/${link}`);
   assert.deepEqual(algorithms, ["paxos"]);
   const words = () => page.locator("main").innerText();
   const introduction = await words();
@@ -147,10 +147,10 @@ test("a question of any algorithm is answered before the tools have arrived", as
   await context.close();
 });
 
-test("a link that opens all tools doesn't wait for the other algorithms, but the search does", async () => {
+test("a link that opens the drawer doesn't wait for the other algorithms, but the search does", async () => {
   const [{ link }] = await linksTo(["raft"]);
-  const { page, context, faults, release } = await openEarly(`/${link}`, [EVERYTHING]);
-  await page.locator("canvas.diagram").waitFor();
+  const { page, context, faults, release } = await openEarly(`/?tool=steps${link}`, [EVERYTHING]);
+  await page.getByRole("region", { name: "Steps", exact: true }).waitFor();
   await press(page, "ArrowRight");
   assert.equal(await orrery(page, "event"), 1);
   await press(page, "/");
@@ -165,7 +165,7 @@ test("a link that opens all tools doesn't wait for the other algorithms, but the
 test("an old link whose scenario has changed waits for the tools, and keeps its plan", async () => {
   const released = readFileSync(new URL("../data/released/version-1-scenarios.tsv", import.meta.url), "utf8");
   const [link] = released.match(/(?<=rumor-mongering.loss-and-crashes.*)#s=\S+/);
-  const { page, context, faults } = await open(site, { path: `/?view=watch${link}` });
+  const { page, context, faults } = await open(site, { path: `/${link}`, view: null });
   const { algorithm, plan } = await orrery(page, "scenario");
   assert.deepEqual([algorithm, plan.processes], ["rumor-mongering", 64]);
   assert.doesNotMatch(await notice(page), /Couldn't open|changed/);
@@ -176,7 +176,7 @@ test("an old link whose scenario has changed waits for the tools, and keeps its 
 test("a link opens even if its algorithm's own file doesn't arrive", async () => {
   const [{ link }] = await linksTo(["raft"]);
   const prepare = (page) => page.route("**/algorithm-raft-*.wasm", (route) => route.abort());
-  const { page, context } = await open(site, { path: `/?view=watch${link}`, prepare });
+  const { page, context } = await open(site, { path: `/${link}`, view: null, prepare });
   assert.equal((await orrery(page, "scenario")).algorithm, "raft");
   await context.close();
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addressed, axe, open, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
+import { addressed, axe, open, openTool, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
 import { centerOf, chips, chooseAt, clickAt, clickButton, elapse, headline, isRunning, openPlayground, stateTable } from "./live.mjs";
 
 let site;
@@ -216,7 +216,7 @@ test("without a rule, a stale read pauses the run and is explained", async () =>
   assert.equal(await isRunning(page), false);
   assert.match(await page.locator(".play-status").textContent(), /^Violates “/);
   await clickButton(page, /^Show why$/);
-  const why = page.getByRole("region", { name: "Why the property is violated" });
+  const why = page.getByRole("region", { name: "Check", exact: true }).getByRole("region", { name: "Property" });
   assert.ok((await why.getByRole("listitem").count()) >= 2);
   assert.equal(await page.getByRole("button", { name: "Timeline" }).getAttribute("aria-pressed"), "true");
   assert.deepEqual(await axe(page), []);
@@ -304,7 +304,7 @@ test("a hidden playground runs no scripts, and it goes on where it was", async (
 
 test("an overload algorithm opens with charts, which follow the run and show a crash", async () => {
   const { page, context, faults } = await openPlayground(site, "retry-storm");
-  const charts = page.getByRole("region", { name: "Charts" });
+  const charts = page.getByRole("region", { name: "Charts", exact: true });
   const description = () => charts.getByRole("img").getAttribute("aria-label");
   await elapse(page, 2);
   const early = await description();
@@ -319,9 +319,9 @@ test("an overload algorithm opens with charts, which follow the run and show a c
   await clickButton(page, "Undo");
   assert.doesNotMatch(await description(), /crash/i);
 
-  await clickButton(page, "Pseudocode");
-  assert.deepEqual([await charts.count(), await page.getByRole("region", { name: "Pseudocode" }).count()], [0, 1]);
-  await clickButton(page, /^Charts$/);
+  const code = await openTool(page, "Code");
+  assert.deepEqual([await charts.count(), await code.count()], [0, 1]);
+  await openTool(page, "Charts");
   await clickButton(page, "Open the full charts");
   await page.locator("#charts-heading").waitFor();
   assert.deepEqual(await faults(), []);

@@ -1,4 +1,4 @@
-// The QR code in front of a room, from all tools.
+// The QR code in front of a room, with the drawer open.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -8,16 +8,18 @@ let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-test("all tools show the code in a presentation, and Escape closes it first", async () => {
+test("a presentation with the drawer open shows the code, and Escape closes it first", async () => {
   const { page, context, faults } = await open(site);
   const code = page.locator(".room-code .qr");
   await press(page, "Shift+P", ":", "y");
-  assert.ok(await code.isVisible());
+  assert.deepEqual([await code.isVisible(), await page.locator("#drawer").isVisible()], [true, true]);
   await press(page, "Escape");
   assert.equal(await code.count(), 0);
-  assert.equal(await page.locator(".band").count(), 1, "it goes on");
+  assert.equal(await page.locator(".is-presenting").count(), 1, "it goes on");
   await press(page, "Escape");
-  assert.equal(await page.locator(".band").count(), 0);
+  assert.equal(await page.locator("#drawer").count(), 0);
+  await press(page, "Escape");
+  assert.equal(await page.locator(".is-presenting").count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

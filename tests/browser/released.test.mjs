@@ -101,7 +101,10 @@ test("the settings and the progress of the first two releases still apply", asyn
     "orrery.lessons": JSON.stringify({ snapshots: [{ answer: { choice: 0 } }] }),
   });
   assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
-  await page.locator("#code-room").waitFor();
+  assert.equal(await page.locator("#drawer").count(), 0, "only the address opens the drawer");
+  await page.goto(`${site.origin}/?view=tools`);
+  await ready(page);
+  await page.getByRole("region", { name: "Steps", exact: true }).waitFor();
   const event = await orrery(page, "event");
   await press(page, "F7", "@");
   assert.equal(await orrery(page, "event"), event + 1);

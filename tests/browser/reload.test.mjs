@@ -1,4 +1,4 @@
-// What somebody did in the simple view is still there after a reload.
+// What somebody did after a question is still there after a reload.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";

@@ -69,7 +69,7 @@ test("share gives a code for phones, and HTML that works inside another page", a
   await dialog(page).getByRole("img", { name: "QR code of the link" }).waitFor();
   await dialog(page).getByText("Embed in another page").click();
   const html = await dialog(page).getByLabel("HTML to embed").inputValue();
-  assert.match(html, /^<iframe src="http[^"]+\?embed=1#[^"]+" width="\d+" height="\d+"[^>]*><\/iframe>$/);
+  assert.match(html, /^<iframe src="http[^"]+\?embed=1&amp;view=watch#[^"]+" width="\d+" height="\d+"[^>]*><\/iframe>$/);
   const source = html.match(/src="([^"]+)"/)[1].replaceAll("&amp;", "&");
   const frame = await open(site, { path: source.slice(site.origin.length), width: 800, height: 500 });
   assert.equal(await orrery(frame.page, "event"), await orrery(page, "event"));

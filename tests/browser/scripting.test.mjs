@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { open, orrery, press, start } from "./harness.mjs";
+import { open, orrery, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -25,7 +25,8 @@ test("the manual's scripts run as they are written", async () => {
 test("a script reads clocks and earlier states, gets a transparent picture, and narrows a search", async () => {
   const { page, context, faults } = await open(site, { view: "simple" });
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
-  await page.locator("canvas.diagram").waitFor();
+  await painted(page);
+  assert.equal(await page.locator("#drawer").count(), 0, "a script doesn't open the drawer");
   assert.deepEqual(await orrery(page, "vector", 4), [2, 1, 0]);
   await orrery(page, "seek", 1);
   const earlier = await orrery(page, "state");

@@ -1,4 +1,4 @@
-// The controls of the simple view, as docs/watching.md lists them: dragging, the timeline, the menus, and playing faster.
+// The controls of a run, as docs/watching.md lists them: dragging, the timeline, the menus, and playing faster.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -9,7 +9,7 @@ let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-/** Opens a scenario in the simple view, at this step. */
+/** Opens a scenario with the drawer closed, at this step. */
 async function watch(algorithm, scenario, step, options = {}) {
   const opened = await open(site, { height: 657, view: null, path: "/?view=watch", ...options });
   await orrery(opened.page, "load", { algorithm, scenario });
@@ -187,7 +187,7 @@ test("the speed button appears while the run plays, and goes through its speeds"
   await context.close();
 });
 
-test("the simple view is saved as it is shown: as a picture, on a transparent background, and as a video", async () => {
+test("a run is saved as it is shown: as a picture, on a transparent background, and as a video", async () => {
   const { page, context, faults } = await watch("raft", "cold-start", 7);
   await press(page, "Shift+Y");
   const dialog = page.getByRole("dialog");

@@ -123,7 +123,7 @@ test("a run that is too large for a link is saved too, and markup in its text st
   const expected = await orrery(page, "events", 0, 3);
   assert.ok(expected.some(({ sentence }) => sentence.includes("</script>")));
   await until(async () => assert.deepEqual(await orrery(saved.page, "events", 0, 3), expected));
-  await saved.page.locator("canvas.diagram").waitFor();
+  await saved.page.getByRole("region", { name: "Steps", exact: true }).waitFor();
   assert.deepEqual(await saved.faults(), []);
 });
 

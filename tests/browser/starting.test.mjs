@@ -147,7 +147,7 @@ test("a page with a frame can wait for it, and the frame stores nothing whatever
     return orrery.event();
   });
   assert.ok(event > 0);
-  await page.frameLocator("iframe").locator("canvas.diagram").click();
+  await page.frameLocator("iframe").locator(".sheet canvas").click();
   for (const letter of "abcdefghijklmnopqrstuvwxyz") await press(page, letter, `Shift+${letter.toUpperCase()}`);
   const frame = page.frameLocator("iframe").locator("html");
   assert.equal(await frame.getAttribute("data-theme"), "dark", "what would be stored has changed");

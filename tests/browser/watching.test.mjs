@@ -53,12 +53,13 @@ test("a link shows a friend the same view, run and step", async () => {
   await says(page, TIMEOUT);
   await page.locator(".top").getByRole("button", { name: "Share" }).click();
   const link = await page.locator(".share textarea").first().inputValue();
-  assert.match(link, /\?view=watch#/);
+  assert.ok(link.startsWith(`${site.base}#`), link);
   const friend = await context.browser().newContext();
   const other = await friend.newPage();
   await other.goto(link);
   await ready(other);
   await says(other, TIMEOUT);
+  assert.equal(await other.locator("#drawer").count(), 0);
   assert.equal(await orrery(other, "event"), await orrery(page, "event"));
   assert.deepEqual(await faults(), []);
   await friend.close();
@@ -81,9 +82,10 @@ test("the wheel goes a step at each notch, and the pseudocode stands beside the 
   await page.mouse.wheel(0, 100);
   await page.waitForFunction(() => globalThis.orrery.event() === 1);
   await page.getByRole("button", { name: "Pseudocode" }).click();
-  await page.getByRole("region", { name: "Pseudocode" }).locator(".is-lit").first().waitFor();
-  assert.ok((await canvas.boundingBox()).width < 1000, "the picture gives way");
-  await page.getByRole("button", { name: "Close the pseudocode" }).click();
+  await page.getByRole("region", { name: "Code", exact: true }).locator(".is-lit").first().waitFor();
+  assert.ok((await canvas.boundingBox()).width <= (await page.locator("#drawer").boundingBox()).x, "the picture gives way");
+  await page.getByRole("button", { name: "Close the tools" }).click();
+  await page.locator("#drawer").waitFor({ state: "detached" });
   assert.deepEqual(await faults(), []);
   await context.close();
 });

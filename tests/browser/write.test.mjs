@@ -203,6 +203,6 @@ test("a search that finds nothing says what it explored, and offers to keep goin
   assert.match(await explored.innerText(), /Fully explored[^]*3 processes[^]*Partly explored[^]*Not explored[^]*crashes/);
   assert.deepEqual(await axe(page), []);
   await explored.getByRole("button", { name: "Keep going" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Stop" }).click();
+  await page.locator(".result").getByRole("button", { name: "Stop" }).click();
   assert.deepEqual(await faults(), []);
 });
