@@ -144,8 +144,8 @@ pub(crate) use lesson::homework::homework_of;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{ChartsCommand, PlayButton, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, SpeakerMessage, Tool, WorkMessage};
-pub(crate) use message::{Input, Picture, PlayMessage, address};
+pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
+pub(crate) use message::{Input, Picture, PlayMessage, Tool, address};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]

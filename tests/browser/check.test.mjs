@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, press, refusal, start } from "./harness.mjs";
+import { axe, open, openTool, orrery, overflow, press, refusal, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -13,10 +13,10 @@ async function opened(scenario, options) {
   const site_and_page = await open(site, options);
   await orrery(site_and_page.page, "load", scenario);
   await press(site_and_page.page, "Shift+W");
-  return { ...site_and_page, dialog: site_and_page.page.getByRole("dialog") };
+  return { ...site_and_page, result: site_and_page.page.getByRole("region", { name: "Find a bug (model checking)" }) };
 }
 
-const done = (dialog) => dialog.locator("[role=status]", { hasText: "Done." }).waitFor();
+const done = (result) => result.locator("[role=status]", { hasText: "Done." }).waitFor();
 const HALF = { algorithm: "raft", scenario: "half-majority" };
 const STUCK = `language 2
 run 2 processes
@@ -29,17 +29,17 @@ eventually "it gives up": A.tries < 0
 `;
 
 test("a worker finds a shortest way to two leaders, and it opens as a fork at the violation", async () => {
-  const { page, faults, dialog } = await opened(HALF);
-  await dialog.getByRole("combobox").nth(0).selectOption({ index: 1 });
-  await dialog.getByRole("button", { name: "Search" }).click();
-  await done(dialog);
-  const answer = dialog.locator(".search-answer");
+  const { page, faults, result } = await opened(HALF);
+  await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
+  await result.getByRole("button", { name: "Search" }).click();
+  await done(result);
+  const answer = result.locator(".search-answer");
   assert.match(await answer.textContent(), /election safety: violated in 6 steps without faults \(no shorter run exists/);
   assert.equal(await answer.locator("li").count(), 6);
   assert.deepEqual(await axe(page), []);
   assert.ok((await overflow(page)) <= 0);
   await answer.getByRole("button", { name: "Open it as a fork" }).click();
-  await dialog.waitFor({ state: "detached" });
+  await result.waitFor({ state: "detached" });
   const { branches, view } = await orrery(page, "scenario");
   assert.equal(branches.length, 2);
   assert.deepEqual([view.branch, view.event], [1, 6]);
@@ -47,8 +47,8 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
   assert.ok(violations.some(({ property }) => property === "election safety"), JSON.stringify(violations));
   // The results are still there, and the rule can be restored.
   await press(page, "Shift+W");
-  await dialog.getByRole("button", { name: "Enable the rule and replay it" }).click();
-  await dialog.waitFor({ state: "detached" });
+  await result.getByRole("button", { name: "Enable the rule and replay it" }).click();
+  await result.waitFor({ state: "detached" });
   assert.deepEqual((await orrery(page, "summary")).violations, []);
   assert.deepEqual(await faults(), []);
 });
@@ -56,85 +56,84 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
 test("a run that got stuck without a proof opens from the panel, by keyboard", async () => {
   const { page, faults } = await open(site);
   await orrery(page, "load", STUCK);
-  await press(page, "Shift+W");
-  const dialog = page.getByRole("dialog");
-  await dialog.getByRole("button", { name: "Search" }).click();
-  await done(dialog);
-  assert.match(await dialog.innerText(), /it gives up\s*: undecided.* may be a livelock/s);
-  await dialog.getByRole("button", { name: "Open the stuck run" }).focus();
+  await (await openTool(page, "Check")).getByRole("button", { name: "Find a bug" }).click();
+  const result = page.getByRole("region", { name: "Find a bug (model checking)" });
+  await done(result);
+  assert.match(await result.innerText(), /it gives up\s*: undecided.* may be a livelock/s);
+  await result.getByRole("button", { name: "Open the stuck run" }).focus();
   await page.keyboard.press("Enter");
-  await dialog.waitFor({ state: "detached" });
+  await result.waitFor({ state: "detached" });
   assert.ok((await orrery(page, "event")) > 0);
   assert.deepEqual([(await orrery(page, "summary")).violations, await faults()], [[], []]);
 });
 
 test("by keyboard alone, from where the playhead is, and stopped with what it has", async () => {
-  const { page, faults, dialog } = await opened({ algorithm: "raft", scenario: "cold-start" });
-  await dialog.getByRole("combobox").nth(1).focus();
+  const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
+  await result.getByRole("combobox").nth(1).focus();
   await page.keyboard.press("End");
-  await dialog.getByRole("textbox").focus();
+  await result.getByRole("textbox").focus();
   await page.keyboard.type("timers=any,requests=any,crashes=2,recoveries=2");
   await page.keyboard.press("Tab");
-  await dialog.getByRole("spinbutton").focus();
+  await result.getByRole("spinbutton").focus();
   await page.keyboard.press("Control+A");
   await page.keyboard.type("5000000");
   await page.keyboard.press("Tab");
-  await dialog.getByRole("button", { name: "Search" }).focus();
+  await result.getByRole("button", { name: "Search" }).focus();
   await page.keyboard.press("Enter");
-  await dialog.locator(".hint", { hasText: /\d{3,} states, / }).waitFor();
-  await dialog.getByRole("button", { name: "Stop" }).focus();
+  await result.locator(".hint", { hasText: /\d{3,} states, / }).waitFor();
+  await result.getByRole("button", { name: "Stop" }).focus();
   await page.keyboard.press("Enter");
-  await dialog.locator("[role=status]", { hasText: "Stopped" }).waitFor();
-  assert.match(await dialog.locator(".search-answer").first().textContent(), /This is a bounded search, not a proof\./);
+  await result.locator("[role=status]", { hasText: "Stopped" }).waitFor();
+  assert.match(await result.locator(".search-answer").first().textContent(), /This is a bounded search, not a proof\./);
   assert.deepEqual(await faults(), []);
 });
 
 test("what is typed wrong stays, is told to be wrong, and nothing else is searched in its place", async () => {
-  const { page, context, faults, dialog } = await opened(HALF);
-  const budget = dialog.getByRole("textbox");
+  const { page, context, faults, result } = await opened(HALF);
+  const budget = result.getByRole("textbox");
   await budget.fill("crash=1");
-  await dialog.getByRole("button", { name: "Search" }).click();
-  await dialog.getByText(/unknown name “crash”/).waitFor();
+  await result.getByRole("button", { name: "Search" }).click();
+  await result.getByText(/unknown name “crash”/).waitFor();
   assert.equal(await budget.inputValue(), "crash=1");
   assert.equal(await budget.getAttribute("aria-invalid"), "true");
   assert.match(await page.locator(`#${await budget.getAttribute("aria-describedby")}`).textContent(), /“crash”/);
-  assert.equal(await dialog.getByRole("status").count(), 0, "it was searched");
+  assert.equal(await result.getByRole("status").count(), 0, "it was searched");
   assert.deepEqual(await axe(page), []);
   await budget.fill("timers=2,requests=1");
-  const states = dialog.getByRole("spinbutton");
+  const states = result.getByRole("spinbutton");
   await states.fill("99999999");
-  await dialog.getByRole("button", { name: "Search" }).click();
-  await dialog.getByText(/between 1000 and 5000000, but you entered 99999999/).waitFor();
+  await result.getByRole("button", { name: "Search" }).click();
+  await result.getByText(/between 1000 and 5000000, but you entered 99999999/).waitFor();
   assert.equal(await states.inputValue(), "99999999");
   await states.fill("20000");
-  await dialog.getByRole("button", { name: "Search" }).click();
-  await done(dialog);
+  await result.getByRole("button", { name: "Search" }).click();
+  await done(result);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
 test("states that differ only by renaming count once where that is chosen, and it says whom", async () => {
-  const { page, faults, dialog } = await opened({ algorithm: "raft", scenario: "cold-start" });
-  await dialog.getByRole("combobox").nth(0).selectOption({ index: 1 });
-  await dialog.getByRole("textbox").fill("timers=1");
+  const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
+  await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
+  await result.getByRole("textbox").fill("timers=1");
   await page.keyboard.press("Tab");
   const states = async () => {
-    await dialog.getByRole("button", { name: "Search" }).click();
-    await done(dialog);
-    const verdict = await dialog.locator(".search-answer").textContent();
+    await result.getByRole("button", { name: "Search" }).click();
+    await done(result);
+    const verdict = await result.locator(".search-answer").textContent();
     const [, count] = verdict.match(/no violation in any order with at most timers=1, where nothing is requested\. The search covered all ([\d,]+) states/) ?? [0, verdict];
     return Number(count.replace(",", ""));
   };
   const each = await states();
-  await dialog.getByRole("combobox", { name: "Symmetry reduction" }).selectOption("once");
+  await result.getByRole("combobox", { name: "Symmetry reduction" }).selectOption("once");
   const once = await states();
   assert.ok(once > 0 && once < each, `${once} of ${each}`);
-  await dialog.getByText("States that differ only by renaming A, C, D, E are counted once.").waitFor();
+  await result.getByText("States that differ only by renaming A, C, D, E are counted once.").waitFor();
   assert.deepEqual(await faults(), []);
 });
 
 test("what cannot be asked is refused, and without workers the page searches in slices", async () => {
-  const { page, faults, dialog } = await opened({ algorithm: "ricart-agrawala", scenario: "no-tiebreak" });
+  const { page, faults, result } = await opened({ algorithm: "ricart-agrawala", scenario: "no-tiebreak" });
   await page.evaluate(() => {
     globalThis.Worker = class {
       constructor() {
@@ -142,15 +141,15 @@ test("what cannot be asked is refused, and without workers the page searches in 
       }
     };
   });
-  await dialog.getByRole("textbox").fill("crash=1");
+  await result.getByRole("textbox").fill("crash=1");
   await page.keyboard.press("Tab");
   await page.getByText("unknown name “crash”").first().waitFor();
-  await dialog.getByRole("textbox").fill("");
+  await result.getByRole("textbox").fill("");
   await page.keyboard.press("Tab");
-  await dialog.getByRole("combobox").nth(0).selectOption({ index: 1 });
-  await dialog.getByRole("button", { name: "Search" }).click();
-  await done(dialog);
-  assert.match(await dialog.locator(".search-answer").textContent(), /mutual exclusion: violated in 10 steps/);
+  await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
+  await result.getByRole("button", { name: "Search" }).click();
+  await done(result);
+  assert.match(await result.locator(".search-answer").textContent(), /mutual exclusion: violated in 10 steps/);
   assert.deepEqual(await faults(), []);
 });
 

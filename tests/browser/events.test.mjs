@@ -1,4 +1,4 @@
-// The list of events: its search, its filters, and patterns of exchange.
+// The Steps tool: its search, its filters, and patterns of exchange.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -11,25 +11,26 @@ after(() => site?.close());
 test("events are found by a word, by a process and as a request with its reply", async () => {
   const { page, faults } = await open(site);
   await press(page, "End", "e");
-  const dialog = page.getByRole("dialog");
-  const rows = () => dialog.locator(".events li").allTextContents();
+  const steps = page.getByRole("region", { name: "Steps", exact: true });
+  const rows = () => steps.locator(".events li").allTextContents();
   const all = (await rows()).length;
-  await dialog.getByLabel("Search the events").fill("requestvote a");
+  await steps.getByLabel("Filter the steps").fill("requestvote A");
   await painted(page);
   const found = await rows();
-  assert.ok(found.length > 0 && found.length < all, found.join("\n"));
+  assert.ok(found.length > 0 && found.length < (await orrery(page, "summary")).events, found.join("\n"));
+  assert.ok(found.every((row) => /^\d+A/.test(row)), found.join("\n"));
   assert.ok(found.every((row) => /RequestVote/.test(row)), found.join("\n"));
   await press(page, "Enter");
   assert.match(await notice(page), /There are no matching events after this one/);
   await press(page, "Shift+Enter");
   const last = Number((/^\d+/.exec(found.at(-1)) ?? [])[0]);
   assert.equal(await orrery(page, "event"), last);
-  await dialog.getByLabel("Search the events").fill("");
-  await dialog.getByLabel("Kind").selectOption("request and reply");
+  await steps.getByLabel("Filter the steps").fill("");
+  await steps.getByLabel("Kind").selectOption("request and reply");
   await painted(page);
   assert.match((await rows())[0], /sends a request to \w and gets the reply at step \d+\./);
   assert.deepEqual(await axe(page), []);
-  await dialog.getByRole("button", { name: "Show all" }).click();
+  await steps.getByRole("button", { name: "Clear" }).click();
   await painted(page);
   assert.equal((await rows()).length, all);
   assert.deepEqual(await faults(), []);

@@ -13,16 +13,16 @@ async function opened(scenario, options) {
   const found = await open(site, options);
   await orrery(found.page, "load", scenario);
   await press(found.page, "Shift+X");
-  return { ...found, dialog: found.page.getByRole("dialog") };
+  return { ...found, result: found.page.getByRole("region", { name: "Client history" }) };
 }
 
 const SMALL = { algorithm: "abd-register", scenario: "read-beside-write" };
 const BROKEN = { algorithm: "abd-register", scenario: "no-write-back" };
 const recorded = (name) => readFile(new URL(`../data/histories/${name}`, import.meta.url), "utf8");
 
-const verdict = (dialog) => dialog.locator(".history-standing").first().textContent();
-const judged = (dialog) => dialog.locator(".history-chosen .history-standing").textContent();
-const order = (dialog) => dialog.locator(".history-order").first().locator("li").allTextContents();
+const verdict = (result) => result.locator(".history-standing").first().textContent();
+const judged = (result) => result.locator(".history-chosen .history-standing").textContent();
+const order = (result) => result.locator(".history-order").first().locator("li").allTextContents();
 
 async function drag(page, from, to) {
   await page.mouse.move(...from);
@@ -32,139 +32,139 @@ async function drag(page, from, to) {
   await painted(page);
 }
 
-async function paste(page, dialog, text) {
-  const field = dialog.getByRole("textbox");
-  if (!(await field.isVisible())) await dialog.getByText("Open a history", { exact: true }).click();
+async function paste(page, result, text) {
+  const field = result.getByRole("textbox");
+  if (!(await field.isVisible())) await result.getByText("Open a history", { exact: true }).click();
   await field.fill(text);
   await field.blur();
   await painted(page);
 }
 
 test("a point is dragged along its bar: the order fails, and the witness can be put back", async () => {
-  const { page, faults, dialog } = await opened(SMALL);
-  assert.match(await verdict(dialog), /linearizable: there is a valid order that explains every result\./);
-  const first = await order(dialog);
+  const { page, faults, result } = await opened(SMALL);
+  assert.match(await verdict(result), /linearizable: there is a valid order that explains every result\./);
+  const first = await order(result);
   assert.deepEqual(first, ["read → 0 of E", "write 5 of B", "read → 5 of D"]);
-  assert.match(await judged(dialog), /These linearization points explain every result\./);
+  assert.match(await judged(result), /These linearization points explain every result\./);
   assert.deepEqual(await axe(page), []);
   assert.ok((await overflow(page)) <= 0);
   // The write is the bar of the first lane; its point is dragged to its left end, and far beyond.
-  const canvas = await dialog.locator(".history-canvas").boundingBox();
+  const canvas = await result.locator(".history-canvas").boundingBox();
   const y = canvas.y + 56;
   await drag(page, [canvas.x + canvas.width * 0.2, y], [canvas.x + 2, y]);
-  assert.deepEqual(await order(dialog), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
-  assert.match(await judged(dialog), /read → 0 of E isn't possible with these points, because the register holds 5/);
-  await dialog.getByRole("button", { name: "Back to the order that was found" }).click();
-  assert.deepEqual(await order(dialog), first);
-  assert.match(await judged(dialog), /points explain every result/);
+  assert.deepEqual(await order(result), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
+  assert.match(await judged(result), /read → 0 of E isn't possible with these points, because the register holds 5/);
+  await result.getByRole("button", { name: "Back to the order that was found" }).click();
+  assert.deepEqual(await order(result), first);
+  assert.match(await judged(result), /points explain every result/);
   assert.deepEqual(await faults(), []);
 });
 
 test("in a hall the picture is larger, and its points are where they are drawn", async () => {
   const { page, faults } = await open(site);
-  const dialog = page.getByRole("dialog");
+  const result = page.getByRole("region", { name: "Client history" });
   await orrery(page, "load", SMALL);
   while ((await page.getAttribute("html", "data-theme")) !== "projector") await press(page, "Shift+T");
   await press(page, "Shift+X");
-  const canvas = await dialog.locator(".history-canvas").boundingBox();
-  const whole = await dialog.locator(".history-whole").boundingBox();
+  const canvas = await result.locator(".history-canvas").boundingBox();
+  const whole = await result.locator(".history-whole").boundingBox();
   assert.equal(canvas.height, whole.height, "all lanes are painted at once");
   const y = canvas.y + 56 * 1.3;
   await drag(page, [canvas.x + canvas.width * 0.2, y], [canvas.x + 2, y]);
-  assert.deepEqual(await order(dialog), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
+  assert.deepEqual(await order(result), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
   assert.ok((await overflow(page)) <= 0);
   assert.deepEqual(await faults(), []);
 });
 
 test("by the keyboard alone a point is moved, and a bar leads to its event", async () => {
-  const { page, faults, dialog } = await opened(SMALL);
-  await dialog.locator(".history-room").focus();
+  const { page, faults, result } = await opened(SMALL);
+  await result.locator(".history-room").focus();
   await press(page, "ArrowUp", "ArrowUp", "ArrowUp", "ArrowRight");
-  assert.deepEqual(await order(dialog), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
-  assert.match(await judged(dialog), /isn't possible with these points/);
+  assert.deepEqual(await order(result), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
+  assert.match(await judged(result), /isn't possible with these points/);
   await press(page, "ArrowLeft");
-  assert.match(await judged(dialog), /points explain every result/);
-  await dialog.getByRole("button", { name: "Later", exact: true }).focus();
+  assert.match(await judged(result), /points explain every result/);
+  await result.getByRole("button", { name: "Later", exact: true }).focus();
   await press(page, "Enter");
-  assert.match(await judged(dialog), /isn't possible with these points/);
-  await dialog.locator(".history-room").focus();
+  assert.match(await judged(result), /isn't possible with these points/);
+  await result.locator(".history-room").focus();
   await press(page, "Enter");
-  await dialog.waitFor({ state: "detached" });
+  await result.waitFor({ state: "detached" });
   const [{ sentence }] = await orrery(page, "events", await orrery(page, "event"), await orrery(page, "event"));
   assert.match(sentence, /^Read at E/);
   assert.deepEqual(await faults(), []);
 });
 
 test("a history that no order explains is refused, and weaker consistencies are asked", async () => {
-  const { page, faults, dialog } = await opened(BROKEN, { theme: "dark" });
-  assert.match(await verdict(dialog), /not linearizable: process C, read → 0: .* could only be 5/);
-  assert.match(await judged(dialog), /isn't possible with these points/);
+  const { page, faults, result } = await opened(BROKEN, { theme: "dark" });
+  assert.match(await verdict(result), /not linearizable: process C, read → 0: .* could only be 5/);
+  assert.match(await judged(result), /isn't possible with these points/);
   assert.deepEqual(await axe(page), []);
-  await dialog.getByLabel("Consistency").selectOption("sequential");
-  assert.match(await verdict(dialog), /sequential: there is a valid order that explains every result/);
-  assert.equal(await dialog.getByRole("button", { name: "Later", exact: true }).count(), 0);
+  await result.getByLabel("Consistency").selectOption("sequential");
+  assert.match(await verdict(result), /sequential: there is a valid order that explains every result/);
+  assert.equal(await result.getByRole("button", { name: "Later", exact: true }).count(), 0);
   // No point, no word of points.
-  assert.equal(await dialog.getByText("Drag a point").count(), 0);
+  assert.equal(await result.getByText("Drag a point").count(), 0);
   assert.deepEqual(await faults(), []);
 });
 
 test("files are opened in a picture that scrolls, and bad ones are refused with their line", async () => {
-  const { page, faults, dialog } = await opened({ algorithm: "chang-roberts", scenario: "best-case" });
-  await dialog.getByText("nothing to check").waitFor();
-  await paste(page, dialog, "INFO  jepsen.util - 1\t:invoke\t:read\tnil\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n");
+  const { page, faults, result } = await opened({ algorithm: "chang-roberts", scenario: "best-case" });
+  await result.getByText("nothing to check").waitFor();
+  await paste(page, result, "INFO  jepsen.util - 1\t:invoke\t:read\tnil\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n");
   // It is said once, in the panel.
-  await dialog.getByText("Couldn't open it: line 2: process 1 starts an operation while its operation on line 1 is still pending.").waitFor();
+  await result.getByText("Couldn't open it: line 2: process 1 starts an operation while its operation on line 1 is still pending.").waitFor();
   assert.equal(await page.getByText("its operation on line 1 is still pending").count(), 1);
-  await paste(page, dialog, await recorded("register-2.log"));
-  assert.match(await verdict(dialog), /not linearizable: process/);
-  const room = dialog.locator(".history-room");
+  await paste(page, result, await recorded("register-2.log"));
+  assert.match(await verdict(result), /not linearizable: process/);
+  const room = result.locator(".history-room");
   assert.ok(await room.evaluate((room) => room.scrollWidth > 2 * room.clientWidth && room.scrollLeft > 0));
   assert.ok((await overflow(page)) <= 0);
   assert.deepEqual(await axe(page), []);
   const chosen = new Set();
   for (let turn = 0; turn < 10; turn++) {
-    await dialog.getByRole("button", { name: "Next operation" }).click();
-    chosen.add(await dialog.locator(".history-chosen").textContent());
+    await result.getByRole("button", { name: "Next operation" }).click();
+    chosen.add(await result.locator(".history-chosen").textContent());
   }
   assert.equal(chosen.size, 10, "each click chooses another operation");
   const saved = page.waitForEvent("download");
-  await dialog.getByRole("button", { name: "Save as SVG" }).click();
+  await result.getByRole("button", { name: "Save as SVG" }).click();
   const svg = await readFile(await (await saved).path(), "utf8");
   assert.match(svg, /^<svg [^>]*>\n<title>Pasted text<\/title>\n<desc>not linearizable/);
-  // The button goes, and the focus stays in the dialog.
-  await dialog.getByRole("button", { name: "Back to this run" }).focus();
+  // The button goes, and the focus stays in the result.
+  await result.getByRole("button", { name: "Back to this run" }).focus();
   await press(page, "Enter");
-  await dialog.getByText("nothing to check").waitFor();
+  await result.getByText("nothing to check").waitFor();
   assert.equal(await page.evaluate(() => document.activeElement?.id), "panel-field");
   assert.deepEqual(await faults(), []);
 });
 
 test("a file is opened however it was saved, and what its object holds at first can be said", async () => {
-  const { page, faults, dialog } = await opened(SMALL);
+  const { page, faults, result } = await opened(SMALL);
   const log = "0\t:invoke\t:read\tnil\r\n0\t:ok\t:read\t0.5\r\n1\t:invoke\t:write\t3\r\n1\t:ok\t:write\t3\r\n";
-  const file = (name, buffer) => dialog.locator("input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer });
-  await dialog.getByText("Open a history", { exact: true }).click();
+  const file = (name, buffer) => result.locator("input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer });
+  await result.getByText("Open a history", { exact: true }).click();
   await file("wide.log", Buffer.from(`\ufeff${log}`, "utf16le"));
-  await dialog.getByRole("heading", { name: "wide.log" }).waitFor();
-  assert.match(await verdict(dialog), /not linearizable/);
-  const first = dialog.getByLabel("Initial value");
+  await result.getByRole("heading", { name: "wide.log" }).waitFor();
+  assert.match(await verdict(result), /not linearizable/);
+  const first = result.getByLabel("Initial value");
   await first.fill("0.5");
   await first.blur();
   await painted(page);
-  assert.match(await verdict(dialog), /linearizable: there is a valid order that explains every result/);
+  assert.match(await verdict(result), /linearizable: there is a valid order that explains every result/);
   assert.deepEqual(await axe(page), []);
   await file("old.log", Buffer.from(`${log}\xe9`, "latin1"));
-  await dialog.getByText("Couldn't open it: line 5 isn't valid UTF-8 or UTF-16; save the file as UTF-8.").waitFor();
+  await result.getByText("Couldn't open it: line 5 isn't valid UTF-8 or UTF-16; save the file as UTF-8.").waitFor();
   await file("long.log", Buffer.alloc((1 << 20) + 1, " "));
-  await dialog.getByText("Use the CLI for larger files: orrery history FILE --model MODEL.").waitFor();
+  await result.getByText("Use the CLI for larger files: orrery history FILE --model MODEL.").waitFor();
   assert.deepEqual(await faults(), []);
 });
 
 test("on a phone the panel is no wider than the screen", async () => {
-  const { page, faults, dialog } = await opened(SMALL, { width: 390, height: 844 });
+  const { page, faults, result } = await opened(SMALL, { width: 390, height: 844 });
   assert.ok((await overflow(page)) <= 0);
-  await dialog.getByRole("button", { name: "Earlier", exact: true }).click();
-  assert.match(await judged(dialog), /isn't possible with these points/);
+  await result.getByRole("button", { name: "Earlier", exact: true }).click();
+  assert.match(await judged(result), /isn't possible with these points/);
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
 });

@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, open, openTool, orrery, overflow, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-const opened = (page) => page.getByRole("region", { name: "Property" });
+const opened = (page) => page.getByRole("region", { name: "Property", exact: true });
 const propertyButton = (page, name) => page.locator(".property-list").getByRole("button", { name });
 
 test("a violated property opens into its events, and the rule that was off is switched on", async () => {
@@ -17,22 +17,24 @@ test("a violated property opens into its events, and the rule that was off is sw
     await orrery(page, "load", { algorithm: "raft", scenario: "vote-forgotten" });
     await orrery(page, "seek", 1_000);
     await painted(page);
-    await propertyButton(page, /^Election safety/).click();
+    await openTool(page, "Check");
+    await propertyButton(page, /^At most one leader per term/).click();
     await painted(page);
     const events = await opened(page).locator("li button").allInnerTexts();
     assert.ok(events.length > 2 && events.length < 8, events.join("\n"));
     assert.ok(events.some((text) => /crashes and loses votedFor/.test(text)), events.join("\n"));
     // Each of them is a way to its moment.
+    const first = await opened(page).locator("li button").first().getAttribute("title");
     await opened(page).locator("li button").first().click();
     await painted(page);
-    assert.ok(events[0].includes(`step ${await orrery(page, "event")}`), events[0]);
+    assert.equal(first, `Go to step ${await orrery(page, "event")}`);
     await press(page, "Escape");
     await orrery(page, "seek", 1_000);
     await press(page, "q");
     assert.equal(await opened(page).count(), 1, "the key opens it too");
     assert.equal(await overflow(page), 0);
     assert.deepEqual(await axe(page), []);
-    await opened(page).getByRole("button", { name: "Enable the rule and run again" }).click();
+    await opened(page).getByRole("button", { name: "Replay with the rule on" }).click();
     await orrery(page, "seek", 1_000);
     await painted(page);
     assert.match(await opened(page).textContent(), /Holds so far/);
@@ -45,14 +47,17 @@ test("a variable, a message and a word of the field explain themselves when they
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "two-crowns" });
   await painted(page);
-  const inspector = page.locator(".inspector");
-  await inspector.getByRole("button", { name: "votedFor", exact: true }).focus();
+  const popover = page.locator(".popover");
+  await page.locator("#mark-process-0").focus();
   await press(page, "Enter");
-  assert.match(await inspector.locator(".meaning").textContent(), /Since step \d+: .*votedFor/);
-  await page.locator(".tray ol > li.is-message").first().hover();
-  await page.getByRole("button", { name: "Inspect" }).first().click();
+  await popover.getByText("All variables").click();
+  assert.match(await popover.getByRole("row", { name: /^votedFor/ }).locator(".entry-meaning").textContent(), /vote/);
+  await press(page, "Escape");
+  await page.locator(".tray li.is-message", { hasText: "AppendEntries" }).first().hover();
+  await page.getByRole("button", { name: "Inspect" }).click();
   await painted(page);
-  assert.match(await inspector.locator(".meaning").textContent(), /In the pseudocode.*AppendEntries/);
+  assert.match(await popover.getByRole("heading").textContent(), /^AppendEntries/);
+  assert.match(await popover.getByRole("row", { name: /^term/ }).locator(".entry-meaning").textContent(), /term/);
   await press(page, "a");
   await page.getByText("crash-recovery", { exact: true }).click();
   assert.equal(await page.getByText("A process may crash and later recover", { exact: false }).isVisible(), true);

@@ -10,7 +10,7 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 const SOURCE = "crates/atlas/src/algorithms/mutual_exclusion/ricart_agrawala/mod.rs";
-const pane = (page) => page.getByRole("region", { name: "Code" });
+const pane = (page) => page.getByRole("region", { name: "Code", exact: true });
 const lit = (page) => pane(page).locator(".is-source .is-lit");
 
 test("the source is loaded on demand and lit at the line that runs", async () => {
@@ -60,7 +60,7 @@ test("what cannot be loaded is said, and can be tried again; by keyboard alone",
   await press(page, "Shift+R");
   const words = pane(page).getByRole("status");
   await words.waitFor();
-  await page.waitForFunction(() => document.querySelector(".code-pane [role=status]")?.textContent.includes("couldn't be loaded"));
+  await page.waitForFunction(() => document.querySelector(".tool.is-code [role=status]")?.textContent.includes("couldn't be loaded"));
   assert.match(await words.textContent(), /src\/algorithms\/consensus\/raft\/\w+\.rs couldn't be loaded/);
   broken = false;
   await pane(page).getByRole("button", { name: "Try again" }).focus();
