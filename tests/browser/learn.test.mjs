@@ -83,7 +83,7 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
   await place(page, 4);
   await choose(page, "Hint");
   await lesson(page).getByText("C records its state when its first marker arrives").waitFor();
-  await makeMove(page, "Deliver now A→C MARKER");
+  await makeMove(page, "Deliver now: A→C MARKER");
   await told(page);
   await choose(page, "Next");
 
@@ -94,7 +94,7 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
     await choose(page, "Next");
   }
   await place(page, BEATS);
-  await makeMove(page, "Delay B→C PAYMENT");
+  await makeMove(page, /^Delay by \d+ ms: B→C PAYMENT/);
   await lesson(page).getByText("The marker ended the recording").waitFor();
   await choose(page, "Finish the lesson");
   await page.getByRole("heading", { name: new RegExp(`^${LESSON}: \\d of ${BEATS} correct$`) }).waitFor();
