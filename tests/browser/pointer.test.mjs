@@ -9,9 +9,9 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 /** Every sentence that the pointer is told on its way over a picture, line by line. */
-function swept(page, canvas, step) {
+function swept(page, step) {
   return page.$eval(
-    canvas,
+    ".sheet canvas",
     async (canvas, step) => {
       const box = canvas.getBoundingClientRect();
       const tip = document.querySelector(".tooltip");
@@ -35,10 +35,10 @@ function swept(page, canvas, step) {
 test("a pointer that goes over a small picture finds every mark, and each where it is said to be", async () => {
   const { page, context, faults } = await open(site, { width: 640, height: 360, path: "/?embed=1" });
   await orrery(page, "load", { algorithm: "two-generals", scenario: "last-messenger" });
-  for (const [view, canvas] of [["space-time", "canvas.diagram"], ["arena", "canvas.arena"]]) {
+  for (const view of ["space-time", "arena"]) {
     const named = await marks(page, view);
     assert.ok(named.length > 3, `${named.length} marks`);
-    assert.deepEqual(named.map(({ text }) => text).sort(), (await swept(page, canvas, 4)).sort());
+    assert.deepEqual(named.map(({ text }) => text).sort(), (await swept(page, 4)).sort());
     for (const { text, x, y } of named) {
       await page.mouse.move(x, y);
       await painted(page);
