@@ -6,7 +6,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, orrery, painted, serve, start } from "./harness.mjs";
+import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, openTool, orrery, painted, serve, start } from "./harness.mjs";
 import { playgroundFrames } from "./bench-playground.mjs";
 import { shippedStory } from "./texts.mjs";
 
@@ -48,7 +48,7 @@ async function coldStart({ browser, origin }, slowdown) {
     // The first animation frame in which the program is there has painted the run by its end.
     await page.addInitScript(() => {
       const look = () => {
-        if (!globalThis.orrery || !document.querySelector("canvas.diagram, .sheet canvas")?.width) return requestAnimationFrame(look);
+        if (!globalThis.orrery || !document.querySelector(".sheet canvas")?.width) return requestAnimationFrame(look);
         requestAnimationFrame(() => requestAnimationFrame(() => performance.mark("bench:painted")));
       };
       requestAnimationFrame(look);
@@ -73,23 +73,23 @@ async function coldStart({ browser, origin }, slowdown) {
 /** A good mobile connection or a crowded wireless network. */
 const NETWORK = { offline: false, latency: 60, downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8 };
 
-/** Opens an address with an empty cache. Returns when its run was painted, and how many bytes had arrived by then. */
-async function untilPainted(browser, address) {
+/** Opens an address with an empty cache. Returns when its run was painted and `awaited` was there, and how many bytes had arrived by then. */
+async function untilPainted(browser, address, awaited = ".sheet") {
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
   const page = await context.newPage();
   const session = await context.newCDPSession(page);
   await session.send("Network.enable");
   await session.send("Network.emulateNetworkConditions", NETWORK);
-  await page.addInitScript(() => {
+  await page.addInitScript((awaited) => {
     const look = () => {
-      if (!document.querySelector("canvas.diagram, .sheet canvas")?.width) return requestAnimationFrame(look);
+      if (!document.querySelector(".sheet canvas")?.width || !document.querySelector(awaited)) return requestAnimationFrame(look);
       requestAnimationFrame(() => {
         const files = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
         globalThis.benchResult = { ms: performance.now(), bytes: files.reduce((sum, file) => sum + file.encodedBodySize, 0) };
       });
     };
     requestAnimationFrame(look);
-  });
+  }, awaited);
   await page.goto(address, { waitUntil: "commit" });
   const result = await (await page.waitForFunction(() => globalThis.benchResult, null, { polling: 200 })).jsonValue();
   await context.close();
@@ -114,15 +114,15 @@ async function links(site) {
     ["a link to a question on Raft", repeated("#question=raft/split-vote/1"), true],
     ["a link to each algorithm", Object.values(fragments).map((fragment) => `?view=watch${fragment}`), true],
     ["a link to each playground", Object.keys(fragments).map((algorithm) => `?algorithm=${algorithm}&page=playground`), true],
-    ["a link to Raft in All tools", repeated(fragments.raft), false],
+    ["a link to Raft with the drawer open", repeated(`?tool=steps${fragments.raft}`), false, "#drawer .tool.is-steps"],
   ];
   // The server compresses a file when it is first asked for it, which must not be measured.
   const files = await readdir(DIST, { recursive: true });
   for (const file of files.filter((file) => !/^(source|orrery\.html)/.test(file))) await (await fetch(`${origin}/${file}`)).arrayBuffer();
   const rows = [];
-  for (const [name, paths, hasTarget] of cases) {
+  for (const [name, paths, hasTarget, awaited] of cases) {
     const results = [];
-    for (const path of paths) results.push(await untilPainted(site.browser, `${origin}/${path}`));
+    for (const path of paths) results.push(await untilPainted(site.browser, `${origin}/${path}`, awaited));
     const what = `${name} at 9 Mbit/s and 60 ms`;
     rows.push({ what: `${what}: ready to step`, unit: "ms", target: hasTarget ? "≤ 1500" : undefined, values: results.map(({ ms }) => ms) });
     rows.push({ what: `${what}: downloaded`, unit: "kB", target: hasTarget ? "≤ 1000" : undefined, values: results.map(({ bytes }) => bytes / 1000) });
@@ -272,12 +272,18 @@ function stopwatch() {
   };
 }
 
-/** From a key to the picture: with everything a person has in front of them, and no motion. */
+/** From a key to the picture, with each tool of the drawer open in turn, and no motion. */
 async function steps(site) {
+  const rows = [];
+  for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) rows.push(...(await stepsBeside(site, tool)));
+  return rows;
+}
+
+async function stepsBeside(site, tool) {
   const { page, context } = await open(site, { reducedMotion: true });
   await quiet(page);
   await orrery(page, "record", 600);
-  await painted(page);
+  await openTool(page, tool);
   await page.evaluate(stopwatch);
   const measure = async (key) => {
     const times = await page.evaluate(stepTimes, { key, count: 300 });
@@ -293,7 +299,7 @@ async function steps(site) {
     rows.push(...(await processorTime(page, key, press, { key })));
   }
   await context.close();
-  return rows.map((row) => ({ ...row, what: `Raft, 5 servers: ${row.what}` }));
+  return rows.map((row) => ({ ...row, what: `Raft, 5 servers, ${tool} open: ${row.what}` }));
 }
 
 /** A link to Raft's first election over 4G (9 Mbit/s, 60 ms), from a server that compresses; then steps in that run. */
@@ -405,7 +411,7 @@ async function cones(site) {
 
 /** Runs in the page. */
 async function hoverTimes(events) {
-  const canvas = globalThis.document.querySelector("canvas.diagram");
+  const canvas = globalThis.document.querySelector(".sheet canvas");
   const times = { own: [], whole: [] };
   for (let turn = 0; turn < 200; turn++) {
     const { x: clientX, y: clientY } = events[(turn * 7) % events.length];
@@ -520,12 +526,12 @@ async function twenty(page) {
   await orrery(page, "load", document);
 }
 
-/** Runs in the page: turns the wheel over a point of the diagram, and measures one frame. */
-async function turnWheel({ deltaY, ctrlKey, at }) {
-  const canvas = document.querySelector("canvas.diagram");
+/** Runs in the page: zooms the Timeline with Ctrl and the wheel, and measures one frame. */
+async function zoomByWheel(deltaY) {
+  const canvas = document.querySelector(".sheet canvas");
   const box = canvas.getBoundingClientRect();
-  const [clientX, clientY] = [box.left + box.width * at, box.top + box.height / 2];
-  const turn = new WheelEvent("wheel", { deltaY, ctrlKey, clientX, clientY, bubbles: true, cancelable: true });
+  const [clientX, clientY] = [box.left + box.width / 2, box.top + box.height / 2];
+  const turn = new WheelEvent("wheel", { deltaY, ctrlKey: true, clientX, clientY, bubbles: true, cancelable: true });
   return benchAct(() => canvas.dispatchEvent(turn));
 }
 
@@ -536,12 +542,11 @@ function pressKey(key) {
   );
 }
 
-/** How many events the diagram shows. */
-const inSight = (page) =>
-  page.evaluate(() => {
-    const [from, to] = document.querySelector(".minimap").ariaValueText.match(/\d+/g).map(Number);
-    return to - from + 1;
-  });
+/** How many events the Timeline shows, as its zoom control says. */
+const inSight = async (page) => Number((await page.textContent("#visible-span")).match(/([\d,]+) steps?$/)[1].replaceAll(",", ""));
+
+/** Shifts the Timeline, which follows the current step, back and forth. */
+const shiftOnce = (page, turn) => page.evaluate(pressKey, turn % 2 ? "ArrowRight" : "ArrowLeft");
 
 /** Scene and paint calls of a frame with about 2,000 marks: an event and a message for each of a thousand steps. */
 async function marks(site) {
@@ -549,22 +554,21 @@ async function marks(site) {
   await page.setViewportSize({ width: 3840, height: 2160 });
   await quiet(page);
   await orrery(page, "record", 20_000);
+  await orrery(page, "seek", 10_000);
   await painted(page);
   await page.evaluate(stopwatch);
   await page.evaluate(pressKey, "0");
-  // The smallest size at which every event has a mark.
-  await page.evaluate(turnWheel, { deltaY: 1, ctrlKey: false, at: 0.5 });
   for (let zoom = 0; zoom < 60 && (await inSight(page)) > 1_000; zoom++) {
-    await page.evaluate(turnWheel, { deltaY: -20, ctrlKey: true, at: 0.5 });
+    await page.evaluate(zoomByWheel, -20);
   }
   const shown = await inSight(page);
   const times = [];
   for (let turn = 0; turn < 200; turn++) {
-    const { painted } = await page.evaluate(turnWheel, { deltaY: turn < 100 ? 60 : -60, ctrlKey: false, at: 0.5 });
+    const { painted } = await shiftOnce(page, turn);
     times.push(painted);
   }
   await context.close();
-  return [{ what: `Scene and paint calls, all three pictures, ${shown} events and their messages in the diagram`, unit: "ms", target: "≤ 6", values: times }];
+  return [{ what: `Scene and paint calls, ${shown} events and their messages in the Timeline`, unit: "ms", target: "≤ 6", values: times }];
 }
 
 /** The script time of a frame while a long run is zoomed from all of it down to single exchanges, and shifted. */
@@ -589,8 +593,8 @@ async function distances(site, name, load, events, target) {
   for (let round = 0; round < 4; round++) {
     for (const deltaY of [-60, 60]) {
       for (let turn = 0; turn < 32; turn++) {
-        zoom.push(frame(await page.evaluate(turnWheel, { deltaY, ctrlKey: true, at: 0.2 + 0.2 * round })));
-        pan.push(frame(await page.evaluate(turnWheel, { deltaY: turn % 2 ? 90 : -70, ctrlKey: false, at: 0.5 })));
+        zoom.push(frame(await page.evaluate(zoomByWheel, deltaY)));
+        pan.push(frame(await shiftOnce(page, turn)));
       }
     }
   }
@@ -659,7 +663,7 @@ async function records(site) {
     await painted(page);
     const shift = [];
     for (let turn = 0; turn < 100; turn++) {
-      const times = await page.evaluate(turnWheel, { deltaY: turn % 2 ? 90 : -70, ctrlKey: false, at: 0.5 });
+      const times = await shiftOnce(page, turn);
       shift.push(times.rendered + times.painted);
     }
     await context.close();

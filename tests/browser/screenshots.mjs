@@ -14,7 +14,7 @@ const SIZES = [
 /** Pictures of README.md and docs/, which are kept beside this file. */
 const MANUAL = [
   { name: "watched", height: 657, path: "/?view=watch", scenario: "cold-start", event: 7 },
-  { name: "screenshot", height: 768, path: "/?view=tools", scenario: "two-crowns", event: 46 },
+  { name: "screenshot", height: 768, path: "/?tool=steps", scenario: "two-crowns", event: 46 },
 ];
 
 /** Saves the picture of an opened page, prints what went wrong in it, and closes it. */
