@@ -48,6 +48,17 @@ async function chooseMessage(page) {
 
 const choose = (page, name) => page.locator(".popover").getByRole("button", { name }).first().click();
 
+/** Makes a choice in the open menu, and returns the sentence of its event. The run plays on from there, so this goes back to it. */
+async function chosen(page, name) {
+  const event = (await orrery(page, "event")) + 1;
+  await choose(page, name);
+  await painted(page);
+  assert.ok((await orrery(page, "event")) >= event, `nothing happened; the page says “${await notice(page)}”`);
+  await orrery(page, "seek", event);
+  await painted(page);
+  return (await sentences(page, event, event))[0];
+}
+
 /** Clicks the mark in Network whose sentence starts this way. */
 async function clickMark(page, start) {
   const mark = (await marks(page, "arena")).find(({ text }) => text.startsWith(start));
@@ -95,14 +106,14 @@ test("a message, by pointer: from its row and from its menu", async () => {
   };
   const fromMenu = async (name) => {
     await verb("Inspect");
-    return happens(page, () => choose(page, name));
+    return chosen(page, name);
   };
   assert.match(await fromMenu(/^Duplicate/), /is duplicated/);
   assert.match(await happens(page, () => verb("Delay")), /is delayed/);
   assert.match(await fromMenu(/^Hold back/), /is held back/);
   await page.locator("summary", { hasText: "Not possible now" }).click();
   await page.locator(".tray li.no", { hasText: /held/ }).getByRole("button").first().click();
-  assert.match(await happens(page, () => choose(page, /^Release/)), /is released/);
+  assert.match(await chosen(page, /^Release/), /is released/);
   assert.match(await fromMenu(/^Deliver now/), /receives/);
   assert.match(await happens(page, () => verb("Hold")), /is held back/);
   assert.match(await fromMenu(/^Drop/), /is dropped/);
@@ -140,6 +151,7 @@ test("a request, by key and by pointer, counts its numbers up", async () => {
   await press(page, "End", "Escape");
   const written = [];
   written.push(await happens(page, () => press(page, "w")));
+  await page.locator(".tray summary", { hasText: /^\d+ more/ }).click();
   const row = page.locator(".tray ol > li:not(.no) .what").filter({ hasText: "write x=" }).first();
   written.push(await happens(page, () => row.click()));
   for (const sentence of written) assert.match(sentence, /^Write x=\d+ at \w/);
@@ -155,10 +167,8 @@ test("a message is corrupted, and that of a Byzantine sender is forged and gets 
   for (const name of [/^Links, clocks/, /^Behavior of all links/]) await page.locator("summary", { hasText: name }).click();
   await page.getByRole("switch", { name: "Authenticated senders" }).click();
   await openTool(page, "Steps");
-  await page.evaluate(() => {
-    orrery.seek(0);
-    while (!orrery.enabled().some(({ action }) => action.deliver)) orrery.step(1);
-  });
+  await orrery(page, "seek", 0);
+  await press(page, "w");
   const tamper = async (name) => {
     await chooseMessage(page);
     const form = await moreFaults(page);
@@ -178,7 +188,7 @@ test("a process, by pointer: its menu, its chips, and More faults", async () => 
   const { page, context, faults } = await newest();
   const click = async (process, name) => {
     await clickMark(page, `${process}: `);
-    return happens(page, () => choose(page, name));
+    return chosen(page, name);
   };
   const fromForm = async (process, name, count) => {
     await clickMark(page, `${process}: `);
@@ -226,7 +236,7 @@ test("a link: cut and healed, both ways and one way", async () => {
   const click = async (name) => {
     await clickMark(page, "A: ");
     await choose(page, "Link A–D");
-    return happens(page, () => choose(page, name));
+    return chosen(page, name);
   };
   const chip = (name) => happens(page, () => page.locator(".fault-chips").getByRole("button", { name }).click());
   await clickMark(page, "link between A and D");
