@@ -148,10 +148,10 @@ test("a process, by keys alone", async () => {
 
 test("a request, by key and by pointer, counts its numbers up", async () => {
   const { page, context, faults } = await open(site);
-  await press(page, "End", "Escape");
+  await press(page, "End");
   const written = [];
   written.push(await happens(page, () => press(page, "w")));
-  await page.locator(".tray summary", { hasText: /^\d+ more/ }).click();
+  for (const more of await page.locator(".tray summary", { hasText: /^\d+ more/ }).all()) await more.click();
   const row = page.locator(".tray ol > li:not(.no) .what").filter({ hasText: "write x=" }).first();
   written.push(await happens(page, () => row.click()));
   for (const sentence of written) assert.match(sentence, /^Write x=\d+ at \w/);
@@ -178,7 +178,8 @@ test("a message is corrupted, and that of a Byzantine sender is forged and gets 
   };
   await tamper(/^Make \w Byzantine/);
   assert.match(await tamper(/^Forge/), /forge/i);
-  assert.match(await tamper(/^Impersonate/), /claim|impersonat|appear|come from/i);
+  assert.match(await tamper("Impersonate C"), /is forged/);
+  assert.match(JSON.stringify(await orrery(page, "scenario")), /"impersonate":\{"message":\{[^}]+\},"sender":2\}/);
   assert.match(await tamper("Corrupt"), /corrupt/i);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -239,7 +240,7 @@ test("a link: cut and healed, both ways and one way", async () => {
     return chosen(page, name);
   };
   const chip = (name) => happens(page, () => page.locator(".fault-chips").getByRole("button", { name }).click());
-  await clickMark(page, "link between A and D");
+  await clickMark(page, "The link between A and D");
   assert.match(await happens(page, () => press(page, "x")), /^Cut the link between A and D/);
   assert.match(await happens(page, () => press(page, "r")), /^Heal the link between A and D/);
   await choose(page, "Close");
