@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, orrery, painted, press, ready, start } from "./harness.mjs";
+import { open, openTool, orrery, painted, press, ready, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -39,20 +39,18 @@ const FIRST = {
   "Fire the process's timer now": ["ArrowDown"],
   "Send a request": ["ArrowDown"],
   "Split the network, with the checked processes on one side": ["ArrowDown"],
-  "Move the selected process in the network layout": ["ArrowDown"],
   "Hide the selected process's lane": ["ArrowDown"],
   "Show all lanes": ["ArrowDown", "Shift+H"],
-  "Move the selected process's lane up": ["ArrowUp"],
-  "Move the selected process's lane down": ["ArrowDown"],
   "Show only what the selected process knows, or show everything": ["ArrowDown"],
-  "Widen the cut until it is consistent": ["c", "<", "<", "<"],
-  "Narrow the cut until it is consistent": ["c", "<", "<", "<"],
+  "Fix the cut by including the send": ["c", "<", "<", "<"],
+  "Fix the cut by omitting the receive": ["c", "<", "<", "<"],
   "Remove the cut": ["c"],
   "Move the cut earlier at this process": ["c"],
   "Move the cut later at this process": ["c", "<"],
-  "Compare two forks side by side": ["ArrowDown", "x"],
-  "Compare two forks on the same lanes": ["ArrowDown", "x"],
+  "Compare two forks, stacked": ["ArrowDown", "x"],
+  "Compare two forks, overlaid": ["ArrowDown", "x"],
   "Show the future that your last change replaced": ["ArrowDown", "x"],
+  "Show the list of steps": [":"],
   "Undo the last change": ["ArrowDown", "x"],
   "Redo the last change": ["ArrowDown", "x", "Control+z"],
   "Close the panel or clear the selection": ["ArrowDown"],
@@ -77,7 +75,7 @@ let link = "";
 let visits = 0;
 async function visit(page) {
   await page.evaluate(() => (localStorage.clear(), sessionStorage.clear()));
-  await page.goto(`${site.base}?visit=${(visits += 1)}${link}`);
+  await page.goto(`${site.base}?tool=steps&visit=${(visits += 1)}${link}`);
   await ready(page);
 }
 
@@ -85,6 +83,8 @@ async function visit(page) {
 async function opened(page) {
   await press(page, "Escape", "Escape");
   await orrery(page, "load", link);
+  await openTool(page, "Steps");
+  await page.evaluate(() => document.activeElement.blur());
   return state(page);
 }
 

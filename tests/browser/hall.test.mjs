@@ -15,16 +15,15 @@ test("a whole run can be presented with Page Down, Page Up, B and the full stop"
   const { page, context, faults } = await open(site, { width: 1920, height: 1080, theme: "dark" });
   const event = await orrery(page, "event");
   await press(page, "Shift+P");
-  assert.equal(await page.locator(".main.is-simple").count(), 1, "a room sees the calm picture first");
-  await press(page, ":");
+  assert.equal(await page.locator("#drawer").count(), 0, "a room sees the calm picture first");
   assert.equal(await theme(page), "projector");
-  assert.equal(await page.locator(".top:visible, .head, aside.side, .transport").count(), 0);
-  const caption = page.locator(".caption");
+  assert.equal(await page.locator(".top:visible, .watch-foot").count(), 0);
+  const caption = page.locator(".ask h1");
   const { size, family } = await caption.evaluate((one) => {
     const { fontSize, fontFamily } = getComputedStyle(one);
     return { size: parseFloat(fontSize), family: fontFamily };
   });
-  assert.equal(size, 32, family);
+  assert.ok(size >= 32, `${size} px of ${family}`);
   const opening = await caption.textContent();
   await press(page, "PageDown");
   const next = await orrery(page, "event");
@@ -57,14 +56,16 @@ test("the button, Shift F5 and the search lead there too; the buttons of the ban
   await page.getByRole("button", { name: "Present", exact: true }).click();
   await painted(page);
   assert.equal(await presenting(page), 1);
-  await press(page, ":");
   const event = await orrery(page, "event");
-  await page.locator(".band").hover();
+  await page.locator(".band-doors").hover();
   await page.getByRole("button", { name: /Forward one step/ }).click();
-  assert.equal(await orrery(page, "event"), event + 1);
+  const next = await orrery(page, "event");
+  assert.ok(next > event);
+  await press(page, "PageUp", "PageDown");
+  assert.equal(await orrery(page, "event"), next, "the button goes as far as Page Down");
   await page.getByRole("button", { name: /Blank the screen/ }).click();
   await page.locator(".curtain").click();
-  await page.locator(".band").hover();
+  await page.locator(".band-doors").hover();
   await page.getByRole("button", { name: /Stop presenting/ }).click();
   await painted(page);
   assert.equal(await presenting(page), 0);
@@ -93,7 +94,7 @@ test("a reload in the middle of a talk comes back to the same step, still presen
 
 test("a ring follows the pointer, and marks still answer to it", async () => {
   const { page, context, faults } = await open(site);
-  await press(page, "Shift+P", ":");
+  await press(page, "Shift+P");
   await page.mouse.move(500, 300);
   const box = await page.locator(".ring").boundingBox();
   assert.deepEqual([Math.round(box.x + 14), Math.round(box.y + 14), Math.round(box.width)], [500, 300, 28]);
@@ -181,11 +182,15 @@ test("a page that nobody gave a theme follows the system", async () => {
 
 const frame = { width: 640, height: 360 };
 
+/** Whether the frame has this picture of the processes. */
+const shows = async (page, view) => (await orrery(page, "marks", { view })).length >= 5;
+
 test("in a frame: the pictures and one row, nothing cut off", async () => {
   const { page, context, faults } = await open(site, { ...frame, path: "/?embed=1" });
-  assert.equal(await page.locator(".top:visible, .head, aside.side, .transport, .legend").count(), 0);
-  const [arena, diagram, row] = await Promise.all([".arena", ".diagram", ".row"].map((part) => page.locator(part).boundingBox()));
-  assert.ok(arena.height > 80 && diagram.height > 140, `${arena.height} ${diagram.height}`);
+  assert.equal(await page.locator(".top:visible, #drawer, .watch-foot").count(), 0);
+  const [picture, row] = await Promise.all([".picture", ".row"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(picture.height > 280 && picture.y + picture.height <= row.y + 0.5, JSON.stringify(picture));
+  for (const view of ["arena", "space-time"]) assert.ok(await shows(page, view), view);
   assert.ok(row.y + row.height <= 360.5 && row.height >= 44);
   assert.equal(await overflow(page), 0);
   const event = await orrery(page, "event");
@@ -207,11 +212,11 @@ test("in a frame: the pictures and one row, nothing cut off", async () => {
 });
 
 test("in a frame: one view alone, and the theme that goes with the page round it", async () => {
-  for (const [query, shown, hidden] of [["view=diagram", ".diagram", ".arena"], ["view=arena", ".arena", ".diagram"]]) {
+  for (const [query, shown, hidden] of [["view=diagram", "space-time", "arena"], ["view=arena", "arena", "space-time"]]) {
     const { page, context, faults } = await open(site, { ...frame, path: `/?embed=1&${query}&theme=dark` });
     assert.equal(await theme(page), "dark");
-    assert.ok((await page.locator(shown).boundingBox()).height > 280, query);
-    assert.equal(await page.locator(hidden).isVisible(), false, query);
+    assert.ok((await page.locator(".picture").boundingBox()).height > 280, query);
+    assert.deepEqual([await shows(page, shown), await shows(page, hidden)], [true, false], query);
     assert.equal(await page.evaluate(() => localStorage.getItem("orrery.theme")), null, "nothing is kept");
     assert.deepEqual(await faults(), []);
     await context.close();

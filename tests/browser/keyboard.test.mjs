@@ -30,7 +30,6 @@ test("steps and jumps", async () => {
   assert.ok(stops.at(-1) < events, "interesting events of the scenario were passed over");
   const back = await at("Shift+ArrowLeft", "Shift+ArrowLeft");
   assert.equal(back, stops[3]);
-  await press(page, "e");
   assert.match(await page.locator("ol.events [aria-current=step]").getAttribute("class"), /is-interesting/);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -38,7 +37,7 @@ test("steps and jumps", async () => {
 
 test("plays and pauses, faster and slower", async () => {
   const { page, context, faults } = await open(site, { prepare: (page) => page.clock.install() });
-  const speed = page.locator(".speed select");
+  const speed = page.getByRole("slider", { name: "Speed" });
   const usual = await speed.inputValue();
   await press(page, "+", "+", "+");
   assert.equal(Number(await speed.inputValue()), Number(usual) + 3);
@@ -46,16 +45,16 @@ test("plays and pauses, faster and slower", async () => {
   assert.equal(Number(await speed.inputValue()), Number(usual) + 2);
   await press(page, "=");
   await press(page, "Home", "Space");
-  await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
+  await page.getByRole("button", { name: /^Pause/ }).waitFor();
   await page.waitForFunction(() => orrery.event() >= 5);
   await press(page, "Space");
   const { event } = await where(page);
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await page.getByRole("button", { name: /^Play/ }).waitFor();
   await page.clock.runFor(5_000);
   assert.equal(await orrery(page, "event"), event, "it goes on after the pause");
   // Any other act in time stops it, too.
   await press(page, "Space", "ArrowLeft");
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await page.getByRole("button", { name: /^Play/ }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -77,7 +76,7 @@ test("digits let rows of the next-up list happen", async () => {
   const rows = (await orrery(page, "enabled")).filter(({ possible }) => possible).length;
   if (rows < 9) {
     await press(page, "9");
-    assert.match(await page.getByRole("alert").textContent(), /Row 9 of “Next up” doesn't contain an event/);
+    assert.match(await page.getByRole("alert").textContent(), /Row 9 under Steps doesn't contain an event/);
     assert.deepEqual(await where(page), before);
   }
   assert.deepEqual(await faults(), []);
@@ -86,16 +85,16 @@ test("digits let rows of the next-up list happen", async () => {
 
 test("Tab reaches every control, and the focus can be seen on each", async () => {
   const { page, context, faults } = await open(site);
-  // Act once in the past, so that the forks are there too, and choose a process for its verbs.
+  // Act once in the past, so that there is a fork, and choose a process for its menu.
   await press(page, "2", "ArrowDown");
   const wanted = await page.evaluate(() => {
     const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [tabindex='0']");
-    const there = [...all].filter((one) => !one.disabled && one.checkVisibility());
+    const there = [...all].filter((one) => !one.disabled && one.checkVisibility() && one.tabIndex >= 0 && !one.closest(".row-verbs"));
     there.forEach((one, number) => (one.dataset.test = number));
     return there.map((one) => one.getAttribute("aria-label") ?? one.textContent.trim());
   });
-  // The five small buttons of a message's row appear with the focus.
-  const rowButtons = 5 * (await page.locator(".tray .is-message").count());
+  // The four small buttons of a message's row appear with the focus.
+  const rowButtons = 4 * (await page.locator(".tray .is-message").count());
   const [reached, reachedInRows] = [new Set(), new Set()];
   const unseen = [];
   await page.evaluate(() => document.activeElement?.blur());
@@ -110,7 +109,7 @@ test("Tab reaches every control, and the focus can be seen on each", async () =>
       const box = one.getBoundingClientRect();
       const within = box.width > 0 && box.bottom > 0 && box.top < innerHeight;
       const row = one.closest(".row-verbs")?.parentElement;
-      const inRow = row && `${[...row.parentElement.children].indexOf(row)} ${one.getAttribute("aria-label")}`;
+      const inRow = row && `${[...row.parentElement.children].indexOf(row)} ${one.textContent}`;
       return { number: one.dataset.test, inRow, seen: within && (ring(one) || ring(one.parentElement)) };
     });
     if (inRow) reachedInRows.add(inRow);
@@ -118,7 +117,7 @@ test("Tab reaches every control, and the focus can be seen on each", async () =>
     reached.add(Number(number));
     if (!seen) unseen.push(inRow ?? wanted[number]);
   }
-  assert.ok(rowButtons > 5);
+  assert.ok(rowButtons > 4);
   assert.equal(reachedInRows.size, rowButtons);
   assert.deepEqual(wanted.filter((_, number) => !reached.has(number)), [], "never reached");
   assert.deepEqual(unseen, [], "the focus cannot be seen");
@@ -126,7 +125,7 @@ test("Tab reaches every control, and the focus can be seen on each", async () =>
   await context.close();
 });
 
-const PANELS = ["g", "s", "a", "/", "y", "e", "?"];
+const PANELS = ["g", "a", "/", "y", "?"];
 
 test("a panel takes the focus, keeps it, closes with Escape and gives it back", async () => {
   const { page, context, faults } = await open(site);
@@ -153,7 +152,7 @@ test("a panel takes the focus, keeps it, closes with Escape and gives it back", 
 
 test("a panel opened by its button gives the focus back to it", async () => {
   const { page, context } = await open(site);
-  for (const name of ["Set up", "About", "Share", "Search", "Shortcuts and help", "Events"]) {
+  for (const name of ["Explore", "Raft", "Share", "Search"]) {
     const opener = page.getByRole("button", { name, exact: true }).first();
     await opener.focus();
     await press(page, "Enter");
@@ -174,6 +173,9 @@ test("typing never triggers commands", async () => {
   await press(page, "Escape", "y");
   await page.getByRole("dialog").locator("textarea:not([readonly])").focus();
   await page.keyboard.type(typed);
+  await press(page, "ArrowLeft", "Home", "Space", "Escape");
+  await page.getByRole("searchbox", { name: "Filter the steps" }).focus();
+  await page.keyboard.type(typed);
   await press(page, "ArrowLeft", "Home", "Space");
   assert.deepEqual(await where(page), before);
   assert.deepEqual(await faults(), []);
@@ -191,7 +193,7 @@ test("the search finds a command and runs it", async () => {
   await press(page, "/");
   await page.keyboard.type("seed");
   await press(page, "Enter");
-  await page.getByRole("dialog", { name: "Set up this run" }).waitFor();
+  await page.getByRole("region", { name: "Settings", exact: true }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -205,7 +207,7 @@ test("single letters can be switched off, and stay off at the next visit", async
     const before = await where(page);
     await press(page, "ArrowDown", "x", "j", "1", "g");
     assert.deepEqual(await where(page), before);
-    assert.equal(await page.getByRole("dialog").count(), 0);
+    assert.equal(await page.locator("[role=dialog]:not(.popover)").count(), 0);
     await press(page, "ArrowRight", "ArrowLeft", "ArrowRight");
     assert.equal(await orrery(page, "event"), before.event + 1);
   };
@@ -214,10 +216,12 @@ test("single letters can be switched off, and stay off at the next visit", async
   await ready(page);
   await painted(page);
   await silent();
-  await page.getByRole("button", { name: "Shortcuts and help" }).click();
+  await page.getByRole("button", { name: "Search", exact: true }).click();
+  await page.getByRole("combobox", { name: "Search" }).fill("keyboard shortcuts");
+  await page.getByRole("option", { name: /^Keyboard shortcuts/ }).first().click();
   await page.getByRole("checkbox", { name: "single-key shortcuts" }).click();
   await press(page, "Escape", "g");
-  await page.getByRole("dialog").waitFor();
+  await page.getByRole("dialog", { name: "Explore" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

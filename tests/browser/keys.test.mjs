@@ -54,7 +54,7 @@ test("a key that is taken is refused with the other command's name, and another 
   assert.equal(await sheet(page).count(), 1, "Escape stops the waiting and no more");
   await sheet(page).getByRole("button", { name: /^Reset all shortcuts$/ }).focus();
   await press(page, "Enter", "Escape", "F9");
-  assert.equal(await page.getByRole("button", { name: "Pause", exact: true }).count(), 0, "all keys are the usual ones");
+  assert.equal(await page.getByRole("button", { name: /^Pause/ }).count(), 0, "all keys are the usual ones");
   assert.deepEqual(await faults(), []);
   await context.close();
 });

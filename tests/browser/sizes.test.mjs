@@ -112,11 +112,11 @@ test("absurd sizes throw nothing", async () => {
     await press(page, "ArrowRight");
   }
   // Pictures of no size at all.
-  await page.$eval(".stage", (stage) => (stage.style.display = "none"));
+  await page.$eval(".sheet", (stage) => (stage.style.display = "none"));
   await press(page, "ArrowRight");
-  await page.$eval(".stage", (stage) => (stage.style.display = ""));
+  await page.$eval(".sheet", (stage) => (stage.style.display = ""));
   await painted(page);
-  assert.ok((await page.locator(".diagram").boundingBox()).width > 500);
+  assert.ok((await page.locator(".picture canvas").first().boundingBox()).width > 500);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -149,7 +149,7 @@ test("one process, and five hundred, on every screen", async () => {
 
 test("on a telephone: step, tap a message, drop it, deliver another", async () => {
   const { page, context, faults } = await open(site, { width: 390, height: 844 });
-  const bar = page.getByRole("region", { name: "Selected item" });
+  const bar = page.locator(".popover");
   const tap = async () => {
     const all = await marks(page, "space-time");
     const messages = all.filter(({ text }) => / from \w+ to \w+, /.test(text) && !/not sent yet/.test(text)).reverse();
@@ -182,7 +182,7 @@ test("on a telephone: step, tap a message, drop it, deliver another", async () =
   await context.close();
 });
 
-test("a broken rule leaves room for the buttons of the toolbar", async () => {
+test("a broken rule leaves room for the Tools button", async () => {
   for (const scenario of [
     { algorithm: "raft", scenario: "half-majority" },
     { algorithm: "abd-register", scenario: "no-write-back" },
@@ -192,11 +192,10 @@ test("a broken rule leaves room for the buttons of the toolbar", async () => {
       await orrery(page, "load", scenario);
       await painted(page);
       assert.ok((await overflow(page)) <= 0, `${scenario.scenario} at ${width}`);
-      const box = async (what) => page.locator(what).boundingBox();
-      const [chip, doors] = [await box(".head .mutant"), await box(".doors")];
+      const [title, tools] = [await page.locator(".title-line").boundingBox(), await page.locator(".tools-button").boundingBox()];
       assert.match(await page.locator(".title-line").innerText(), /without the rule/);
-      assert.ok(chip.x + chip.width <= doors.x && doors.x + doors.width <= width, `${scenario.scenario} at ${width}`);
-      assert.match(await page.locator(".head .mutant").textContent(), /^rule disabled: ./);
+      assert.ok(tools.y + tools.height <= title.y && tools.x + tools.width <= width, `${scenario.scenario} at ${width}`);
+      assert.ok(title.x + title.width <= width, `${scenario.scenario} at ${width}`);
       assert.deepEqual(await faults(), []);
       await page.context().close();
     }

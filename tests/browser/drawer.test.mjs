@@ -1,0 +1,224 @@
+// The drawer of tools: how it opens and closes, where it stands, and when it is withheld.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { axe, marks, notice, open, openTool, orrery, overflow, painted, press, reload, start } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const LAPTOP = { width: 1366, height: 657 };
+const QUESTION = "/#question=raft/deposed-leader/1";
+const TOOLS = ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"];
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const hasFocus = (locator) => locator.evaluate((element) => element.contains(document.activeElement));
+
+/** The name of the open tool in a list, which is empty while the drawer is closed. */
+const openTools = (page) => page.locator("#drawer .tool-head h2").allTextContents();
+
+async function click(page, name) {
+  await button(page, name).click();
+  await painted(page);
+}
+
+/** Opens a question about Raft's five servers. */
+async function openQuestion(options) {
+  const opened = await open(site, { ...options, path: QUESTION });
+  await opened.page.locator("button.answer").first().waitFor();
+  return opened;
+}
+
+test("the pointer opens the drawer, changes the tool, and closes it, and the run stays where it is", async () => {
+  const { page, context, faults } = await open(site, { view: "simple" });
+  const event = await orrery(page, "event");
+  assert.deepEqual(await openTools(page), []);
+  for (const closer of ["Tools", "Close the tools"]) {
+    await click(page, "Tools");
+    assert.equal(await button(page, "Tools").getAttribute("aria-expanded"), "true");
+    await openTool(page, "Forks");
+    assert.deepEqual(await openTools(page), ["Forks"]);
+    assert.deepEqual(await page.locator(".drawer-tabs [aria-pressed=true]").allTextContents(), ["Forks"]);
+    await click(page, closer);
+    assert.deepEqual(await openTools(page), []);
+    assert.equal(await button(page, "Tools").getAttribute("aria-expanded"), "false");
+  }
+  assert.equal(await orrery(page, "event"), event);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("keys open and close the drawer, and Escape closes what is on top of it first", async () => {
+  const { page, context, faults } = await open(site, { view: "simple" });
+  const steps = [[":", "Steps"], [":"], ["s", "Settings"], ["e", "Steps"], ["/", "Steps"], ["Escape", "Steps"], ["Escape"]];
+  for (const [key, ...expected] of steps) {
+    await press(page, key);
+    assert.deepEqual(await openTools(page), expected, key);
+  }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("Tab leads from the Tools button into the drawer, and closing it gives the focus back", async () => {
+  const { page, context, faults } = await open(site, { view: "simple" });
+  for (const [name, key] of [["Forks", "Escape"], ["Close the tools", "Enter"]]) {
+    await button(page, "Tools").focus();
+    await press(page, "Enter", "Tab");
+    assert.ok(await hasFocus(page.locator("#drawer")), "the focus isn't in the drawer");
+    await button(page, name).focus();
+    await press(page, key);
+    assert.deepEqual(await openTools(page), []);
+    assert.ok(await hasFocus(button(page, "Tools")), `${key} on ${name} loses the focus`);
+  }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+for (const [query, name] of [["tool=charts", "Charts"], ["view=tools", "Steps"]]) {
+  test(`${query} opens ${name}, and a reload keeps the drawer as it was left`, async () => {
+    const { page, context, faults } = await open(site, { path: `/?${query}` });
+    assert.deepEqual(await openTools(page), [name]);
+    await openTool(page, "Check");
+    await press(page, "ArrowRight");
+    await reload(page);
+    assert.deepEqual(await openTools(page), ["Check"]);
+    await click(page, "Close the tools");
+    await press(page, "ArrowRight");
+    await reload(page);
+    assert.deepEqual(await openTools(page), []);
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+}
+
+test("the drawer is beside the picture from 1,200 pixels on, and under it in a narrower window", async () => {
+  const { page, context, faults } = await open(site);
+  for (const width of [1200, 1199, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    await painted(page);
+    const [picture, drawer] = [await page.locator(".picture").boundingBox(), await page.locator("#drawer").boundingBox()];
+    const gap = width >= 1200 ? drawer.x - picture.x - picture.width : drawer.y - picture.y - picture.height;
+    assert.ok(gap >= -1, `the drawer covers the picture at ${width}`);
+    assert.equal(await overflow(page), 0);
+  }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("opening the drawer changes neither the top bar, the title, nor the narration", async () => {
+  const { page, context, faults } = await open(site, LAPTOP);
+  await orrery(page, "load", { algorithm: "raft", scenario: "deposed-leader" });
+  await press(page, "Home", "ArrowRight");
+  const header = async () => ({
+    boxes: await page.$$eval(".top > button, .places button, .top-end button", (all) => all.map((one) => one.getBoundingClientRect().toJSON())),
+    texts: await page.locator(".title-line, .ask h1, .second-line").allTextContents(),
+  });
+  const withDrawer = await header();
+  assert.match(withDrawer.texts[1], /RequestVote/);
+  assert.notEqual(withDrawer.texts[2], "");
+  await click(page, "Tools");
+  assert.deepEqual(await header(), withDrawer);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("Steps folds away the requests that a process would refuse, and gives the reasons on demand", async () => {
+  const { page, context, faults } = await open(site, LAPTOP);
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await press(page, "End");
+  const refusal = page.locator(".tray li", { hasText: "write x=8 at A" }).getByText("only the leader accepts");
+  await page.locator(".tray").getByRole("button", { name: "write x=8 at B" }).waitFor();
+  assert.equal(await refusal.count(), 0);
+  await page.getByText("Not possible now, and why").click();
+  await refusal.waitFor();
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+for (const theme of ["light", "dark"]) {
+  test(`every tool passes axe and fits a laptop beside the picture, in the ${theme} theme`, async () => {
+    const { page, context, faults } = await open(site, { ...LAPTOP, theme });
+    const heights = (await marks(page, "space-time")).filter(({ text }) => /^process [A-E]$/.test(text)).map(({ y }) => y);
+    assert.equal(heights.length, 5);
+    assert.ok((Math.max(...heights) - Math.min(...heights)) / 4 >= 50, JSON.stringify(heights));
+    const cut = await page.$$eval(".tray .what", (all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
+    assert.deepEqual(cut, []);
+    for (const name of TOOLS) {
+      const tool = await openTool(page, name);
+      assert.ok((await tool.boundingBox()).height >= 150, name);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), LAPTOP.height, name);
+      assert.deepEqual(await axe(page), [], name);
+    }
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+}
+
+test("the tools are withheld until a question is answered", async () => {
+  const { page, context, faults } = await openQuestion(LAPTOP);
+  assert.ok(await button(page, "Tools").isDisabled());
+  for (const key of [":", "e", "s", "Shift+N"]) {
+    await press(page, key);
+    assert.deepEqual(await openTools(page), [], key);
+    assert.match(await notice(page), /answer the question first/, key);
+  }
+  await page.locator("button.answer").first().click();
+  await page.locator(".verdict").waitFor();
+  await click(page, "Tools");
+  assert.deepEqual(await openTools(page), ["Steps"]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a notice covers neither the drawer, the playback controls, nor the narration", async () => {
+  for (const height of [657, 900]) {
+    const { page, context } = await open(site, { height });
+    await press(page, "x");
+    const box = await page.locator(".notice").boundingBox();
+    for (const selector of ["#drawer", ".foot-time", ".ask h1"]) {
+      const { x, y, width, height } = await page.locator(selector).boundingBox();
+      const isApart = box.x >= x + width || box.x + box.width <= x || box.y >= y + height || box.y + box.height <= y;
+      assert.ok(isApart, `the notice covers ${selector}`);
+    }
+    await context.close();
+  }
+});
+
+test("an open question stays visible in the projector theme and in a presentation", async () => {
+  const { page, context, faults } = await openQuestion({ width: 1280, height: 720 });
+  const question = await page.locator(".ask h1").textContent();
+  const check = async () => {
+    assert.equal(await page.locator("html").getAttribute("data-theme"), "projector");
+    assert.ok(await page.locator(".picture canvas").first().isVisible());
+    assert.equal(await page.locator(".ask h1").innerText(), question);
+    assert.ok(await page.locator("button.answer").first().isVisible());
+  };
+  await click(page, "Light theme; switch to dark");
+  await click(page, "Dark theme; switch to projector");
+  await check();
+  await click(page, "Present");
+  await page.locator(".band-doors").waitFor();
+  await check();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a phone has the question, the tools, and the way back", async () => {
+  const { page, context, faults } = await openQuestion({ width: 390, height: 844 });
+  assert.equal(await overflow(page), 0);
+  assert.deepEqual(await axe(page), []);
+  await page.locator("button.answer").first().click();
+  await page.locator(".verdict").waitFor();
+  await click(page, "Tools");
+  for (const name of TOOLS) {
+    await openTool(page, name);
+    assert.equal(await overflow(page), 0, name);
+  }
+  assert.deepEqual(await axe(page), []);
+  await click(page, "Close the tools");
+  assert.deepEqual(await openTools(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
