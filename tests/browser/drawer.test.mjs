@@ -23,6 +23,13 @@ async function click(page, name) {
   await painted(page);
 }
 
+/** Opens a run that asks no question, with the drawer closed. */
+async function openClosed() {
+  const opened = await open(site);
+  await click(opened.page, "Close the tools");
+  return opened;
+}
+
 /** Opens a question about Raft's five servers. */
 async function openQuestion(options) {
   const opened = await open(site, { ...options, path: QUESTION });
@@ -31,7 +38,7 @@ async function openQuestion(options) {
 }
 
 test("the pointer opens the drawer, changes the tool, and closes it, and the run stays where it is", async () => {
-  const { page, context, faults } = await open(site, { view: "simple" });
+  const { page, context, faults } = await openClosed();
   const event = await orrery(page, "event");
   assert.deepEqual(await openTools(page), []);
   for (const closer of ["Tools", "Close the tools"]) {
@@ -50,7 +57,7 @@ test("the pointer opens the drawer, changes the tool, and closes it, and the run
 });
 
 test("keys open and close the drawer, and Escape closes what is on top of it first", async () => {
-  const { page, context, faults } = await open(site, { view: "simple" });
+  const { page, context, faults } = await openClosed();
   const steps = [[":", "Steps"], [":"], ["s", "Settings"], ["e", "Steps"], ["/", "Steps"], ["Escape", "Steps"], ["Escape"]];
   for (const [key, ...expected] of steps) {
     await press(page, key);
@@ -61,7 +68,7 @@ test("keys open and close the drawer, and Escape closes what is on top of it fir
 });
 
 test("Tab leads from the Tools button into the drawer, and closing it gives the focus back", async () => {
-  const { page, context, faults } = await open(site, { view: "simple" });
+  const { page, context, faults } = await openClosed();
   for (const [name, key] of [["Forks", "Escape"], ["Close the tools", "Enter"]]) {
     await button(page, "Tools").focus();
     await press(page, "Enter", "Tab");
@@ -140,7 +147,7 @@ test("Steps folds away the requests that a process would refuse, and gives the r
 for (const theme of ["light", "dark"]) {
   test(`every tool passes axe and fits a laptop beside the picture, in the ${theme} theme`, async () => {
     const { page, context, faults } = await open(site, { ...LAPTOP, theme });
-    const heights = (await marks(page, "space-time")).filter(({ text }) => /^process [A-E]$/.test(text)).map(({ y }) => y);
+    const heights = (await marks(page, "space-time")).filter(({ text }) => /^(process )?[A-E](:|$)/.test(text)).map(({ y }) => y);
     assert.equal(heights.length, 5);
     assert.ok((Math.max(...heights) - Math.min(...heights)) / 4 >= 50, JSON.stringify(heights));
     const cut = await page.$$eval(".tray .what", (all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
