@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, marks, notice, open, openTool, orrery, overflow, painted, press, reload, start } from "./harness.mjs";
+import { axe, notice, open, openTool, orrery, overflow, painted, press, reload, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -147,7 +147,8 @@ test("Steps folds away the requests that a process would refuse, and gives the r
 for (const theme of ["light", "dark"]) {
   test(`every tool passes axe and fits a laptop beside the picture, in the ${theme} theme`, async () => {
     const { page, context, faults } = await open(site, { ...LAPTOP, theme });
-    const heights = (await marks(page, "space-time")).filter(({ text }) => /^(process )?[A-E](:|$)/.test(text)).map(({ y }) => y);
+    const names = page.locator(".canvas-marks").getByRole("button", { name: /^[A-E]: / });
+    const heights = await names.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().y));
     assert.equal(heights.length, 5);
     assert.ok((Math.max(...heights) - Math.min(...heights)) / 4 >= 50, JSON.stringify(heights));
     const cut = await page.$$eval(".tray .what", (all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
