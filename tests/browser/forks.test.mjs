@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { notice, open, orrery, painted, press, ready, reload, sentences, start, where } from "./harness.mjs";
+import { notice, open, openTool, orrery, painted, press, ready, reload, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -39,11 +39,11 @@ test("an act in the past forks; the old future is one click away and as it was",
   assert.equal(forked.event, event + 1);
   assert.equal(forked.forks, 2);
   assert.equal(forked.fork, 1);
-  assert.match(await notice(page), /original future is drawn with dotted lines/);
+  assert.ok(await page.getByRole("button", { name: "Show the original run" }).isVisible());
   const young = await rows(page);
   assert.deepEqual(young.slice(0, event + 1), old.slice(0, event + 1), "the common past differs");
   assert.notDeepEqual(young[event + 1], old[event + 1]);
-  const chips = page.getByRole("navigation", { name: "Forks" }).getByRole("button");
+  const chips = (await openTool(page, "Forks")).locator(".fork-name");
   assert.equal(await chips.count(), 2);
   assert.equal(await chips.nth(1).getAttribute("aria-pressed"), "true");
   await chips.nth(0).click();

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, marks, notice, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, marks, notice, open, openTool, orrery, overflow, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -23,8 +23,11 @@ function said(page) {
 }
 
 /** Turns the lens to this process. */
-function choose(page, name) {
-  return page.locator(".lens button", { hasText: new RegExp(`^${name}$`) }).click();
+async function choose(page, name) {
+  if ((await page.locator(".tool.is-causality").count()) === 0) await openTool(page, "Causality");
+  const options = page.getByRole("group", { name: "See as" });
+  if (!(await options.isVisible())) await page.locator("summary", { hasText: "Show only what one process knows" }).click();
+  await options.getByRole("button", { name, exact: true }).click();
 }
 
 /** A number that is written at the last process after it was cut off from all others. */
@@ -59,6 +62,10 @@ test("what was planted outside its past is nowhere in the page of a process", as
       if (key) await press(page, key);
       assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter} after ${key || "its lens"}`);
     }
+    for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) {
+      await openTool(page, tool);
+      assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter}, ${tool}`);
+    }
     for (const key of ["e", "q", "m", "d", ".", "a", "s"]) {
       await press(page, key);
       assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter}, panel ${key}`);
@@ -80,11 +87,11 @@ test("what was planted outside its past is nowhere in the page of a process", as
 test("the lens is turned by a key and by the pointer, and steps along the process's own events", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "ArrowRight", "ArrowDown", "Shift+E");
-  assert.equal(await page.getAttribute('.lens button[aria-pressed="true"]', "aria-pressed"), "true");
-  assert.equal(await page.textContent('.lens button[aria-pressed="true"]'), "A");
-  assert.match(await page.textContent(".say"), /A's view/);
-  assert.match(await page.textContent(".property-list"), /A can't tell on its own/);
-  assert.match(await page.textContent(".tray"), /A message may arrive/);
+  assert.match(await page.textContent("main"), /A's view/);
+  assert.match(await page.textContent("#drawer"), /A message may arrive/);
+  assert.match(await (await openTool(page, "Check")).textContent(), /A can't tell on its own/);
+  const options = (await openTool(page, "Causality")).getByRole("group", { name: "See as" });
+  assert.equal(await options.getByRole("button", { pressed: true }).textContent(), "A");
   for (let step = 0; step < 3; step += 1) {
     await press(page, "ArrowRight");
     const [{ process }] = await orrery(page, "events", await orrery(page, "event"), await orrery(page, "event"));
@@ -96,7 +103,7 @@ test("the lens is turned by a key and by the pointer, and steps along the proces
   assert.match(await notice(page), /A can only find out through messages|a reason that A can't see/);
   await choose(page, "All");
   await painted(page);
-  assert.doesNotMatch(await page.textContent(".say"), /'s view/);
+  assert.doesNotMatch(await page.textContent("main"), /'s view/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -106,7 +113,7 @@ test("a link keeps the lens", async () => {
   await press(page, "ArrowDown", "ArrowDown", "Shift+E");
   const link = await orrery(page, "link");
   const again = await open(site, { path: `/${link.slice(link.indexOf("#"))}` });
-  assert.match(await again.page.textContent(".say"), /B's view/);
+  assert.match(await again.page.textContent("main"), /B's view/);
   await again.context.close();
   await context.close();
 });

@@ -2,11 +2,13 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { propertyStatuses, marks, open, orrery, painted, press, sentences, start, where } from "./harness.mjs";
+import { propertyStatuses, marks, open, openTool, orrery, painted, press, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
+
+const headline = (page) => page.getByRole("heading", { level: 1 }).textContent();
 
 /** Everything that can be seen of the event at the playhead. */
 async function seen(page) {
@@ -29,6 +31,7 @@ async function seen(page) {
 
 test("back is exact", async () => {
   const { page, context, faults } = await open(site);
+  await openTool(page, "Check");
   await press(page, "Home");
   const forward = [await seen(page)];
   while (forward.length <= 20) {
@@ -69,36 +72,30 @@ test("each step is announced in words", async () => {
   const said = new Set();
   for (let step = 0; step < 8; step++) {
     await press(page, "ArrowRight");
-    const event = await orrery(page, "event");
-    const [sentence] = await sentences(page, event, event);
     const text = await live.textContent();
-    assert.ok(text.startsWith(`Step ${event}. ${sentence}`), text);
+    assert.ok(text.startsWith(await headline(page)), text);
     said.add(text);
   }
   assert.equal(said.size, 8);
   await press(page, "ArrowLeft");
-  assert.match(await live.textContent(), new RegExp(`^Step ${await orrery(page, "event")}\\. `));
+  assert.ok((await live.textContent()).startsWith(await headline(page)));
   await context.close();
 });
 
 test("the list of events is a list, tells every event in words and leads there", async () => {
   const { page, context, faults } = await open(site);
-  const { event, events } = await where(page);
-  await press(page, "e");
-  const rows = page.getByRole("dialog").locator("ol.events > li");
+  const { event } = await where(page);
+  const rows = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
   const told = await rows.locator("button").allTextContents();
-  const expected = await sentences(page, 0, events - 1);
-  assert.ok(told.length >= Math.min(events, 60));
-  for (const text of told) {
-    const [, number, sentence] = text.match(/^(\d+)(.*)$/s);
-    assert.equal(sentence, expected[Number(number)]);
-  }
+  assert.equal(told.length, 8);
   assert.equal(await rows.locator("[aria-current=step]").count(), 1);
   assert.match(await rows.locator("[aria-current=step]").textContent(), new RegExp(`^${event}`));
-  await rows.locator("button").nth(5).click();
-  await painted(page);
-  const there = await orrery(page, "event");
-  assert.match(told[5], new RegExp(`^${there}`));
+  for (const text of told.reverse()) {
+    await rows.filter({ hasText: text }).getByRole("button").click();
+    await painted(page);
+    assert.equal(text, `${await orrery(page, "event")}${await headline(page)}`);
+  }
+  assert.equal(await orrery(page, "event"), event - 7);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -131,7 +128,7 @@ test("the slider moves the playhead, by pointer and by key", async () => {
 test("the playhead can be dragged on the diagram, and lets go", async () => {
   const { page, context, faults } = await open(site);
   const { event } = await where(page);
-  const head = (await marks(page, "space-time")).find(({ text }) => text === `step ${event}`);
+  const head = (await marks(page, "space-time")).find(({ text }) => text === "now");
   assert.ok(head, "the playhead is not to be found");
   await page.mouse.move(head.x, head.y);
   await page.mouse.down();
@@ -149,25 +146,23 @@ test("the playhead can be dragged on the diagram, and lets go", async () => {
 
 test("a click on an event goes there; a click on a message or a process looks into it", async () => {
   const { page, context, faults } = await open(site);
-  const title = page.locator(".inspector h2").first();
-  const all = await marks(page, "space-time");
-  const event = all.find(({ text }) => /^Step 1\d\./.test(text));
-  await page.mouse.click(event.x, event.y);
-  await painted(page);
-  assert.equal(await orrery(page, "event"), Number(event.text.match(/\d+/)[0]));
+  const title = page.getByRole("dialog").getByRole("heading", { level: 2 });
+  const click = async (view, words) => {
+    const mark = (await marks(page, view)).find(({ text }) => words.test(text));
+    await page.mouse.click(mark.x, mark.y);
+    await painted(page);
+  };
+  await click("space-time", /^Step 43\./);
   const before = await orrery(page, "event");
-  const flying = (await marks(page, "space-time")).find(({ text }) => /^\w.* from \w to \w, /.test(text));
-  await page.mouse.click(flying.x, flying.y);
-  await painted(page);
-  assert.match(await title.textContent(), new RegExp(`^${flying.text.replace(/, .*/, "").replace(/[()]/g, "\\$&")}`));
-  const process = (await marks(page, "arena")).find(({ text }) => text.startsWith("B: "));
-  await page.mouse.click(process.x, process.y);
-  await painted(page);
-  assert.equal(await page.locator(".pick [aria-pressed=true]").textContent(), "B");
-  const link = (await marks(page, "arena")).find(({ text }) => text.startsWith("link between A and D"));
-  await page.mouse.click(link.x, link.y);
-  await painted(page);
-  assert.match(await title.textContent(), /^Link between [AD] and [AD]/);
+  assert.equal(before, 43);
+  await click("space-time", /^AppendEntries from D to E, /);
+  assert.match(await title.textContent(), /^AppendEntries/);
+  await press(page, "Escape");
+  await click("arena", /^B: /);
+  assert.equal(await title.textContent(), "B");
+  await press(page, "Escape");
+  await click("arena", /^The link between A and B/);
+  assert.match(await title.textContent(), /^Link.* A.*B/);
   assert.equal(await orrery(page, "event"), before, "looking moved the playhead");
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -184,6 +179,7 @@ test("properties say when they were violated and lead to that event", async () =
   assert.doesNotMatch((await propertyStatuses(page)).join(), /violated/, "the start knows the future");
   await press(page, "End");
   await broken.click();
+  await page.locator(".explained-steps button").last().click();
   await painted(page);
   assert.ok(violations.map((violation) => violation.event).includes(await orrery(page, "event")));
   assert.deepEqual(await faults(), []);

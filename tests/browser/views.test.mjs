@@ -1,10 +1,10 @@
-// Ways to look at a run in All tools, as docs/tools.md lists them. commands.test.mjs knows that each key does something; these tests
+// Ways to look at a run with the tools, as docs/tools.md lists them. commands.test.mjs knows that each key does something; these tests
 // know what.
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { after, before, test } from "node:test";
-import { marks, open, orrery, painted, press, sentences, start, until, where } from "./harness.mjs";
+import { marks, open, openTool, orrery, painted, press, sentences, start, until, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -16,7 +16,7 @@ async function events(page) {
   return new Map(found.map((mark) => [Number(mark.text.match(/\d+/)[0]), mark]));
 }
 
-test("the diagram is turned, counts time, shows timestamps, and hides and moves lanes", async () => {
+test("the diagram is turned, counts time, shows timestamps, and hides lanes", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
   await orrery(page, "seek", 4);
@@ -30,15 +30,12 @@ test("the diagram is turned, counts time, shows timestamps, and hides and moves 
   await press(page, "o");
   [atB, atC] = await pair();
   assert.ok(Math.abs(atB.y - atC.y) < 10 && atB.x < atC.x, "turned, the lanes are side by side");
-  await press(page, "o", "Shift+V");
+  await press(page, "o");
   const hasLamportTimestamps = async () => (await orrery(page, "svg", {})).includes(">L2<");
   assert.equal(await hasLamportTimestamps(), false);
   await page.getByRole("group", { name: "Timestamps" }).getByRole("button", { name: "Lamport" }).click();
   assert.equal(await hasLamportTimestamps(), true);
-  await page.locator(".pick button", { hasText: /^B$/ }).click();
-  await press(page, "Shift+}");
-  [atB, atC] = await pair();
-  assert.ok(atB.y > atC.y, "B's lane has moved below C's");
+  await press(page, "ArrowDown", "ArrowDown");
   await press(page, "Shift+H");
   assert.deepEqual((await pair()).map(Boolean), [false, true]);
   await press(page, "Shift+U");
@@ -47,18 +44,15 @@ test("the diagram is turned, counts time, shows timestamps, and hides and moves 
   await context.close();
 });
 
-test("charts are told in words, found events are visited by key, and the future is hidden", async () => {
+test("charts are told in words, and found events are visited by key", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
   await orrery(page, "seek", 1);
   await press(page, "Shift+D");
   assert.match(await page.locator(".chart-words tr", { hasText: /in flight/i }).first().locator("td").textContent(), /\b2\b/);
-  assert.ok((await events(page)).has(5));
-  await press(page, ";");
-  assert.ok(!(await events(page)).has(5), "the crash that is still to come is shown");
-  await press(page, ";", "e");
-  await page.getByLabel("Search the events").fill("timer fires");
-  await press(page, "Escape");
+  await press(page, "e");
+  await page.getByLabel("Filter the steps").fill("timer fires");
+  await page.getByLabel("Filter the steps").blur();
   const stops = [];
   for (const key of ["#", "#", "~"]) {
     await press(page, key);
@@ -74,13 +68,10 @@ test("two fingers zoom the diagram", async () => {
   await orrery(page, "record", 600);
   await orrery(page, "seek", 300);
   await painted(page);
-  const span = async () => {
-    const [from, to] = (await page.locator(".minimap").getAttribute("aria-valuetext")).match(/\d+/g);
-    return to - from;
-  };
+  const span = async () => Number((await page.locator("#visible-span").textContent()).match(/(\d+) steps?/)[1]);
   const usual = await span();
-  const box = await page.locator("canvas.diagram").boundingBox();
-  const fingers = (apart) => [-1, 1].map((side, id) => ({ id, x: box.x + box.width / 2 + side * apart, y: box.y + box.height - 12 }));
+  const box = await page.locator("main canvas").boundingBox();
+  const fingers = (apart) => [-1, 1].map((side, id) => ({ id, x: box.x + box.width / 2 + side * apart, y: box.y + box.height - 45 }));
   const device = await context.newCDPSession(page);
   for (const [type, apart] of [["touchStart", 200], ["touchMove", 150], ["touchMove", 100], ["touchMove", 50]]) {
     await device.send("Input.dispatchTouchEvent", { type, touchPoints: fingers(apart) });
@@ -101,8 +92,7 @@ test("a run of an older version keeps its rules until the current ones are chose
     orrery(page, "load", { orrery: 1, algorithm: "raft", title: "Old", plan: { processes: 3, seed: 1, network } }),
   ]);
   assert.match(warning.text(), /^orrery\.load: Opened, but this run uses the rules it was created with/);
-  const hint = page.locator(".lacks", { hasText: "older rules" });
-  await hint.locator("summary").click();
+  const hint = (await openTool(page, "Check")).locator(".shortfalls", { hasText: "Older rules" });
   assert.equal((await orrery(page, "scenario")).plan.rules, 1);
   await hint.getByRole("button", { name: "Rerun with the current rules" }).click();
   assert.equal(await hint.count(), 0);
@@ -138,10 +128,10 @@ test("a fault with numbers goes into the fault script, and a crashed process get
   await press(page, ".");
   await page.getByRole("dialog").getByLabel(/^messages/).fill("300");
   await press(page, "Tab", "Escape", "f");
-  const script = page.getByRole("region", { name: "Fault script" });
+  const script = page.getByRole("region", { name: "Scheduled faults" });
   await script.getByRole("searchbox").fill("30.0");
   await page.getByRole("button", { name: "Add to the script" }).click();
-  assert.match((await script.locator(".track-text").allInnerTexts()).join("\n"), /A fails to send 30\.0% of its messages/);
+  assert.match((await script.locator("li p").allInnerTexts()).join("\n"), /A fails to send 30\.0% of its messages/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -1,4 +1,4 @@
-// How much of the run the diagram shows: by wheel, by dragging, by key, by the minimap.
+// How much of the run the diagram shows: by wheel, by dragging, by key, by the zoom control.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -8,11 +8,10 @@ let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-/** The first and the last event that the diagram shows, as the minimap says it. */
+/** How many steps the diagram shows, as the zoom control says. */
 async function shown(page) {
   await painted(page);
-  const text = await page.locator(".minimap").getAttribute("aria-valuetext");
-  return text.match(/\d+/g).map(Number);
+  return Number((await page.locator("#visible-span").textContent()).match(/(\d+) steps?/)[1]);
 }
 
 async function long() {
@@ -26,67 +25,64 @@ async function long() {
 test("zero fits the whole run, and again the usual size", async () => {
   const { page, context } = await long();
   const usual = await shown(page);
-  await page.keyboard.press("0");
-  await orrery(page, "step", 0);
-  const [from, to, last] = await shown(page);
-  assert.ok(from === 0 && to === last, `${from} to ${to} of ${last}`);
-  await page.keyboard.press("0");
-  await orrery(page, "step", 0);
-  assert.deepEqual(await shown(page), usual);
+  await press(page, "0");
+  assert.equal(await shown(page), 1_000);
+  await press(page, "0");
+  assert.equal(await shown(page), usual);
   await context.close();
 });
 
-test("the wheel zooms round the pointer and shifts, a drag of the ground shifts", async () => {
+test("the wheel zooms with Control and scrolls without it, and so does a drag of the ground", async () => {
   const { page, context } = await long();
-  const box = await page.locator("canvas.diagram").boundingBox();
-  const [x, y] = [box.x + box.width / 2, box.y + box.height - 12];
-  const [from, to] = await shown(page);
+  const box = await page.locator("main canvas").boundingBox();
+  const [x, y] = [box.x + 150, box.y + box.height - 45];
+  const usual = await shown(page);
   await page.mouse.move(x, y);
   await page.keyboard.down("Control");
   await page.mouse.wheel(0, 240);
   await page.keyboard.up("Control");
-  await until(async () => assert.notDeepEqual((await shown(page)).slice(0, 2), [from, to]));
-  const [wider, end] = await shown(page);
-  assert.ok(end - wider > (to - from) * 1.2, `${from}–${to}, then ${wider}–${end}`);
-  const middle = (a, b) => (a + b) / 2;
-  assert.ok(Math.abs(middle(wider, end) - middle(from, to)) < 6, "what is in the middle stays there");
+  await until(async () => assert.ok((await shown(page)) > usual * 1.2, `${usual} steps, then ${await shown(page)}`));
+  assert.equal(await orrery(page, "event"), 1_000, "zooming stays at the step");
   await page.mouse.wheel(0, 200);
-  await until(async () => assert.notEqual((await shown(page))[0], wider));
-  const [shifted] = await shown(page);
-  assert.ok(shifted > wider, `${wider}, then ${shifted}`);
+  await until(async () => assert.ok((await orrery(page, "event")) > 1_000));
+  const scrolled = await orrery(page, "event");
   await page.mouse.down();
-  await page.mouse.move(x + 300, y, { steps: 4 });
+  await page.mouse.move(x + 200, y, { steps: 4 });
   await page.mouse.up();
-  const [dragged] = await shown(page);
-  assert.ok(dragged < shifted, `${shifted}, then ${dragged}`);
-  assert.equal(await orrery(page, "event"), 1_000, "the playhead stays");
+  await painted(page);
+  assert.ok((await orrery(page, "event")) < scrolled);
   await context.close();
 });
 
-test("the minimap is a slider, and the keys shift", async () => {
+test("the zoom control zooms and fits, and the keys scroll", async () => {
   const { page, context } = await long();
-  const [from] = await shown(page);
-  await page.locator(".minimap").focus();
-  await page.keyboard.press("ArrowRight");
-  const [later] = await shown(page);
-  assert.ok(later > from);
-  await page.keyboard.press("Home");
-  assert.equal((await shown(page))[0], 0);
-  const box = await page.locator(".minimap").boundingBox();
-  await page.mouse.click(box.x + box.width * 0.8, box.y + box.height / 2);
-  assert.ok((await shown(page))[0] > 1_000);
-  await page.locator("canvas.diagram").click({ position: { x: 300, y: 200 } });
-  const before = await shown(page);
-  await page.keyboard.press("Shift+K");
-  assert.ok((await shown(page))[0] < before[0]);
+  const click = (name) => page.getByRole("group", { name: "Zoom" }).getByRole("button", { name }).click();
+  const usual = await shown(page);
+  await click("Zoom out");
+  await click("Zoom out");
+  const wider = await shown(page);
+  assert.ok(wider > usual, `${usual} steps, then ${wider}`);
+  await click("Zoom in");
+  assert.ok((await shown(page)) < wider);
+  await click("Fit");
+  assert.equal(await shown(page), 1_000);
+  await click("Go back to the usual zoom");
+  assert.equal(await shown(page), usual);
+  await press(page, "Shift+K");
+  const earlier = await orrery(page, "event");
+  assert.ok(earlier < 1_000);
+  await press(page, "Shift+J");
+  assert.ok((await orrery(page, "event")) > earlier);
   assert.deepEqual(await axe(page), []);
   await context.close();
 });
 
 test("buttons stay where they are when the diagram is zoomed and shifted", async () => {
   const { page, context, faults } = await open(site);
-  const places = () => page.$$eval(".transport button, .doors button", (all) => all.map((button) => button.getBoundingClientRect().left));
+  const buttons = page.getByRole("button", { name: /^(Zoom in|Zoom out|Fit|Back one step|Forward one step|Tools)$/ });
+  const places = () => buttons.evaluateAll((all) => all.map((button) => button.getBoundingClientRect().left));
   const before = await places();
+  assert.equal(before.length, 6);
   for (const key of ["0", "0", "Shift+k", "]"]) {
     await press(page, key);
     const now = await places();
