@@ -12,9 +12,20 @@ const said = (page) => page.getByRole("region", { name: "Causality", exact: true
 const picture = (page) => orrery(page, "svg", { view: "space-time" });
 const announced = (page) => page.$eval(".unseen[role=status]", (line) => line.textContent);
 
+/** Runs in the page. Collects the words that are painted on a canvas, such as those of the legend. */
+function collectPaintedWords() {
+  const { fillText } = CanvasRenderingContext2D.prototype;
+  globalThis.paintedWords = new Set();
+  CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
+    globalThis.paintedWords.add(text);
+    fillText.call(this, text, ...rest);
+  };
+}
+const wasPainted = (page, words) => page.evaluate((words) => globalThis.paintedWords.has(words), words);
+
 /** Opens the scenario at an event. */
-async function at(event, options) {
-  const { page, ...rest } = await open(site, options);
+async function at(event) {
+  const { page, ...rest } = await open(site, { prepare: (page) => page.addInitScript(collectPaintedWords) });
   await orrery(page, "load", { algorithm: "raft", scenario: "two-crowns" });
   await orrery(page, "seek", event);
   await painted(page);
@@ -60,7 +71,7 @@ test("a cut is dragged, moved by key and by button, and says what it tears", asy
   // By key: the handle of the selected process is still A's.
   await press(page, ">");
   assert.equal((await frontier(page)).A, dragged.A + 1);
-  assert.match(await announced(page), /The cut crosses A's lane just after step \d+/);
+  const announcement = await announced(page);
   await press(page, "<");
   assert.equal((await frontier(page)).A, dragged.A);
   // By button, without dragging.
@@ -71,6 +82,7 @@ test("a cut is dragged, moved by key and by button, and says what it tears", asy
   await press(page, "n");
   assert.doesNotMatch(await said(page), /This cut is/);
   assert.doesNotMatch(await picture(page), /consistent cut/);
+  assert.match(announcement, /The cut crosses A's lane just after step \d+/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -88,10 +100,10 @@ test("two events are compared by pointer and by key", async () => {
         await painted(page);
       }
     }
-    assert.match(await said(page), /→ Step 8 could have influenced step 33 through one message/);
+    assert.match(await said(page), /Step 8 could have influenced step 33 through one message/);
     assert.match(await said(page), /A shortest causal path/);
     assert.deepEqual(await page.locator(".picked li > b").allTextContents(), ["e: step 8", "f: step 33"]);
-    assert.match(await picture(page), /causal path/);
+    assert.ok(await wasPainted(page, "causal path"), "the legend explains the path");
     assert.deepEqual(await axe(page), []);
     assert.deepEqual(await faults(), []);
     await context.close();
@@ -118,7 +130,7 @@ test("past and future follow the pointer and the selection", async () => {
   await page.mouse.move(2, 2);
   await painted(page);
   for (const words of ["happened before e", "happened after e", "concurrent with e"]) {
-    assert.ok((await picture(page)).includes(words), `the legend explains ${words}`);
+    assert.ok(await wasPainted(page, words), `the legend explains ${words}`);
   }
   const focused = await colours();
   await page.mouse.move(other.x, other.y);

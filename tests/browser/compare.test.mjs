@@ -20,6 +20,7 @@ const other = (page) => side(page).getByRole("combobox", { name: "Compare with" 
 const layout = (page, name) => side(page).getByRole("button", { name, exact: true });
 const names = (page) => page.locator(".fork-name");
 const picture = (page) => orrery(page, "svg", { view: "space-time" });
+const isOverlaid = async (page) => (await marks(page, "space-time")).some(({ text }) => text.startsWith("In “"));
 
 async function check(page) {
   const panel = side(page);
@@ -133,11 +134,11 @@ test("Control Z goes before the act and again after it, and nothing recorded cha
   await press(page, "Control+Shift+Z");
   assert.deepEqual(await where(page), after);
   await orrery(page, "step", 8);
-  assert.doesNotMatch(await picture(page), /only in “/);
+  assert.equal(await isOverlaid(page), false);
   await press(page, "Shift+G");
-  assert.match(await picture(page), /only in “/, "the replaced future is overlaid");
+  assert.ok(await isOverlaid(page), "the replaced future is overlaid");
   await press(page, "Shift+G");
-  assert.doesNotMatch(await picture(page), /only in “/);
+  assert.equal(await isOverlaid(page), false);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -152,7 +153,7 @@ test("two forks are drawn on the same lanes, or one above the other", async () =
   await layout(page, "Overlaid").click();
   await painted(page);
   assert.ok(!stacked.equals(await page.locator("main canvas").screenshot()), "nothing was drawn anew");
-  assert.match(await picture(page), /only in “/);
+  assert.ok(await isOverlaid(page));
   await press(page, "Shift+O");
   assert.equal(await layout(page, "Stacked").getAttribute("aria-pressed"), "true");
   assert.deepEqual(await axe(page), []);

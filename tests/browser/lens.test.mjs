@@ -78,6 +78,7 @@ test("what was planted outside its past is nowhere in the page of a process", as
     }
   }
   await choose(page, letters[leader]);
+  await page.getByRole("group", { name: "Processes and messages" }).getByRole("button").nth(leader).press("Enter");
   await painted(page);
   assert.match(await said(page), new RegExp(PLANTED), "who wrote it knows it");
   assert.deepEqual(await faults(), []);

@@ -100,19 +100,16 @@ test("the list of events is a list, tells every event in words and leads there",
   await context.close();
 });
 
-test("the slider moves the playhead, by pointer and by key", async () => {
+test("the scrubber moves the playhead, by pointer and by key", async () => {
   const { page, context, faults } = await open(site);
-  const slider = page.getByRole("slider", { name: "Step" });
-  const box = await slider.boundingBox();
-  await page.mouse.move(box.x + box.width * 0.25, box.y + box.height / 2);
-  await page.mouse.down();
-  await page.mouse.move(box.x + box.width * 0.5, box.y + box.height / 2, { steps: 5 });
-  await page.mouse.up();
+  const mark = (name) => page.getByRole("list", { name: "Key events" }).getByRole("button", { name, exact: true });
+  await mark("x=1 committed").click();
+  await painted(page);
+  assert.equal(await orrery(page, "event"), 24);
+  await mark("A elected").press("Enter");
   await painted(page);
   const { event, events } = await where(page);
-  assert.ok(Math.abs(event - events / 2) < events * 0.05, `event ${event} of ${events}`);
-  assert.equal(await slider.getAttribute("aria-valuetext"), `step ${event} of ${events - 1}`);
-  await slider.focus();
+  assert.ok(event > 0 && event < 24, `step ${event}`);
   await press(page, "ArrowRight");
   assert.equal(await orrery(page, "event"), event + 1);
   await press(page, "ArrowLeft", "ArrowLeft");
@@ -162,7 +159,7 @@ test("a click on an event goes there; a click on a message or a process looks in
   assert.equal(await title.textContent(), "B");
   await press(page, "Escape");
   await click("arena", /^The link between A and B/);
-  assert.match(await title.textContent(), /^Link.* A.*B/);
+  assert.equal(await title.textContent(), "Between A and B");
   assert.equal(await orrery(page, "event"), before, "looking moved the playhead");
   assert.deepEqual(await faults(), []);
   await context.close();

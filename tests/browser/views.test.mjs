@@ -23,8 +23,11 @@ test("the diagram is turned, counts time, shows timestamps, and hides lanes", as
   // Events 2 and 3 happen at B and at C, at the same time.
   const pair = async () => [(await events(page)).get(2), (await events(page)).get(3)];
   let [atB, atC] = await pair();
-  assert.ok(atB.x < atC.x - 10 && atB.y < atC.y);
+  assert.ok(atB.y < atC.y);
+  const hasRuler = async () => />0 ms</.test(await orrery(page, "svg", { view: "space-time" }));
+  assert.equal(await hasRuler(), false);
   await press(page, "Shift+A");
+  assert.equal(await hasRuler(), true);
   [atB, atC] = await pair();
   assert.ok(Math.abs(atB.x - atC.x) < 10, "on the axis of simulated time, they are level");
   await press(page, "o");
@@ -49,7 +52,7 @@ test("charts are told in words, and found events are visited by key", async () =
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
   await orrery(page, "seek", 1);
   await press(page, "Shift+D");
-  assert.match(await page.locator(".chart-words tr", { hasText: /in flight/i }).first().locator("td").textContent(), /\b2\b/);
+  assert.match(await page.locator("#drawer").getByRole("img").getAttribute("aria-label"), /Messages in flight: PREPARE 2\./);
   await press(page, "e");
   await page.getByLabel("Filter the steps").fill("timer fires");
   await page.getByLabel("Filter the steps").blur();
