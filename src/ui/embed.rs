@@ -11,6 +11,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::SceneInput;
 use crate::session::page::figure::draw_views;
 use crate::session::page::heading::Heading;
+use crate::session::watch::outline::outline;
 use crate::session::{ExportViews, Input, Picture, Session, Shown};
 
 /// A frame that is lower than this has no room for the legend, px.
@@ -62,7 +63,7 @@ pub fn draw(
 ) -> RunPicture {
     let options =
         RunOptions { screen: Screen::Laptop, hides_legend: size.1 < MIN_HEIGHT_FOR_LEGEND, ..options.clone() };
-    draw_views(shown, input, (views, &options), size, |timeline| timeline)
+    draw_views(shown, (input, &outline(shown)), (views, &options), size, |timeline| timeline)
 }
 
 /// The parts around those pictures, which are only one row of controls.

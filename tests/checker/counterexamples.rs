@@ -109,10 +109,10 @@ fn the_user_is_not_blamed_for_a_crash_in_a_counterexample() {
 }
 
 #[test]
-fn only_a_diagram_explains_its_bars_and_faded_messages() {
+fn only_a_diagram_explains_its_bars_and_dotted_messages() {
     let saved = checked(&program("joined-stale-load")).1;
     for (view, is_explained) in [("space-time", true), ("arena", false)] {
         let svg = answer(&["render", &saved, "--view", view]);
-        assert_eq!([svg.contains("bar is"), svg.contains("faded")], [is_explained; 2], "{svg}");
+        assert_eq!([svg.contains("bar is"), svg.contains("dotted")], [is_explained; 2], "{svg}");
     }
 }

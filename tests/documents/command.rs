@@ -456,7 +456,7 @@ fn a_picture_stands_alone_and_is_what_the_page_shows() {
     assert_eq!(lines(&opening), lines(&body));
     // Without -o it goes to standard output, and every option changes it.
     let stamped = answer(&["render", "lamport-clock", "--scenario", "six-events"]);
-    assert!(stamped.contains(">L1</text>") && !stamped.contains(">L4</text>"), "the picture opens with the stamps");
+    assert!(stamped.contains(">(1, A)</text>") && !stamped.contains(">(4, "), "the picture opens with the stamps");
     let words = ["render", "raft", "--scenario", "two-crowns", "--bare"];
     assert_eq!(answer(&words), opening);
     let explicit = ["--at", "46", "--view", "space-time", "--theme", "light", "--axis", "step"];

@@ -76,8 +76,7 @@ fn every_arrow_of_a_long_counterexample_has_its_full_name() {
     let (program, saved, picture) = (file("relay.orr", RELAY), file("relay.orrery.json", ""), file("relay.svg", ""));
     assert_eq!(orrery(&["check", &program, "--save", &saved]).status.code(), Some(1));
     answer(&["render", &saved, "--bare", "-o", &picture]);
-    // Each label is in the file twice, as its halo and as its letters.
-    assert_eq!(text_of_picture(&picture).matches("HANDOVER").count(), 2 * 30, "{}", text_of_picture(&picture));
+    assert_eq!(text_of_picture(&picture).matches("HANDOVER").count(), 30, "{}", text_of_picture(&picture));
 }
 
 #[test]

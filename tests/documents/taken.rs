@@ -50,7 +50,7 @@ fn a_stretch_of_a_run_is_drawn_as_a_whole() {
     let run = ["two-phase-commit", "--scenario", "both-voted-yes"];
     let drawn = |words: &[&str]| answer(&[&["render"][..], &run[..], words].concat());
     let (whole, part) = (drawn(&["--from", "0"]), drawn(&["--from", "5", "--until", "110ms"]));
-    let marks = |text: &str| text.matches("<use xlink:href=\"#").count();
+    let marks = |text: &str| text.matches("<use xlink:href=\"#").count() + text.matches("r=\"3.75\"").count();
     assert!(marks(&whole) > marks(&part) && marks(&part) > 3);
     assert!(part.contains("step 8</title>"), "it ends with the last event before the end");
     refused(

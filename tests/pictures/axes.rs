@@ -49,7 +49,8 @@ fn the_event_at_the_place_of_an_event_stands_there() {
 
 #[test]
 fn the_axis_changes_and_what_is_looked_at_stays() {
-    let mut session = open("raft", "cold-start");
+    // Only where the clocks are wrong does local time differ from simulated time.
+    let mut session = open("berkeley", "wild-clock");
     let (event, selection) = (session.playback.event, session.selection.selection);
     let mut pictures = Vec::new();
     for axis in TimeAxis::ALL {

@@ -100,7 +100,8 @@ fn nothing_is_stopped_before_there_is_something_to_stop_it() {
                 let is_cut =
                     |event: &&u32| session.recording().row(**event).is_some_and(|row| row.kind == EventKind::Cut);
                 let Some(cut) = { cuts }.find(is_cut).filter(|cut| **cut > row.sent) else { continue };
-                for hit in list.hits.iter().filter(|hit| hit.id == HitTarget::Message(serial)) {
+                let arrows = list.hits.iter().filter(|hit| matches!(hit.shape, HitShape::Segment(..)));
+                for hit in arrows.filter(|hit| hit.id == HitTarget::Message(serial)) {
                     let (end, cut) = (hit.shape.bounds().right(), frame.along(*cut as f32));
                     assert!(
                         end >= cut.min(frame.far_edge()) - 0.5,

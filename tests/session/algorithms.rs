@@ -92,16 +92,17 @@ fn scenarios_about_clocks_open_with_their_stamps() {
         let text = |item: &DrawItem| if let DrawItem::Text(text) = item { Some(text.text.clone()) } else { None };
         list.items.iter().filter_map(text).collect::<Vec<_>>()
     };
-    let count = |texts: &[String], text: &str| texts.iter().filter(|other| *other == text).count();
+    let count =
+        |texts: &[String], time: u32| texts.iter().filter(|text| text.starts_with(&format!("({time}, "))).count();
     let session = opened("lamport-clock", "six-eight-ten");
     let texts = written(&session);
-    for published in ["L6", "L61", "L69", "L70"] {
+    for published in [6, 61, 69, 70] {
         assert!(count(&texts, published) >= 1, "{published} is not among {texts:?}");
     }
-    assert_eq!(count(&texts, "L1"), 0);
+    assert_eq!(count(&texts, 1), 0);
     // The broken rule is shown as it is: a sending and its receipt with one stamp.
     let texts = written(&opened("lamport-clock", "no-plus-one"));
-    assert!(count(&texts, "L3") >= 2 && count(&texts, "L4") == 0, "{texts:?}");
+    assert!(count(&texts, 3) >= 2 && count(&texts, 4) == 0, "{texts:?}");
     for (id, stamp) in [
         ("vector-clock", TimestampKind::Vector),
         ("hlc", TimestampKind::Hybrid),

@@ -67,9 +67,11 @@ fn the_calm_view_is_saved_as_shown_and_tells_no_answer_early() {
     for quarter in 0..24 {
         assert!(texts(&session.calm_frame(&figure, quarter as f32 / 4.0)).contains("now"));
     }
-    let of_tools = session.figure(&figure, session.playback.event as f32);
+    let with_table = texts(&session.chosen_figure(&figure));
     session.update(SessionMessage::Field(FieldId::Figure(ExportField::Views), "1".to_owned()));
-    assert_eq!(texts(&session.chosen_figure(&session.view.picture)), texts(&of_tools));
+    let without_table = texts(&session.chosen_figure(&session.view.picture));
+    assert!(with_table.contains("on disk") && !without_table.contains("on disk"), "{without_table}");
+    assert!(without_table.contains(&session.watch_view().expect("watched").sentence));
     assert!(!Session::landing().exports_calm_view());
 }
 

@@ -278,9 +278,9 @@ pub fn picture_on(
         other => return Err(format!("unknown view “{other}”; expected space-time or arena")),
     };
     let input = shown.scene_input_on(shown.time_scale_on(axis), shown.playback.event as f32, None, 1.0);
-    let (input, mut options) = prepare(shown, input, theme);
+    let (input, outline, mut options) = prepare(shown, input, theme);
     options.hides_legend = true;
-    let mut list = draw_views(shown, &input, (views, &options), (width, height), |timeline| timeline).list;
+    let mut list = draw_views(shown, (&input, &outline), (views, &options), (width, height), |timeline| timeline).list;
     for hit in list.hits.iter_mut().filter(|hit| hit.label.is_empty() && matches!(hit.shape, HitShape::Circle(..))) {
         hit.label = sentence::hit(&input, hit.id);
     }

@@ -1,7 +1,7 @@
 //! The views `space-time`, `arena`, and `both`: the Timeline, the Network picture, or one above the other, without the
 //! state table.
 
-use orrery_scene::internal::{RunOptions, RunPicture, Screen, incident_heading, network_view};
+use orrery_scene::internal::{Outline, RunOptions, RunPicture, Screen, incident_heading, network_view};
 
 use crate::document::full_title;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Stroke};
@@ -10,9 +10,10 @@ use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::overview::page_frame;
 use crate::scene::words::sentence;
+use crate::session::lookup::messages_in_flight;
 use crate::session::page::timeline::timeline_with_tools;
 use crate::session::shown::Shown;
-use crate::session::watch::outline::outline_at;
+use crate::session::watch::outline::column_choice;
 use crate::session::{ExportOptions, ExportViews};
 
 /// The share of the height that the Network picture takes when it's above the Timeline.
@@ -27,16 +28,15 @@ const LEGEND_HEIGHT: f32 = 30.0;
 /// Draws these views on a transparent background. `finish` may change the Timeline before it's put in place.
 pub(crate) fn draw_views(
     shown: &Shown,
-    input: &SceneInput<'_>,
+    (input, outline): (&SceneInput<'_>, &Outline),
     (views, options): (ExportViews, &RunOptions),
     (width, height): (f32, f32),
     finish: impl FnOnce(DisplayList) -> DisplayList,
 ) -> RunPicture {
-    let outline = outline_at(shown, input.event);
     let options = RunOptions { hides_table: true, has_switch: false, ..options.clone() };
     let network = |height: f32, hides_legend: bool| {
         let mut picture =
-            network_view(input, &outline, &RunOptions { hides_legend, ..options.clone() }, (width, height));
+            network_view(input, outline, &RunOptions { hides_legend, ..options.clone() }, (width, height));
         remove_background(&mut picture.list);
         picture
     };
@@ -48,7 +48,7 @@ pub(crate) fn draw_views(
     let is_vertical = shown.view.looks.turned.unwrap_or(width <= MAX_PHONE_WIDTH && width < height - top);
     let screen = if is_vertical { Screen::Phone } else { options.screen };
     let mut timeline =
-        timeline_with_tools(shown, input, &outline, &RunOptions { screen, ..options.clone() }, (width, height - top));
+        timeline_with_tools(shown, input, outline, &RunOptions { screen, ..options.clone() }, (width, height - top));
     remove_background(&mut timeline.list);
     if views == ExportViews::Diagram {
         return RunPicture { list: finish(timeline.list), ..timeline };
@@ -65,14 +65,20 @@ pub(super) fn remove_background(list: &mut DisplayList) {
     list.items.drain(..count);
 }
 
-/// The input and the options for a picture that leaves the page.
-pub(crate) fn prepare<'a>(shown: &Shown, mut input: SceneInput<'a>, theme: Theme) -> (SceneInput<'a>, RunOptions) {
+/// What a picture that leaves the page is drawn from. It has its own outline, because the page's grows with the steps
+/// that were visited.
+pub(crate) fn prepare<'a>(
+    shown: &Shown,
+    mut input: SceneInput<'a>,
+    theme: Theme,
+) -> (SceneInput<'a>, Outline, RunOptions) {
     if matches!(input.selection, Selection::Event(_)) {
         // The picture highlights the current step by itself.
         input.selection = Selection::Nothing;
     }
     let screen = if theme == Theme::Projector { Screen::Room } else { Screen::Laptop };
-    (input, RunOptions { screen, pinned_lanes: shown.pins.lanes.clone(), ..RunOptions::default() })
+    let outline = Outline::of(input.recording, &column_choice(shown), input.event);
+    (input, outline, RunOptions { screen, pinned_lanes: shown.pins.lanes.clone(), ..RunOptions::default() })
 }
 
 /// The exported views at this moment, under their title.
@@ -89,13 +95,13 @@ pub(crate) fn figure_with(
     finish: impl FnOnce(DisplayList) -> DisplayList,
 ) -> DisplayList {
     let (width, height) = (export.width as f32, export.height as f32);
-    let (input, options) = prepare(shown, shown.scene_input(moment, None, 1.0), export.colours());
+    let (input, outline, options) = prepare(shown, shown.scene_input(moment, None, 1.0), export.colours());
     let options = RunOptions { first_event, hides_legend: !export.legend, ..options };
     let header = header(shown, export, input.event);
     let (top, mut list) = (header.height, DisplayList::new(width, height));
     let size = (width, (height - top).max(MIN_HEIGHT));
     list.place(header, pt(0.0, 0.0));
-    list.place(draw_views(shown, &input, (export.views, &options), size, finish).list, pt(0.0, top));
+    list.place(draw_views(shown, (&input, &outline), (export.views, &options), size, finish).list, pt(0.0, top));
     list
 }
 
@@ -108,7 +114,11 @@ pub(crate) fn figure_heading(shown: &Shown, event: u32, has_timeline: bool) -> (
     let (headline, detail) = incident_heading(shown.recording(), &incident);
     let bars = if has_timeline && !incident.calls.is_empty() { " Each bar is a client operation." } else { "" };
     let faded = if has_timeline && !incident.idle.is_empty() { " The faded messages change nothing." } else { "" };
-    (headline, format!("Counterexample in {}. {detail}{bars}{faded}", shown.card().name))
+    // The messages in flight are part of an endless loop, if there is one.
+    let is_in_flight =
+        incident.loop_start.is_none() && messages_in_flight(&shown.recording().world_at(event)).next().is_some();
+    let dotted = if has_timeline && is_in_flight { " The dotted messages haven't arrived yet." } else { "" };
+    (headline, format!("Counterexample in {}. {detail}{bars}{faded}{dotted}", shown.card().name))
 }
 
 fn header(shown: &Shown, export: &ExportOptions, event: u32) -> DisplayList {

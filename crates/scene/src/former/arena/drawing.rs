@@ -3,6 +3,7 @@
 use super::layout::ArenaGeometry;
 use super::layouts::LayoutInput;
 use super::process;
+use super::process_fog::draw_process_fog;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::DisplayList;
@@ -24,6 +25,8 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
     network_at(&mut list, input, &geometry.centres, geometry.disc);
     for process in ProcessId::all(input.process_count()) {
         process::draw_details(&mut list, input, &geometry, process);
+        let disc = (geometry.centres[process.index()], geometry.disc);
+        draw_process_fog(&mut list, input, process, disc, geometry.detailed);
     }
     list
 }

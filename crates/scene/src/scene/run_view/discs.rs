@@ -44,7 +44,8 @@ pub(super) fn draw_processes(
     for (row, &(process, across)) in table.rows.iter().zip(&geometry.lanes) {
         let (at, radius) = (geometry.point(geometry.now, across), geometry.disc_radius());
         let is_stale = is_stale(input, options, process);
-        let description = format!("process {process}{}{}", if row.role.is_empty() { "" } else { ", " }, row.role);
+        let role = if row.role.is_empty() { String::new() } else { format!(" ({})", row.role) };
+        let description = format!("process {process}{role}");
         let lane = geometry.band((0.0, geometry.now), across, geometry.pitch.min(44.0));
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), description.clone());
         draw_name_and_role(list, input, geometry, row, (across, is_stale));

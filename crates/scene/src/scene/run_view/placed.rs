@@ -18,6 +18,8 @@ const MAX_EVENTS: u32 = 2_500;
 const KEY_EVENT_GAP: f32 = 4.0;
 /// Only this many of the newest events get captions.
 const MAX_CAPTIONED: u32 = 300;
+/// Nothing is drawn further beyond the edge than this, px.
+const MAX_OVERHANG: f32 = 10_000.0;
 /// The number of steps that a typical message takes.
 const STEPS_PER_HOP: f32 = 5.0;
 
@@ -30,7 +32,9 @@ pub fn diagram_at(list: &mut DisplayList, input: &SceneInput<'_>, given: &Diagra
     };
     let (from, to) = input.time_scale().visible_events(given);
     let to = to.min(input.event);
-    let along = |moment: f32| given.along(input.time_scale().position_of_event(moment));
+    // A clock can be hours off, and no line should be that long.
+    let (near, far) = (given.near_edge() - MAX_OVERHANG, given.far_edge() + MAX_OVERHANG);
+    let along = |moment: f32| given.along(input.time_scale().position_of_event(moment)).min(far).max(near);
     let (stride, mut taken) = (to.saturating_sub(from) / MAX_EVENTS + 1, Set::new());
     let rows = input.recording.rows(from, to).filter(|(event, row)| {
         let has_lane = row.at_process().is_none_or(|process| given.has_lane(process.0));

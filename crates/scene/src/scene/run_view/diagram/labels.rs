@@ -128,6 +128,8 @@ impl<'a> Labeler<'a> {
         let (least, count) = match self.input.incident() {
             Some(_) => (Relevance::Old, usize::MAX),
             None if is_magnified => (Relevance::Idle, usize::MAX),
+            // In a drawing or a log, each message has a text of its own.
+            None if self.input.recording.algorithm().recorded().is_some() => (Relevance::Idle, usize::MAX),
             None => (Relevance::Idle, MAX_NAMES),
         };
         let named =
