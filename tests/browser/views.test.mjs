@@ -34,7 +34,7 @@ test("the diagram is turned, counts time, shows timestamps, and hides lanes", as
   [atB, atC] = await pair();
   assert.ok(Math.abs(atB.y - atC.y) < 10 && atB.x < atC.x, "turned, the lanes are side by side");
   await press(page, "o");
-  const hasLamportTimestamps = async () => (await orrery(page, "svg", {})).includes(">L2<");
+  const hasLamportTimestamps = async () => (await orrery(page, "svg", {})).includes(">2<");
   assert.equal(await hasLamportTimestamps(), false);
   await page.getByRole("group", { name: "Timestamps" }).getByRole("button", { name: "Lamport" }).click();
   assert.equal(await hasLamportTimestamps(), true);
@@ -129,7 +129,7 @@ test("a fault with numbers goes into the fault script, and a crashed process get
   assert.match((await sentences(page, event, event))[0], /a new disk/);
   assert.match(JSON.stringify((await orrery(page, "state")).A), /"currentTerm":"0"/);
   await press(page, ".");
-  await page.getByRole("dialog").getByLabel(/^messages/).fill("300");
+  await page.getByRole("dialog", { name: "More faults" }).getByRole("textbox", { name: /^Messages lost/ }).fill("30");
   await press(page, "Tab", "Escape", "f");
   const script = page.getByRole("region", { name: "Scheduled faults" });
   await script.getByRole("searchbox").fill("30.0");
