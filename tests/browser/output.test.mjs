@@ -28,7 +28,7 @@ test("an SVG holds the picture on screen, with or without its table and its lege
   const event = await orrery(page, "event");
   assert.equal(name, `raft-two-crowns-step-${event}.svg`);
   const text = bytes.toString("utf8");
-  for (const part of ["Two leaders at once", `step ${event}`, ">now<", ">in flight<", ">term<", "#0F141A", "<title>", "system-ui"]) {
+  for (const part of ["Two leaders at once", `step ${event}`, ">now<", ">in flight<", ">Acks<", "#0F141A", "<title>", "system-ui"]) {
     assert.ok(text.includes(part), part);
   }
   // This page's policy would refuse the one style that the document has.
@@ -39,14 +39,14 @@ test("an SVG holds the picture on screen, with or without its table and its lege
   assert.equal(broken, "");
   await dialog(page).getByLabel("legend").selectOption({ label: "no" });
   const bare = await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click());
-  assert.ok(!bare.bytes.toString("utf8").includes(">in flight<") && bare.bytes.toString("utf8").includes(">term<"));
+  assert.ok(!bare.bytes.toString("utf8").includes(">in flight<") && bare.bytes.toString("utf8").includes(">Acks<"));
   await press(page, "Escape");
   await page.getByRole("button", { name: "Network", exact: true }).click();
   await press(page, "Shift+Y");
   assert.deepEqual(await dialog(page).getByLabel("content").locator("option").allTextContents(), ["with the state table", "without the state table"]);
   await dialog(page).getByLabel("content").selectOption({ label: "without the state table" });
   const network = (await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click())).bytes.toString("utf8");
-  assert.deepEqual([">now<", ">term<", ">leader<"].map((part) => network.includes(part)), [false, false, true]);
+  assert.deepEqual([">now<", ">Acks<", ">leader<"].map((part) => network.includes(part)), [false, false, true]);
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -227,6 +227,9 @@ test("the person's own contrast and colours reach the canvases, and marks keep t
       return [...seen].sort((a, b) => b[1] - a[1]).map(([colour]) => colour);
     });
   const { page, context, faults } = await open(site);
+  // RequestVote is blue, and the Timeline shows it only around an election.
+  await orrery(page, "seek", 4);
+  await painted(page);
   const usual = await tones(page);
   assert.ok(usual.includes("43,124,240"), "the usual blue");
   await page.emulateMedia({ contrast: "more" });
