@@ -11,6 +11,7 @@ pub(crate) mod api;
 mod cache;
 mod challenge;
 mod commands;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod control;
 mod drawing;
 pub(crate) mod events;
@@ -18,6 +19,7 @@ mod explore;
 mod field;
 pub(crate) mod interfere;
 mod lab;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod labels;
 pub(crate) mod lecture;
 pub(crate) mod lesson;

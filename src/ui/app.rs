@@ -127,6 +127,8 @@ impl Component for App {
         } else if tool.is_none() && embed.is_none_or(|embed| embed.views.is_none()) {
             session.update(calm::first_question_message());
         }
+        // What the address says about the view must not clear what there is to say about its run.
+        let notice = session.feedback.notice.take();
         match tool {
             Some(tool) => session.handle(Input::Tool(tool)),
             None => open_usual_tool(&mut session),
@@ -134,6 +136,7 @@ impl Component for App {
         if let Some(picture) = embed.and_then(Embed::picture).or_else(address::named_picture) {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
         }
+        session.feedback.notice = notice.or(session.feedback.notice.take());
         let address = Address::new(&session);
         session.view.looks.theme = browser::theme();
         session.view.looks.touched = browser::matches_media("(pointer: coarse), (max-width: 500px)");

@@ -162,7 +162,7 @@ for (const [width, height] of [[390, 844], [683, 328], [341, 164]]) {
 
 test("what opens by a key has the focus, and Escape closes it and gives the focus back", async () => {
   const { page, context, faults } = await open(site);
-  for (const [key, part] of [["f", ".tracks"], ["Shift+W", ".result"]]) {
+  for (const [key, part] of [["f", ".schedule"], ["Shift+W", ".result"]]) {
     const opener = page.getByRole("button", { name: /Forward one step/ });
     await opener.focus();
     await press(page, key, "Tab");

@@ -74,7 +74,7 @@ test("a line through Network parts it, and so does the button of a playground", 
 test("its command is in the search, and says how to choose a side", async () => {
   const { page, context, faults } = await raft();
   await press(page, "/");
-  await page.keyboard.type("Split the network, with the checked processes on one side");
+  await page.keyboard.type("Split the network, with the selected processes on one side");
   await press(page, "Enter");
   assert.match(await notice(page), /^First choose one side/);
   assert.deepEqual(await faults(), []);

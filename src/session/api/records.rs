@@ -301,6 +301,6 @@ pub fn marks(shown: &Shown, picture: &DisplayList) -> Vec<MarkRecord> {
     let area = Rect::new(0.0, 0.0, picture.width, picture.height);
     let marks = reachable_hits(&picture.hits, &area).into_iter();
     let records =
-        marks.map(|(at, hit)| MarkRecord { text: shown.tooltip_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
+        marks.map(|(at, hit)| MarkRecord { text: shown.hover_text(hit.id, hit.label.clone()), x: at.x, y: at.y });
     records.filter(|mark| !mark.text.is_empty()).collect()
 }

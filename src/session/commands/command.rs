@@ -76,7 +76,7 @@ fn fault_commands() -> Vec<Command> {
         fault_command("Duplicate the message", &["u"], QuickAction::Double),
         fault_command("Fire the process's timer now", &["t"], QuickAction::Now),
         fault_command("Send a request", &["w"], QuickAction::Request),
-        fault_command("Split the network, with the checked processes on one side", &["i"], QuickAction::Isolate),
+        fault_command("Split the network, with the selected processes on one side", &["i"], QuickAction::Isolate),
         fault_command("Heal every link", &["Shift+|", "\\"], QuickAction::HealAll),
         command(
             "Faults and requests",

@@ -4,7 +4,11 @@
 const FORMER_NAMES: &[(&str, &str)] = &[
     ("Search for runs, concepts, and commands", "Find a command"),
     ("Send a request", "Hand in a request"),
-    ("Split the network, with the checked processes on one side", "Isolate the chosen processes"),
+    ("Split the network, with the selected processes on one side", "Isolate the chosen processes"),
+    (
+        "Split the network, with the selected processes on one side",
+        "Split the network, with the checked processes on one side",
+    ),
     (
         "Deliver the message, or run the first event under “Choose what happens next”",
         "Deliver the message, or do what is first in the next-up list",
@@ -60,7 +64,7 @@ const FORMER_NAMES: &[(&str, &str)] = &[
     ),
     ("Delay the message, or slow down the process", "Delay the message, slow the process down"),
     (
-        "Split the network, with the checked processes on one side",
+        "Split the network, with the selected processes on one side",
         "Split the network: the ticked processes on one side",
     ),
     (
@@ -148,7 +152,7 @@ const FORMER_NAMES: &[(&str, &str)] = &[
     ),
     // Technical terms that no command name contains.
     (
-        "Split the network, with the checked processes on one side",
+        "Split the network, with the selected processes on one side",
         "Cut the ticked processes off: partition, split brain",
     ),
     ("Show the causal past, causal future, and concurrent events", "Happened before, causality, light cone"),

@@ -44,6 +44,7 @@ impl Shown {
     }
 
     /// Whether the user can choose the picture. An open question decides by itself, and so does a comparison.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn has_picture_switch(&self) -> bool {
         self.reveal_limit().is_none() && self.comparison.compare.is_none()
     }

@@ -6,13 +6,13 @@ use crate::session::interfere::split::end_split;
 use crate::session::message::{Input, Panel, PanelMessage, SpeakerMessage};
 use crate::session::opening::replay::stop_opening;
 use crate::session::session::Session;
+use crate::session::view::drawer::show_panel;
 
 impl Session {
     pub(in crate::session) fn update_panel(&mut self, message: PanelMessage) {
         match message {
             PanelMessage::Show(panel) => {
-                self.view.panel = panel;
-                self.playback.playing = false;
+                show_panel(&mut self.stage(), panel);
                 self.workspace.explore.open();
             }
             PanelMessage::Close => self.close_topmost(),

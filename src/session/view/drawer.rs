@@ -118,6 +118,13 @@ fn is_about_timeline(message: &SessionMessage) -> bool {
     )
 }
 
+/// Shows a panel. One that covers the run pauses it, whereas a tool decides that for itself.
+pub(in crate::session) fn show_panel(stage: &mut Stage<'_>, panel: Panel) {
+    let is_tool = stage.drawer.is_some() && !panel.is_result() && tool_of_panel(panel).is_some();
+    stage.view.panel = panel;
+    stage.playback.playing &= is_tool;
+}
+
 /// The tool that has the contents of a released panel, or the button that leads to it.
 fn tool_of_panel(panel: Panel) -> Option<Tool> {
     match panel {

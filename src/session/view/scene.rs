@@ -1,11 +1,14 @@
 //! What a picture of the run needs, and the sentence for each mark in it.
 
+use orrery_scene::internal::sign_meaning;
+
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::input::time_scale::TimeScale;
 use crate::scene::symbols::mark::MarkState;
 use crate::scene::words::sentence;
+use crate::session::message::Tool;
 use crate::session::shown::{SPEEDS, Shown};
 
 impl Shown {
@@ -53,6 +56,22 @@ impl Shown {
         match hit {
             HitTarget::Other(event) => self.other_run_sentence(event),
             hit => sentence::hit(&self.scene_input(self.playback.event as f32, None, 1.0), hit),
+        }
+    }
+
+    /// What the page shows while the pointer is on this mark. It is empty for the background and for the state table.
+    pub(crate) fn hover_text(&self, hit: HitTarget, label: String) -> String {
+        if hit.is_ground() || matches!(hit, HitTarget::Cell(..)) {
+            return String::new();
+        }
+        let text = match self.drawer.is_none() || self.open_tool() == Some(Tool::Causality) {
+            true => self.tooltip_of(hit, label),
+            false if label.is_empty() => self.sentence_of(hit),
+            false => label,
+        };
+        match sign_meaning(self.recording(), hit) {
+            Some(meaning) => format!("{text} {meaning}"),
+            None => text,
         }
     }
 

@@ -16,6 +16,9 @@ pub struct FocusTracker {
     last_focused: Option<HtmlElement>,
     /// Element that had the focus before the panel was opened.
     return_to: Option<HtmlElement>,
+    has_schedule: bool,
+    /// Element that had the focus before the drawer was opened.
+    drawer_opener: Option<HtmlElement>,
 }
 
 impl FocusTracker {
@@ -40,9 +43,23 @@ impl FocusTracker {
             // It may be gone; then the focus stays where the browser puts it.
             let _ = previous.focus();
         }
+        let has_schedule = tool == Some(Tool::Settings) && shown.view.looks.tracks;
+        let had_schedule = std::mem::replace(&mut self.has_schedule, has_schedule);
+        if old_tool.is_none() && tool.is_some() {
+            self.drawer_opener = self.last_focused.clone().filter(|_| !browser::has_lost_focus());
+        }
+        if has_schedule && !had_schedule && self.last_focused.is_some() {
+            // It is the last thing in Settings, so it usually unfolds out of sight.
+            browser::focus("tracks");
+        }
         let was_removed = self.last_focused.as_ref().is_some_and(|element| !element.is_connected());
         match (old_tool, tool) {
-            (Some(_), None) if was_removed && browser::has_lost_focus() => _ = browser::focus(TOOLS_BUTTON_ID),
+            (Some(_), None) if was_removed && browser::has_lost_focus() => {
+                _ = self.drawer_opener.take().map(|opener| opener.focus());
+                if browser::has_lost_focus() {
+                    browser::focus(TOOLS_BUTTON_ID);
+                }
+            }
             // In a narrow window, the drawer is under the picture.
             (None, Some(_)) if browser::can_scroll() && panel == Panel::None && self.last_focused.is_some() => {
                 browser::element(DRAWER_ID).iter().for_each(|drawer| drawer.scroll_into_view_with_bool(false));

@@ -1,6 +1,5 @@
 //! Pointer on the pictures: what it is over, and what pressing and dragging there mean.
 
-use orrery_scene::internal::sign_meaning;
 use web_sys::{HtmlElement, PointerEvent};
 use yew::prelude::*;
 
@@ -47,15 +46,10 @@ impl App {
         self.calm_picture.borrow().as_ref()?.hit_test(event.offset_x() as f32, event.offset_y() as f32, is_finger)
     }
 
-    /// Shows a tooltip that says what an event or a message is, and what its symbol means.
+    /// Shows a tooltip that says what a mark is, and what its symbol means.
     fn show_mark_tooltip(&self, mark: Option<(HitTarget, String)>, event: &MouseEvent) {
         let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
-        let mark =
-            mark.filter(|(id, _)| matches!(id, HitTarget::Event(_) | HitTarget::Other(_) | HitTarget::Message(_)));
-        let text = mark.map(|(id, label)| match sign_meaning(self.session.borrow().calm_run().recording(), id) {
-            Some(meaning) => format!("{label} {meaning}"),
-            None => label,
-        });
+        let text = mark.map(|(id, label)| self.session.borrow().calm_run().hover_text(id, label));
         tooltip::show(&tooltip, &text.unwrap_or_default(), Some(event));
     }
 
@@ -81,7 +75,7 @@ impl App {
         }
         let message = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
         let message = message.or_else(|| self.move_cut_message(x, y));
-        let opens_popover = matches!(hit, Some(HitTarget::Message(_)));
+        let is_event = matches!(hit, Some(HitTarget::Event(_)));
         let is_answer = matches!(message, Some(SessionMessage::Question(_)));
         if let Some(message) = message {
             self.perform(ctx, message.into());
@@ -93,7 +87,7 @@ impl App {
             });
         }
         // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.
-        self.show_mark_tooltip(mark.filter(|_| !is_answer && !opens_popover), event);
+        self.show_mark_tooltip(mark.filter(|_| !is_answer && is_event), event);
     }
 
     /// Message that moves the cut of a question's answer to the pressed point of a lane.

@@ -80,7 +80,11 @@ fn scenario_chips(session: &Session, view: &WatchView, dispatch: &Callback<Input
     if session.is_changed() && session.lens.process.is_none() {
         all.extend(fault_chips(session));
         all.extend(setting_chips(session));
-    } else if all.is_empty() {
+    } else if session.open_tool().is_some() {
+        // The introduction, which names the disabled rules, isn't shown beside the drawer.
+        all.extend(setting_chips(session));
+    }
+    if all.is_empty() && !session.is_changed() {
         return html! {};
     }
     let undo = html! {
