@@ -28,7 +28,7 @@ test("an SVG holds the picture on screen, with or without its table and its lege
   const event = await orrery(page, "event");
   assert.equal(name, `raft-two-crowns-step-${event}.svg`);
   const text = bytes.toString("utf8");
-  for (const part of ["Two leaders at once", `step ${event}`, ">now<", ">in flight<", ">Acks<", "#0F141A", "<title>", "system-ui"]) {
+  for (const part of ["Two leaders at once", `step ${event}`, ">now<", ">in flight<", ">log<", "#0F141A", "<title>", "system-ui"]) {
     assert.ok(text.includes(part), part);
   }
   // This page's policy would refuse the one style that the document has.
@@ -39,14 +39,14 @@ test("an SVG holds the picture on screen, with or without its table and its lege
   assert.equal(broken, "");
   await dialog(page).getByLabel("legend").selectOption({ label: "no" });
   const bare = await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click());
-  assert.ok(!bare.bytes.toString("utf8").includes(">in flight<") && bare.bytes.toString("utf8").includes(">Acks<"));
+  assert.ok(!bare.bytes.toString("utf8").includes(">in flight<") && bare.bytes.toString("utf8").includes(">log<"));
   await press(page, "Escape");
   await page.getByRole("button", { name: "Network", exact: true }).click();
   await press(page, "Shift+Y");
   assert.deepEqual(await dialog(page).getByLabel("content").locator("option").allTextContents(), ["with the state table", "without the state table"]);
   await dialog(page).getByLabel("content").selectOption({ label: "without the state table" });
   const network = (await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click())).bytes.toString("utf8");
-  assert.deepEqual([">now<", ">Acks<", ">leader<"].map((part) => network.includes(part)), [false, false, true]);
+  assert.deepEqual([">now<", ">log<", ">leader<"].map((part) => network.includes(part)), [false, false, true]);
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
