@@ -57,6 +57,8 @@ pub struct Shown {
     pub(crate) pins: Pins,
     /// It is there if the run is shown on the page, as opposed to being used by the command or by a program.
     pub(crate) drawer: Option<Drawer>,
+    /// Whether `feedback.spoken` is about something other than the step, such as the selection or a cut.
+    pub(crate) speaks_aside: bool,
     /// It is there if the run is a playground.
     pub(crate) live: Option<Live>,
     /// In a shorter copy, which has no scenario because that would reveal the future, the id of the original's.
@@ -173,6 +175,7 @@ impl Shown {
             view: View::default(),
             pins: Pins::default(),
             drawer: None,
+            speaks_aside: false,
             live: None,
             original_scenario: None,
             guide: Guide::Nobody,

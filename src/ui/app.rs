@@ -136,7 +136,7 @@ impl Component for App {
         if let Some(picture) = embed.and_then(Embed::picture).or_else(address::named_picture) {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
         }
-        session.feedback.notice = notice.or(session.feedback.notice.take());
+        session.feedback.notice = notice;
         let address = Address::new(&session);
         session.view.looks.theme = browser::theme();
         session.view.looks.touched = browser::matches_media("(pointer: coarse), (max-width: 500px)");

@@ -164,8 +164,11 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
 
 pub(in crate::session) fn update_comparison(stage: &mut Stage<'_>, message: CompareMessage) {
     // The page shows a replaced future by overlaying its fork.
-    let message =
-        if message == CompareMessage::Ghost && stage.drawer.is_some() { CompareMessage::Overlay } else { message };
+    let message = match (message, stage.comparison.compare) {
+        (CompareMessage::Ghost, Some(compare)) if stage.drawer.is_some() && compare.overlaid => CompareMessage::Toggle,
+        (CompareMessage::Ghost, _) if stage.drawer.is_some() => CompareMessage::Overlay,
+        _ => message,
+    };
     match (message, &mut stage.comparison.compare) {
         (CompareMessage::Toggle, Some(_)) => stage.comparison.compare = None,
         (CompareMessage::Toggle, None) => {

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use crate::document::Density;
 use crate::model::{Map, ProcessId};
 use crate::recorded::{ClockRule, CountingRule, Edit, LogicalClock, RecordedRun, apply_edit, read_text};
 use crate::scene::draw::display_list::DisplayList;
@@ -257,10 +256,7 @@ impl DrawingPanel {
             DrawMessage::Clear => self.answers = Map::new(),
             DrawMessage::Step => return self.open_as_run(),
             DrawMessage::Ask => {
-                return self
-                    .open_as_run()
-                    .and(SessionChange::SetDensity(Density::Tools))
-                    .and(SessionChange::ShowPanel(Panel::Exercise));
+                return self.open_as_run().and(SessionChange::ShowPanel(Panel::Exercise));
             }
         }
         Response::default()

@@ -219,9 +219,10 @@ impl EventFilter {
             return Response::refuse("This search covers the whole run, so click “See everything” first.".to_owned());
         }
         if !self.is_on() {
-            return Response::refuse("Set a filter in the list of events first.".to_owned());
+            return Response::refuse("Set a filter in Steps first.".to_owned());
         }
-        let (found, playhead) = (found_events(shown, self).0, shown.playback.event);
+        let (mut found, playhead) = (found_events(shown, self).0.to_vec(), shown.playback.event);
+        found.retain(|found| shown.reveal_limit().is_none_or(|limit| found.event <= limit));
         let next = match forward {
             true => found.iter().find(|found| found.event > playhead),
             false => found.iter().rfind(|found| found.event < playhead),

@@ -11,6 +11,7 @@ use crate::session::field::{
     number_field, process_names, to_strings,
 };
 use crate::session::interfere::act::act;
+use crate::session::interfere::split::end_split;
 use crate::session::message::{ActMessage, FORM_ACTIONS, FieldId, FormAction, SessionMessage};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
@@ -405,10 +406,18 @@ pub(in crate::session) fn apply_form_action(stage: &mut Stage<'_>, action: FormA
     match form_fault(stage, action) {
         Ok(fault) => {
             if act(stage, &Action::Fault(fault)).is_ok() {
-                stage.view.panel = crate::session::Panel::None;
+                close_fault_form(stage);
             }
         }
         Err(why) => stage.refuse(why),
+    }
+}
+
+/// Closes More faults. On the page, a group that is left over would be drawn as the side of a partition.
+pub(in crate::session) fn close_fault_form(stage: &mut Stage<'_>) {
+    stage.view.panel = crate::session::Panel::None;
+    if stage.drawer.is_some() {
+        end_split(stage);
     }
 }
 

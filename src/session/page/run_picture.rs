@@ -11,7 +11,7 @@ use crate::session::shown::Shown;
 use crate::session::watch::changed::change_up_to;
 use crate::session::watch::marks::story_milestones;
 use crate::session::watch::view::is_violated_at;
-use crate::session::{Phase, Picture, QuestionView};
+use crate::session::{Panel, Phase, Picture, QuestionView};
 
 /// A violation is shown with this many of the key steps before it.
 const MAX_CAUSES: usize = 4;
@@ -59,7 +59,8 @@ impl Shown {
     pub(crate) fn dragged_partition(&self) -> Option<Fault> {
         let group: Vec<_> = self.selection.group.iter().copied().collect();
         let has_two_sides = (1..usize::from(self.recording().plan().processes)).contains(&group.len());
-        has_two_sides.then_some(Fault::Isolate { group })
+        // More faults keeps the processes that collude in the same group.
+        (has_two_sides && self.view.panel != Panel::Interfere).then_some(Fault::Isolate { group })
     }
 
     /// Draws the picture in effect. The page calls this through a table, because Network isn't in its first download.

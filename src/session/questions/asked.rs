@@ -220,7 +220,15 @@ pub(in crate::session) fn play_to_question(stage: &mut Stage<'_>, active: Active
     stage.playback.playing = stage.playback.event < active.stop_event;
     let phase = if stage.playback.playing { Phase::Coming } else { Phase::Open };
     stage.questions.active = Some(ActiveQuestion { phase, ..active });
+    close_tools(stage);
     refresh_notes(stage);
+}
+
+/// Closes the page's drawer, whose tools could give the answer away.
+fn close_tools(stage: &mut Stage<'_>) {
+    if stage.drawer.is_some() && !stage.allows_tools_in_questions() {
+        stage.view.density = Density::Simple;
+    }
 }
 
 fn ask_first_question(stage: &mut Stage<'_>) {
@@ -246,6 +254,7 @@ pub(in crate::session) fn ask_question(stage: &mut Stage<'_>, question: Rc<Quest
         stage.feedback.notice = None;
     }
     stage.questions.active = Some(ActiveQuestion::new(question, index, stop));
+    close_tools(stage);
     frame_answers(stage, false);
     refresh_notes(stage);
 }

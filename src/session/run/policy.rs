@@ -49,7 +49,13 @@ impl Shown {
 
     /// Whether the drawer has to stay closed, because its tools could give the answer to a question away.
     pub(crate) fn withholds_tools(&self) -> bool {
-        self.drawer.is_some() && self.open_tool().is_none() && self.reveal_limit().is_some()
+        let is_closed = self.drawer.is_some() && self.open_tool().is_none();
+        is_closed && self.reveal_limit().is_some() && !self.allows_tools_in_questions()
+    }
+
+    /// Whether the author of the run's questions lets students use the tools.
+    pub(in crate::session) fn allows_tools_in_questions(&self) -> bool {
+        self.questions.exercise.density == Some(Density::Tools)
     }
 
     /// The timestamps that the Timeline writes at its events. The clock that an algorithm is about is in its table

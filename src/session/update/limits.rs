@@ -282,6 +282,7 @@ impl Shown {
             view: self.view.clone(),
             pins: self.pins.clone(),
             drawer: self.drawer,
+            speaks_aside: self.speaks_aside,
             live: None,
             original_scenario: self.run.shipped.as_ref().map(|shipped| shipped.id),
             guide: self.guide,

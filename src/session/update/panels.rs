@@ -2,6 +2,7 @@
 
 use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
+use crate::session::interfere::fault_form::close_fault_form;
 use crate::session::interfere::split::end_split;
 use crate::session::message::{Input, Panel, PanelMessage, SpeakerMessage};
 use crate::session::opening::replay::stop_opening;
@@ -34,7 +35,9 @@ impl Session {
         let is_inspected =
             matches!(stage.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
         let has_popover = is_inspected && stage.is_narrated();
-        if stage.view.panel != Panel::None {
+        if stage.view.panel == Panel::Interfere {
+            close_fault_form(stage);
+        } else if stage.view.panel != Panel::None {
             stage.view.panel = Panel::None;
             stage.view.keymap.awaits = None;
         } else if stage.selection.split.open || stage.drawer.is_some() && !stage.selection.group.is_empty() {

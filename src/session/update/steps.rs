@@ -20,9 +20,15 @@ impl Session {
     pub fn update(&mut self, message: impl Into<SessionMessage>) {
         let message = message.into();
         let (selection, spoken) = (self.selection.selection, self.feedback.spoken.clone());
+        let event = self.playback.event;
         self.apply_and_refresh(message);
         if self.selection.selection != selection && self.feedback.spoken == spoken {
             self.feedback.spoken = selection_sentence(self.visible());
+        }
+        if self.playback.event != event || self.playback.playing {
+            self.speaks_aside = false;
+        } else if self.feedback.spoken != spoken {
+            self.speaks_aside = self.feedback.spoken != self.visible().playhead_sentence();
         }
     }
 

@@ -51,6 +51,8 @@ pub(in crate::session) fn update_lanes(stage: &mut Stage<'_>, message: LaneMessa
     let process_count = stage.recording().plan().processes;
     let order = &stage.view.looks.lanes;
     let (next, notice) = match message {
+        // The page can't reorder lanes, so this is also how it undoes the order in an older link.
+        LaneMessage::ShowAll if stage.drawer.is_some() => (LaneOrder::default(), "All lanes are shown.".to_owned()),
         LaneMessage::ShowAll => (order.whole(process_count), "All lanes are shown.".to_owned()),
         LaneMessage::Drag(process, by) => (order.moved(process, by, process_count), String::new()),
         LaneMessage::Group => match lanes_by_partition(stage) {

@@ -57,7 +57,7 @@ pub(crate) fn clock_text(shown: &Shown) -> String {
 /// Does this panel tell more than one process can know, or more than an open question allows?
 pub(crate) fn is_hidden_by_lens(shown: &Shown, panel: Panel) -> bool {
     let explores_future = matches!(panel, Panel::Sweep | Panel::Check);
-    shown.reveal_limit().is_some() && explores_future
+    shown.reveal_limit().is_some() && (explores_future || panel == Panel::Forks && shown.drawer.is_some())
         || shown.lens.viewpoint().is_some()
             && (explores_future || matches!(panel, Panel::Why | Panel::States | Panel::History | Panel::Forks))
 }

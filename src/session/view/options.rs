@@ -162,6 +162,9 @@ pub(in crate::session) fn update_view(stage: &mut Stage<'_>, message: ViewMessag
         ViewMessage::ToggleSource if stage.drawer.is_some() => toggle_code_tool(stage, true),
         ViewMessage::ToggleOptions => stage.view.looks.shown = !stage.view.looks.shown,
         ViewMessage::ToggleCharts => toggle_charts(stage),
+        ViewMessage::ToggleTracks if stage.drawer.is_some() && stage.open_tool() != Some(Tool::Settings) => {
+            stage.view.looks.tracks = true;
+        }
         ViewMessage::ToggleTracks => stage.view.looks.tracks = !stage.view.looks.tracks,
         ViewMessage::ToggleLayers if stage.layers().len() < 2 => {
             stage.refuse("This algorithm isn't built on top of another one.".to_owned())

@@ -151,7 +151,9 @@ pub(crate) fn view_chips(shown: &Shown, picture: Picture) -> Vec<Chip> {
     }
     if looks.lanes != LaneOrder::default() {
         let show_all = ViewMessage::Lane(LaneMessage::ShowAll);
-        add("Lanes hidden".to_owned(), "Show all lanes", GlyphKind::IconEye, show_all.into());
+        let is_whole = looks.lanes.whole(shown.recording().plan().processes) == looks.lanes;
+        let label = if is_whole { "Lanes reordered" } else { "Lanes hidden" };
+        add(label.to_owned(), "Show all lanes", GlyphKind::IconEye, show_all.into());
     }
     chips
 }

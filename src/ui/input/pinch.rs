@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::listeners::Listener;
 use crate::session::{DiagramMessage, Input, Picture};
 use crate::ui::app::SharedSession;
-use crate::ui::browser::browser::listen;
+use crate::ui::browser::browser::{can_scroll, listen};
 use crate::ui::tools;
 
 /// A wheel that turns this far doubles or halves the scale, px.
@@ -32,6 +32,9 @@ pub fn zoom_listeners(canvas: &HtmlCanvasElement, session: &SharedSession, dispa
         let event: &WheelEvent = event.unchecked_ref();
         if event.ctrl_key() {
             zoom(event, js_sys::Math::pow(2.0, (-event.delta_y() / WHEEL_PX_PER_DOUBLING).clamp(-1.0, 1.0)));
+        } else if event.delta_x().abs() > event.delta_y().abs() && !can_scroll() {
+            // A sideways swipe steps through the run, so the browser must not also go back a page.
+            event.prevent_default();
         }
     });
     let on_start = listen(canvas, "touchstart", move |event| at_start.set(finger_distance(&event)));

@@ -34,6 +34,10 @@ pub struct TimeDrag {
 impl App {
     pub(in crate::ui) fn start_time_drag(&mut self, event: &PointerEvent) {
         self.time_drag = None;
+        // A second finger turns the drag into a pinch.
+        if event.pointer_type() == "touch" && !event.is_primary() {
+            return;
+        }
         // A drag goes on when the pointer crosses the switch that lies over the picture.
         browser::capture_pointer(&self.calm_canvas, event);
         if self.start_partition_drag(event) {

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::session::Session;
 use crate::session::page::run_picture::run_options;
 use crate::session::watch::outline::outline;
+use crate::ui::tools;
 
 /// The size of the picture whose legend is listed, in pixels.
 const PICTURE_SIZE: (f32, f32) = (1366.0, 431.0);
@@ -62,8 +63,9 @@ const SYMBOLS: [(&str, &[(&str, &str)]); 4] = [
 pub fn legend_panel(session: &Session) -> Html {
     let shown = session.calm_run();
     let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
-    let on_screen =
-        shown.draw_picture(&input, &outline(shown), &run_options(session, Screen::Laptop), PICTURE_SIZE).legend;
+    let options = run_options(session, Screen::Laptop);
+    let picture = tools::watching().map(|it| (it.draw_picture)(shown, &input, &outline(shown), &options, PICTURE_SIZE));
+    let on_screen = picture.map_or(Vec::new(), |picture| picture.legend);
     html! {
         <div class="run-legend">
             if !on_screen.is_empty() { <h3>{ "At this step" }</h3><p>{ on_screen.join(" · ") }</p> }

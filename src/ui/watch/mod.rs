@@ -44,7 +44,7 @@ pub fn run_parts(session: &Session, view: &WatchView, dispatch: &Callback<Input>
         beside: parameters::parameters(session, dispatch),
         overlay: overlay(session, view, dispatch),
         footer: foot::footer(session, view, dispatch),
-        announcement: text.spoken(),
+        announcement: if session.speaks_aside { session.feedback.spoken.clone() } else { text.spoken() },
     }
 }
 

@@ -107,3 +107,47 @@ fn a_script_gets_the_results_of_the_library_and_leaves_the_drawer_as_it_is() {
         assert_eq!(session.open_tool(), tool);
     }
 }
+
+#[test]
+fn a_question_closes_the_drawer_unless_its_author_allows_tools() {
+    for (density, tool) in [(None, None), (Some(Density::Tools), Some(Tool::Steps))] {
+        let mut session = on_page();
+        session.handle(Input::Tool(Tool::Steps));
+        session.questions.exercise.density = density;
+        session.update(QuestionMessage::Ask);
+        assert!(session.reveal_limit().is_some());
+        assert_eq!(session.open_tool(), tool);
+        session.view.density = Density::Simple;
+        session.handle(Input::Tool(Tool::Steps));
+        assert_eq!(session.open_tool(), tool, "after it was closed");
+    }
+}
+
+#[test]
+fn a_playground_keeps_running_when_a_key_opens_settings() {
+    let mut session = on_page();
+    session.playback.playing = true;
+    session.update(PanelMessage::Show(Panel::Setup));
+    assert!(session.playback.playing);
+    session.update(PanelMessage::Show(Panel::Share));
+    assert!(!session.playback.playing);
+}
+
+#[test]
+fn processes_that_collude_are_not_drawn_as_a_partition() {
+    let mut session = on_page();
+    session.update(PanelMessage::Show(Panel::Interfere));
+    session.update(SelectionMessage::ToggleGroup(ProcessId(1)));
+    assert_eq!((session.selection.group.len(), session.dragged_partition()), (1, None));
+    session.update(PanelMessage::Close);
+    assert_eq!(session.dragged_partition(), None);
+}
+
+#[test]
+fn the_selection_is_announced_until_the_next_step() {
+    let mut session = on_page();
+    session.update(SelectionMessage::Select(Selection::Process(ProcessId(0))));
+    assert!(session.speaks_aside);
+    session.update(PlaybackMessage::Step(1));
+    assert!(!session.speaks_aside);
+}

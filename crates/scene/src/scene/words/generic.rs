@@ -237,6 +237,7 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
         match (group.len(), named.chars().count() <= MAX_SENTENCE_CHARS) {
             (size, true) if size.max(rest) <= MAX_NAMED => named,
             (..=2, _) => format!("The network splits, separating {near} from the other {rest} processes."),
+            (size, _) if rest <= 2 => format!("The network splits, separating {far} from the other {size} processes."),
             (size, _) => format!("The network splits, separating {size} processes from the other {rest} processes."),
         }
     };
