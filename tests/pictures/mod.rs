@@ -20,6 +20,7 @@ mod readable;
 mod released;
 mod run_charts;
 mod simple;
+mod timeline_tools;
 mod watched;
 mod watched_beyond;
 mod watched_held;

@@ -11,7 +11,7 @@ use orrery::sim::Action;
 /// The space above the caption on screens of 1024×768, 1280×720, and 1920×1080, and the enlargement there.
 const SCREENS: [((f32, f32), f32); 3] = [((1024.0, 656.0), 2.0), ((1280.0, 608.0), 2.0), ((1920.0, 968.0), 2.0)];
 /// With more processes than this, even a laptop shows only some of their names.
-const MAX_NAMED_LANES: u16 = 12;
+const MAX_NAMED_LANES: u16 = 9;
 
 #[test]
 fn every_lane_of_both_forks_has_its_name_and_its_symbols() {

@@ -40,7 +40,11 @@ impl Shown {
         let picture = timeline_with_tools(self, &input, &outline_at(self, input.event), &options, size);
         let extent = DiagramExtent { scale, ..extent_of(&picture.geometry, input.event) };
         let view = Viewport { per_step: extent.view.per_step.max(1e-3), ..extent.view };
-        Some((picture.list, DiagramGeometry::of(&input, view, size.0, picture.geometry.height), extent))
+        let mut geometry = DiagramGeometry::of(&input, view, size.0, picture.geometry.height);
+        if let [(_, first), (_, second), ..] = picture.geometry.lanes[..] {
+            geometry.pitch = (second - first).abs();
+        }
+        Some((picture.list, geometry, extent))
     }
 
     pub fn comparison(&self) -> Option<CompareView> {

@@ -163,16 +163,22 @@ fn two_forks_can_be_paired_and_overlaid() {
     send(&mut session, CompareMessage::Pair(1, 0));
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (1, Some(0)));
     session.update(PlaybackMessage::Newest);
-    let other_hits_and_height = |session: &Session| {
+    let events_of_both = |session: &Session| {
         let frame_input = (session.playback.event as f32, None, 1.0);
-        let (list, frame, _) = session.comparison_picture(frame_input, (1046.0, 544.0)).expect("drawn");
-        (list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Other(_))).count(), frame.height)
+        let (list, ..) = session.comparison_picture(frame_input, (1046.0, 544.0)).expect("drawn");
+        let heights = |is_wanted: fn(HitTarget) -> bool| -> Vec<f32> {
+            list.hits.iter().filter(|hit| is_wanted(hit.id)).map(|hit| hit.shape.bounds().centre().y).collect()
+        };
+        (heights(|id| matches!(id, HitTarget::Event(_))), heights(|id| matches!(id, HitTarget::Other(_))))
     };
-    let (_, stacked_height) = other_hits_and_height(&session);
+    let is_below =
+        |(own, other): &(Vec<f32>, Vec<f32>)| other.iter().all(|lower| own.iter().all(|upper| upper < lower));
+    let stacked = events_of_both(&session);
+    assert!(stacked.1.len() > 3 && is_below(&stacked), "{stacked:?}");
     send(&mut session, CompareMessage::Overlay);
-    let (count, overlaid_height) = other_hits_and_height(&session);
-    assert!(count > 3, "what only the other has can be pointed at");
-    assert!(overlaid_height > 1.6 * stacked_height, "one set of lanes has the room of two");
+    let overlaid = events_of_both(&session);
+    assert!(overlaid.1.len() > 3, "what only the other has can be pointed at");
+    assert!(!is_below(&overlaid), "both runs are on one set of lanes");
     // Without a comparison the same key begins one.
     send(&mut session, CompareMessage::Toggle);
     send(&mut session, CompareMessage::Overlay);

@@ -35,12 +35,11 @@ pub(crate) fn timeline_with_tools(
         let branch = shown.run.branches.get(setup.other);
         let event = cached.comparison.aligned_event([input.recording, &branch.recording], 0, input.event, setup.align);
         let (base, own_events) = (cached.comparison.base, cached.unmatched_events.as_slice());
-        OtherFork { recording: &branch.recording, name: &branch.name, event, base, own_events }
+        OtherFork { recording: &branch.recording, name: shown.fork_name(setup.other), event, base, own_events }
     });
     if let (Some(setup), Some(other)) = (setup.filter(|setup| !setup.overlaid), &other) {
         let other_outline = shown.outline_of_fork(setup.other, &column_choice(shown), other.event);
-        let name = &shown.run.branches.get(shown.run.branch).name;
-        return stacked_forks((input, name), other, [outline, &other_outline], options, size);
+        return stacked_forks(input, other, [outline, &other_outline], options, size);
     }
     let mut options = options.clone();
     match (shown.view.looks.turned, options.screen) {

@@ -66,6 +66,14 @@ impl ComparisonCache {
 }
 
 impl Shown {
+    /// What the page calls a fork. Files and scripts know the first run as "main," until the user renames it.
+    pub(crate) fn fork_name(&self, fork: usize) -> &str {
+        match self.run.branches.get(fork).name.as_str() {
+            "main" if fork == 0 => "Original run",
+            name => name,
+        }
+    }
+
     /// The comparison that the picture shows. The other fork could give the answer to an open question away.
     pub(crate) fn compared_fork(&self) -> Option<ComparisonSetup> {
         self.comparison.compare.filter(|_| self.reveal_limit().is_none())

@@ -41,6 +41,7 @@ fn findings(view: &CompareView, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             { segments("Layout", vec![layout("Overlaid", true), layout("Stacked", false)], dispatch) }
+            <p class="hint">{ "Run 1 is this fork, and run 2 is the other one." }</p>
             <p class="verdict-box">{ view.divergence.clone() }</p>
             if view.cut { <p class="hint">{ format!("Only the first {MAX_COMPARED_EVENTS} events after the runs diverge are compared.") }</p> }
             { differences_table(view) }

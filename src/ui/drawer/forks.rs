@@ -15,16 +15,12 @@ use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 
-/// The name that files and scripts know the first run by, until the user renames it.
-const ORIGINAL_NAME: &str = "main";
 /// The size of the picture of a whole run in the list.
 const THUMBNAIL_SIZE: (f32, f32) = (250.0, 18.0);
 
 pub fn forks(session: &Session, dispatch: &Callback<Input>) -> Html {
     let mut forks = session.forks();
-    if let Some(original) = forks.first_mut().filter(|original| original.name == ORIGINAL_NAME) {
-        original.name = "Original run".to_owned();
-    }
+    forks.iter_mut().enumerate().for_each(|(index, fork)| fork.name = session.fork_name(index).to_owned());
     html! {
         <>
             <p class="hint">{ "Go back and change something to make a fork. Click a fork to switch to it." }</p>

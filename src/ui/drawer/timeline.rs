@@ -28,7 +28,9 @@ pub fn draw_picture(
     if shown.picture() == Picture::Network {
         return shown.draw_picture(input, outline, options, size);
     }
-    let options = RunOptions { has_zoom_control: has_zoom_control(shown), ..options.clone() };
+    // While forks are compared, a chip takes the room of the switch.
+    let has_switch = options.has_switch || shown.compared_fork().is_some();
+    let options = RunOptions { has_switch, has_zoom_control: has_zoom_control(shown), ..options.clone() };
     let picture = timeline_with_tools(shown, input, outline, &options, size);
     if !is_stacked(shown) {
         shown.set_last_extent(extent_of(&picture.geometry, input.event));
@@ -36,8 +38,11 @@ pub fn draw_picture(
     if options.has_zoom_control {
         let first = picture.geometry.span.first;
         let micros = input.world.now().since(input.recording.row(first).map_or(Time::ZERO, |row| row.at));
-        let duration =
-            if micros < 2_000_000 { format!("{} ms", micros / 1_000) } else { format!("{} s", micros / 1_000_000) };
+        let duration = match micros / 1_000 {
+            millis @ ..1_000 => format!("{millis} ms"),
+            millis @ ..10_000 => format!("{}.{} s", millis / 1_000, millis % 1_000 / 100),
+            millis => format!("{} s", millis / 1_000),
+        };
         let steps = counted((input.event + 1 - first.max(1)) as usize, "step", "steps");
         browser::set_text(SPAN_ID, &format!("{duration}, {steps}"));
     }

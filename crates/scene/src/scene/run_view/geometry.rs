@@ -19,6 +19,7 @@ use crate::sim::StateCell;
 /// Up to this many processes all have a lane. With more, only `ACTIVE_LANES` do, and one last lane sums up the rest.
 pub(super) const MAX_LANES: usize = 9;
 const ACTIVE_LANES: usize = 5;
+const TIGHT_LANE_PITCH: f32 = 21.0;
 /// A live table takes at most this share of the picture.
 const MAX_LIVE_SHARE: f32 = 0.5;
 /// The side of the square in which a guide's figure shows its network.
@@ -360,6 +361,7 @@ fn shown_processes(input: &SceneInput<'_>, options: &RunOptions, span: f32) -> (
     let fitting = match options.screen {
         Screen::Phone => MAX_LANES,
         Screen::Card => 2 * MAX_LANES,
+        _ if options.has_tight_lanes => MAX_LANES.min((span / TIGHT_LANE_PITCH) as usize).max(4),
         screen => MAX_LANES.min((span / Sizes::of(screen).min_lane_pitch) as usize).max(4),
     };
     // A cut goes through every lane.

@@ -60,6 +60,8 @@ pub struct RunOptions {
     pub has_switch: bool,
     /// Whether the page puts the zoom control at the end of the legend.
     pub has_zoom_control: bool,
+    /// Whether lanes move closer together than usual before any is left out.
+    pub has_tight_lanes: bool,
     /// For a figure, the first event. The diagram then shows everything from there on, and nothing earlier.
     pub first_event: Option<u32>,
     /// Messages that a figure leaves out, by serial.

@@ -96,6 +96,8 @@ pub struct Outline {
     pub(super) timestamps: RefCell<TimestampCache>,
     /// The links that are cut after some events, so that a zoomed-out diagram replays each of these only once.
     pub(super) cut_links: RefCell<Map<u32, CutLinks>>,
+    /// How many of the run's interesting events such a diagram has read, and the elections among them.
+    pub(super) elections: RefCell<(usize, Vec<u32>)>,
 }
 
 impl Outline {
@@ -123,7 +125,7 @@ impl Outline {
             quorums.cells.truncate(quorums.cells.partition_point(|(at, _)| *at <= event));
         }
         self.crashes.retain(|(at, _)| *at <= event);
-        (self.fields, self.timestamps, self.cut_links, self.reporter) = Default::default();
+        (self.fields, self.timestamps, self.cut_links, self.elections, self.reporter) = Default::default();
     }
 
     pub fn choice(&self) -> &ColumnChoice {

@@ -32,6 +32,8 @@ use clock::{Scale, SharedClock};
 pub(super) const MIN_FULL_WIDTH: f32 = 640.0;
 /// The tables are sized as for a single run in this share of the width, which leaves more room for the diagrams.
 const TABLE_PLANNING_SHARE: f32 = 0.6;
+/// Forks stand beside the drawer, so their picture is narrower to begin with.
+const FORK_PLANNING_SHARE: f32 = 0.8;
 /// On a laptop: the range of lengths for a typical message delay, and the distance between simultaneous events.
 const HOP_RANGE: (f32, f32) = (17.0, 170.0);
 const SLOT: f32 = 11.0;
@@ -83,8 +85,8 @@ pub fn stacked_runs(
     stacked_inputs(runs, clock, events, (screen, size), (None, &|_| {})).0
 }
 
-/// Like [`stacked_runs`], optionally in these colors, and with each run's input passed through `arrange`. It also
-/// returns the geometry of the first run.
+/// Like [`stacked_runs`], with each run's input passed through `arrange`. Two forks bring their palettes, and their
+/// tables have the same columns. It also returns the geometry of the first run.
 pub(super) fn stacked_inputs(
     runs: [StackedRun<'_>; 2],
     clock: &SharedClock,
@@ -94,12 +96,14 @@ pub(super) fn stacked_inputs(
 ) -> (StackedPicture, Geometry) {
     let screen = if screen == Screen::Room { screen } else { Screen::Laptop };
     let (sizes, is_compact) = (Sizes::of(screen), width < MIN_FULL_WIDTH);
-    let options = RunOptions { screen, first_event: Some(0), ..RunOptions::default() };
+    let options =
+        RunOptions { screen, first_event: Some(0), has_tight_lanes: palettes.is_some(), ..RunOptions::default() };
     // An event that has no place of its own, such as the reply to a heartbeat, can't be highlighted.
     let last_drawn =
         |run: usize| (clock.firsts[run]..=events[run]).rfind(|event| clock.is_drawn(run, *event)).unwrap_or(0);
     let mut inputs = [0, 1].map(|run| SceneInput::at(runs[run].recording, last_drawn(run), &FontTable));
     inputs.iter_mut().for_each(arrange);
+    let are_forks = palettes.is_some();
     let palettes = palettes.unwrap_or_else(|| inputs.each_ref().map(Palette::of));
     let lane_count = runs.iter().map(|run| run.recording.plan().processes).max().unwrap_or(1);
     let pitch_with_legend = (height - sizes.header - sizes.legend) / f32::from(lane_count);
@@ -107,10 +111,17 @@ pub(super) fn stacked_inputs(
     // What isn't wanted lies outside the picture: the headings above it, and the legend below it.
     let above = if is_compact { sizes.header - 10.0 } else { 0.0 };
     let full_height = height + above + if has_legend { 0.0 } else { sizes.legend };
-    let planning_width = (TABLE_PLANNING_SHARE * width).max(MIN_FULL_WIDTH * sizes.scale);
+    let planning_width =
+        (if are_forks { FORK_PLANNING_SHARE } else { TABLE_PLANNING_SHARE } * width).max(MIN_FULL_WIDTH * sizes.scale);
     let layouts = [0, 1].map(|run| {
         with_process_names(runs[run].recording.process_names(), || {
-            Geometry::without_axis(&inputs[run], runs[run].outline, &options, false, (planning_width, full_height))
+            Geometry::without_axis(
+                &inputs[run],
+                runs[if are_forks { 0 } else { run }].outline,
+                &options,
+                false,
+                (planning_width, full_height),
+            )
         })
     });
     let frame = Frame::new([&layouts[0].0, &layouts[1].0], clock, events, width);

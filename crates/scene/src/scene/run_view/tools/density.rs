@@ -59,17 +59,24 @@ pub(super) fn symbol_class(row: &EventRow) -> Option<u8> {
 /// The faults, elections, and results in view, one of each kind for each place, and the events that the options name.
 pub(super) fn key_events(
     input: &SceneInput<'_>,
-    options: &RunOptions,
+    (outline, options): (&Outline, &RunOptions),
     (ruler, geometry): (&Ruler<'_>, &Geometry),
     first: u32,
 ) -> Set<u32> {
     let (recording, now, density) = (input.recording, input.event, input.recording.density());
     let starts: Vec<u32> =
         boundaries((ruler, geometry), SYMBOL_PITCH).map(|at| ruler.first_event_from(recording, at, now)).collect();
+    // Elections have a list of their own, because a sample would miss them among the results.
+    let (read_count, elections) = &mut *outline.elections.borrow_mut();
+    let unread = within(recording.interesting(), 0, now + 1).get(*read_count..).unwrap_or_default();
+    let is_election =
+        |event: &&u32| recording.row(**event).is_some_and(|row| row.mark == Some(IndicationKind::Elected));
+    elections.extend(unread.iter().filter(is_election));
+    *read_count += unread.len();
     let mut events = Set::new();
     for place in starts.windows(2) {
         let mut taken = Set::new();
-        let lists = [density.rare(first, now), recording.interesting()];
+        let lists = [density.rare(first, now), elections.as_slice(), recording.interesting()];
         for event in lists.into_iter().flat_map(|list| sample(within(list, place[0], place[1]), SYMBOL_SAMPLES)) {
             let class = recording.row(event).and_then(|row| Some((row.process, symbol_class(row)?)));
             events.extend(class.is_some_and(|class| taken.insert(class)).then_some(event));

@@ -3,7 +3,7 @@
 use super::density::{boundaries, sample, symbol_class, within};
 use super::ruler::Ruler;
 use crate::model::{IndicationKind, Set};
-use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, ItemGroup, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -11,7 +11,7 @@ use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::RunPicture;
 use crate::scene::run_view::diagram::placer::Placer;
-use crate::scene::run_view::geometry::Geometry;
+use crate::scene::run_view::geometry::{Geometry, MAX_LANES};
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::options::{RunOptions, Screen};
 use crate::scene::run_view::outline::Outline;
@@ -126,15 +126,20 @@ impl OtherFork<'_> {
     }
 }
 
-/// Draws the shown fork, which has this name, above the other one. Each has its own outline and its own table.
+/// Draws the shown fork above the other one. Each has its own outline and its own table.
 pub fn stacked_forks(
-    (input, name): (&SceneInput<'_>, &str),
+    input: &SceneInput<'_>,
     other: &OtherFork<'_>,
     outlines: [&Outline; 2],
     options: &RunOptions,
     (width, height): (f32, f32),
 ) -> RunPicture {
-    let sizes = Sizes::of(if options.screen == Screen::Room { Screen::Room } else { Screen::Laptop });
+    // On a projector, smaller text is better than missing lanes.
+    let large = Sizes::of(Screen::Room);
+    let needed = 2.0 * (large.header + input.lanes().len().min(MAX_LANES) as f32 * large.min_lane_pitch);
+    let is_large = options.screen == Screen::Room && needed + RULER_HEIGHT * large.scale <= height;
+    let screen = if is_large { Screen::Room } else { Screen::Laptop };
+    let sizes = Sizes::of(screen);
     let (recordings, events) = ([input.recording, other.recording], [input.event, other.event]);
     let runs = [0, 1].map(|run| StackedRun { recording: recordings[run], outline: outlines[run] });
     let clock = SharedClock::between(runs, events.map(|event| (event.saturating_sub(STACKED_LOOKBACK), event)));
@@ -144,10 +149,10 @@ pub fn stacked_forks(
     let palettes = Palette::of_forks([0, 1].map(|run| (recordings[run], events[run])));
     let arrange = |other: &mut SceneInput<'_>| (other.order, other.folded) = (input.order.clone(), input.folded);
     let size = (width, half - title);
-    let (picture, geometry) = stacked_inputs(runs, &clock, events, (options.screen, size), (Some(palettes), &arrange));
+    let (picture, geometry) = stacked_inputs(runs, &clock, events, (screen, size), (Some(palettes), &arrange));
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Canvas));
-    for (index, (mut run, name)) in picture.runs.into_iter().zip([name, other.name]).enumerate() {
+    for (index, (mut run, name)) in picture.runs.into_iter().zip(["This fork", other.name]).enumerate() {
         run.hits.retain(|hit| index == 0 || matches!(hit.id, HitTarget::Event(_)));
         for hit in run.hits.iter_mut().filter(|_| index == 1) {
             if let HitTarget::Event(event) = hit.id {
@@ -155,10 +160,10 @@ pub fn stacked_forks(
             }
         }
         let y = top + index as f32 * half;
-        list.place(run, pt(0.0, y + title));
+        let area = Rect::new(0.0, y + title, width, half - title);
+        list.group(ItemGroup::Clip(area), |list| list.place(run, pt(area.x, area.y)));
         list.line(pt(0.0, y + half), pt(width, y + half), Stroke::new(Tone::Ink2, 1.0));
-        let words = format!("{}: {name}", if index == 0 { "This fork" } else { "Compared with" });
-        let text = TextBlock::wrapped(&[Span::new(words, sizes.heading(), Tone::Ink0)], 0.8 * picture.tables_start);
+        let text = TextBlock::wrapped(&[Span::new(name, sizes.heading(), Tone::Ink0)], 0.8 * picture.tables_start);
         let text = text.cut_to((0.8 * picture.tables_start, 0.0));
         text.draw_after(&mut list, pt(picture.tables_start - text.width() - 12.0, y + 16.0 * sizes.scale));
     }

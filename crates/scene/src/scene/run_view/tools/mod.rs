@@ -67,7 +67,7 @@ pub fn timeline_view(
         options.kept_in_view.extend(tools.marks.numbered.iter().copied());
         let ruler = Ruler::new(input, &options, tools, &geometry);
         geometry.axis = match ruler.is_needed {
-            true => ruler.axis(input, &options, &geometry),
+            true => ruler.axis(input, outline, &options, &geometry),
             false => geometry.axis_at(input, outline, &options, input.event),
         };
         geometry.span = ruler.span(input, &geometry);

@@ -15,6 +15,7 @@ use crate::scene::input::time_scale::{TimeAxis as AxisKind, TimeScale, floor_rou
 use crate::scene::run_view::diagram::placer::Placer;
 use crate::scene::run_view::geometry::{Geometry, VisibleSpan};
 use crate::scene::run_view::options::RunOptions;
+use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::time_axis::{TimeAxis, is_on_a_lane};
 use crate::trace::Recording;
@@ -177,7 +178,13 @@ impl<'a> Ruler<'a> {
     }
 
     /// The distance of each event in view from the now line. If they are too dense, only the key events have one.
-    pub fn axis(&self, input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> TimeAxis {
+    pub fn axis(
+        &self,
+        input: &SceneInput<'_>,
+        outline: &Outline,
+        options: &RunOptions,
+        geometry: &Geometry,
+    ) -> TimeAxis {
         let (recording, now, room) = (self.recording, input.event, geometry.now - geometry.start());
         let first = self.first_event_from(recording, self.window(geometry).0, now);
         let count = now + 1 - first;
@@ -188,7 +195,7 @@ impl<'a> Ruler<'a> {
         let gap = used / (count as f32 * share).max(1.0) / geometry.sizes.scale;
         let is_dense = gap < MIN_EVENT_GAP || count > MAX_PLACED_EVENTS;
         let events: Vec<u32> = if is_dense {
-            key_events(input, options, (self, geometry), first).into_iter().collect()
+            key_events(input, (outline, options), (self, geometry), first).into_iter().collect()
         } else {
             // Messages that were sent before the lanes start still reach into the picture.
             let earlier = self.first_event_from(recording, self.position_at(geometry.start() - 3.0 * self.hop()), now);
@@ -239,7 +246,10 @@ impl<'a> Ruler<'a> {
                 if geometry.is_vertical() { (plot.x, plot.right()) } else { (plot.bottom(), plot.y) };
             let line = Stroke::new(Tone::Hairline, 0.5);
             list.line(geometry.point(along, edge), geometry.point(along, far_edge), line);
-            let area = placer.inside(Rect::centred(geometry.point(along, edge), text.width(), text.height()));
+            // Where time runs down, there is room only between the lanes.
+            let between_lanes = geometry.lanes.first().filter(|_| geometry.is_vertical());
+            let across = between_lanes.map_or(edge, |(_, first)| first + 0.5 * geometry.pitch);
+            let area = placer.inside(Rect::centred(geometry.point(along, across), text.width(), text.height()));
             if placer.best([(area, 0.0)].into_iter(), f32::MAX).is_some() {
                 placer.block(area);
                 text.draw_centered(list, area.centre());
