@@ -169,3 +169,21 @@ test("a global state is looked at and becomes the cut", async () => {
   assert.deepEqual(await faults(), []);
   await context.close();
 });
+
+test("every kind of timestamp and every time axis has a picture of its own", async () => {
+  const { page, context, faults } = await at(24);
+  const tool = await openTool(page, "Causality");
+  await tool.locator("summary", { hasText: "Time axis" }).click();
+  const choices = { Timestamps: ["Lamport", "Vector", "Hybrid", "Physical", "None"], "Time axis": ["Simulated time", "Causal depth"] };
+  const pictures = new Set();
+  for (const [group, names] of Object.entries(choices)) {
+    for (const name of names) {
+      await tool.getByRole("group", { name: group }).getByRole("button", { name }).click();
+      await painted(page);
+      pictures.add(await page.$eval("main canvas", (canvas) => canvas.toDataURL()));
+    }
+  }
+  assert.equal(pictures.size, 7);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, painted, press, start, until } from "./harness.mjs";
+import { axe, marks, open, orrery, painted, press, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -90,6 +90,53 @@ test("buttons stay where they are when the diagram is zoomed and shifted", async
     // Parts of a pixel are nothing that a pointer would miss.
     assert.ok(now.every((left, at) => Math.abs(left - before[at]) < 2), `${key}: ${now}`);
   }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("two fingers zoom without moving through the run", async () => {
+  const { page, context } = await long();
+  const box = await page.locator("main canvas").boundingBox();
+  const [x, y] = [box.x + 250, box.y + box.height / 2];
+  await press(page, "0");
+  const [wide, browser] = [await shown(page), await context.newCDPSession(page)];
+  const touch = (type, gap) =>
+    browser.send("Input.dispatchTouchEvent", { type, touchPoints: gap ? [{ x: x - gap, y, id: 0 }, { x: x + gap, y, id: 1 }] : [] });
+  await touch("touchStart", 20);
+  for (const gap of [40, 60, 80]) await touch("touchMove", gap);
+  await touch("touchEnd");
+  await until(async () => assert.ok((await shown(page)) < wide / 2));
+  assert.equal(await orrery(page, "event"), 1_000);
+  await context.close();
+});
+
+test("with the drawer closed, a zoom key brings the Timeline and the control, also in a playground", async () => {
+  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground", view: null });
+  await orrery(page, "step", 200);
+  assert.equal(await page.getByRole("group", { name: "Zoom" }).count(), 0);
+  await press(page, "0");
+  assert.equal(await page.getByRole("button", { name: "Timeline", exact: true }).getAttribute("aria-pressed"), "true");
+  assert.equal(await shown(page), await orrery(page, "event"));
+  await press(page, "0");
+  assert.equal(await page.getByRole("group", { name: "Zoom" }).count(), 0);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a lane is hidden and shown again, and the Timeline is rotated", async () => {
+  const { page, context, faults } = await open(site);
+  await orrery(page, "seek", 12);
+  const lanes = async () => (await marks(page, "space-time")).filter(({ text }) => /^process [A-E]\b/.test(text));
+  const names = async () => [...new Set((await lanes()).map(({ text }) => text[8]))].sort().join("");
+  await page.locator("#mark-process-1").evaluate((button) => button.click());
+  await press(page, "Shift+H");
+  assert.equal(await names(), "ACDE");
+  await press(page, "Shift+U", "Escape");
+  assert.equal(await names(), "ABCDE");
+  const rows = () => page.$$eval("[id^=mark-process]", (discs) => new Set(discs.map((disc) => disc.offsetTop)).size);
+  assert.equal(await rows(), 5);
+  await press(page, "o");
+  assert.equal(await rows(), 1);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
