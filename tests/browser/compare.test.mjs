@@ -111,7 +111,7 @@ test("forks are renamed, taken out and put back", async () => {
   const field = row.getByRole("textbox", { name: "Name" });
   await field.fill("without D");
   await field.press("Tab");
-  await row.getByRole("button", { name: "without D", exact: true }).waitFor();
+  await row.getByRole("button", { name: /^without D / }).waitFor();
   await reload(page);
   assert.deepEqual((await orrery(page, "forks")).map(({ name }) => name), ["main", "without D"]);
   await row.locator("summary").click();
@@ -148,7 +148,7 @@ test("two forks are drawn on the same lanes, or one above the other", async () =
   await forked(page);
   await orrery(page, "step", 8);
   await press(page, "Shift+F");
-  assert.match(await picture(page), /Compared with: /);
+  assert.match(await picture(page), />This fork<.*>Original run</s);
   const stacked = await page.locator("main canvas").screenshot();
   await layout(page, "Overlaid").click();
   await painted(page);

@@ -164,9 +164,9 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
 
 pub(in crate::session) fn update_comparison(stage: &mut Stage<'_>, message: CompareMessage) {
     // The page shows a replaced future by overlaying its fork.
-    let message = match (message, stage.comparison.compare) {
-        (CompareMessage::Ghost, Some(compare)) if stage.drawer.is_some() && compare.overlaid => CompareMessage::Toggle,
-        (CompareMessage::Ghost, _) if stage.drawer.is_some() => CompareMessage::Overlay,
+    let message = match (message, stage.drawer, stage.comparison.compare) {
+        (CompareMessage::Ghost, Some(_), Some(ComparisonSetup { overlaid: true, .. })) => CompareMessage::Toggle,
+        (CompareMessage::Ghost, Some(_), _) => CompareMessage::Overlay,
         _ => message,
     };
     match (message, &mut stage.comparison.compare) {

@@ -47,7 +47,7 @@ fn row(session: &Session, forks: &[BranchView], index: usize, dispatch: &Callbac
     let rename = dispatch.reform(move |event: Event| BranchMessage::Rename(index, browser::field_text(&event)).into());
     html! {
         <li key={index}>
-            <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} aria-label={fork.name.clone()} aria-description={origin.clone()}
+            <button type="button" class="fork-name" aria-pressed={fork.current.to_string()}
                 onclick={on_click_send(dispatch, BranchMessage::Switch(index))}>
                 <b>{ fork.name.clone() }</b>
                 { thumbnail(&session.run.branches.get(index).recording, fork.from.unwrap_or(0), max_events) }

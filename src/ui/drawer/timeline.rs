@@ -3,7 +3,6 @@
 use orrery_scene::internal::{Outline, RunOptions, RunPicture};
 use yew::prelude::*;
 
-use crate::history::counted;
 use crate::model::{ProcessId, Time};
 use crate::scene::input::scene_input::SceneInput;
 use crate::session::page::timeline::{extent_of, timeline_with_tools};
@@ -43,8 +42,8 @@ pub fn draw_picture(
             millis @ ..10_000 => format!("{}.{} s", millis / 1_000, millis % 1_000 / 100),
             millis => format!("{} s", millis / 1_000),
         };
-        let steps = counted((input.event + 1 - first.max(1)) as usize, "step", "steps");
-        browser::set_text(SPAN_ID, &format!("{duration}, {steps}"));
+        let steps = input.event + 1 - first.max(1);
+        browser::set_text(SPAN_ID, &format!("{duration}, {steps} {}", if steps == 1 { "step" } else { "steps" }));
     }
     picture
 }
