@@ -82,7 +82,7 @@ pub fn stacked_runs(
     screen: Screen,
     size: (f32, f32),
 ) -> StackedPicture {
-    stacked_inputs(runs, clock, events, (screen, size), (None, &|_| {})).0
+    stacked_inputs(runs, clock, events, (screen, size), None, &|_| {}).0
 }
 
 /// Like [`stacked_runs`], with each run's input passed through `arrange`. Two forks bring their palettes, and their
@@ -92,7 +92,8 @@ pub(super) fn stacked_inputs(
     clock: &SharedClock,
     events: [u32; 2],
     (screen, (width, height)): (Screen, (f32, f32)),
-    (palettes, arrange): (Option<[Palette<'_>; 2]>, &dyn Fn(&mut SceneInput<'_>)),
+    palettes: Option<[Palette<'_>; 2]>,
+    arrange: &dyn Fn(&mut SceneInput<'_>),
 ) -> (StackedPicture, Geometry) {
     let screen = if screen == Screen::Room { screen } else { Screen::Laptop };
     let (sizes, is_compact) = (Sizes::of(screen), width < MIN_FULL_WIDTH);

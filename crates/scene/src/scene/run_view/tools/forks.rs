@@ -149,7 +149,7 @@ pub fn stacked_forks(
     let palettes = Palette::of_forks([0, 1].map(|run| (recordings[run], events[run])));
     let arrange = |other: &mut SceneInput<'_>| (other.order, other.folded) = (input.order.clone(), input.folded);
     let size = (width, half - title);
-    let (picture, geometry) = stacked_inputs(runs, &clock, events, (screen, size), (Some(palettes), &arrange));
+    let (picture, geometry) = stacked_inputs(runs, &clock, events, (screen, size), Some(palettes), &arrange);
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Canvas));
     for (index, (mut run, name)) in picture.runs.into_iter().zip(["This fork", other.name]).enumerate() {
