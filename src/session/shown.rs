@@ -78,7 +78,7 @@ pub struct View {
     pub panel: Panel,
     /// Options of the exported picture.
     pub picture: ExportOptions,
-    /// Whether exports show the view *All tools* even while the calm view is shown.
+    /// Whether exports leave out the state table.
     pub exports_tools_view: bool,
     /// The person's own keys.
     pub keymap: Keymap,

@@ -7,6 +7,7 @@ mod causal_pictures;
 mod charts;
 mod diagram;
 mod elsewhere;
+mod exported;
 mod layouts;
 mod legend;
 mod levels;

@@ -24,6 +24,7 @@ use orrery_scene::internal::{
 
 use super::watched::{LAPTOP, PHONE, PROJECTOR, texts};
 use crate::support::golden::golden;
+use crate::support::run_view::words;
 
 const ZOOMS: [Magnification; 5] = [
     Magnification::Usual,
@@ -258,4 +259,33 @@ fn another_fork_is_drawn_only_up_to_its_own_current_event() {
     }
     compare_with_golden("overlaid_fit", &overlaid(Magnification::Whole), Theme::Light);
     compare_with_golden("stacked_phone", &stacked, Theme::Light);
+}
+
+#[test]
+fn the_words_of_two_forks_neither_overlap_nor_leave_the_picture() {
+    let original = eventful(2_400);
+    let mut fork = original.fork(300, &Action::Fault(Fault::Crash { process: ProcessId(0) })).expect("it can crash");
+    fork.record_to(900);
+    let own_events: Vec<u32> = (301..2_400).collect();
+    for now in [301, 320, 600] {
+        let event = original.last_event_before(fork.row(now).expect("it is recorded").at.after(1));
+        let other =
+            || OtherFork { recording: &original, name: "Original run", event, base: 300, own_events: &own_events };
+        let input = SceneInput::at(&fork, now, &FontTable);
+        let outlines =
+            [(&fork, now), (&original, event)].map(|(run, event)| Outline::of(run, &ColumnChoice::default(), event));
+        let stacked = stacked_forks(&input, &other(), outlines.each_ref(), &RunOptions::default(), LAPTOP.1).list;
+        let overlaid = ZOOMS.map(|zoom| {
+            draw(&input, &TimelineTools { overlaid: Some(other()), ..zoomed(TimeAxis::Step, zoom) }, LAPTOP).list
+        });
+        for (index, list) in overlaid.iter().chain([&stacked]).enumerate() {
+            let words = words(list);
+            for (number, word) in words.iter().enumerate() {
+                let what = format!("“{}” in picture {index} at step {now}", word.text);
+                assert!(word.area.x >= 0.0 && word.area.right() <= list.width, "{what} is cut off");
+                let covered = words[..number].iter().find(|other| other.area.inflate(-1.0).intersects(&word.area));
+                assert_eq!(covered.map(|other| &other.text), None, "{what}");
+            }
+        }
+    }
 }

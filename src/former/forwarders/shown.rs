@@ -10,6 +10,7 @@ use crate::program::{LineTrace, Program};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::geometry::Viewport;
+use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::overview::legend::LegendEntry;
 use crate::session::page::timeline::{extent_of, timeline_with_tools};
 use crate::session::watch::outline::outline_at;
@@ -184,7 +185,7 @@ impl Shown {
     }
 
     pub fn figure(&self, options: &ExportOptions, moment: f32) -> DisplayList {
-        page::figure::figure(self, options, moment)
+        self.figure_with(options, moment, |timeline| timeline)
     }
 
     pub fn figure_with(
@@ -193,7 +194,10 @@ impl Shown {
         moment: f32,
         finish: impl FnOnce(DisplayList) -> DisplayList,
     ) -> DisplayList {
-        page::figure::figure_with(self, options, moment, None, finish)
+        // `lay_out` says where the picture starts by scrolling there.
+        let scroll = self.diagram.scroll.filter(|_| self.view.looks.axis == TimeAxis::Step);
+        let first_event = scroll.map(|position| position.clamp(0.0, moment.max(0.0)) as u32);
+        page::figure::figure_with(self, options, moment, first_event, finish)
     }
 
     pub fn figure_frame_height(&self, options: &ExportOptions) -> f32 {

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 #[cfg(target_arch = "wasm32")]
 use orrery_core::internal::{OpenQuestions, RunVerdict};
+use orrery_scene::internal::MAX_CAPTIONED;
 
 use crate::causality::TimestampScan;
 use crate::model::{Map, ProcessId};
@@ -21,8 +22,8 @@ use crate::sim::{Action, DeliveryStatus, PropertyStatus};
 
 /// Longest JSON text of an action, in bytes.
 const MAX_ACTION_BYTES: usize = 100_000;
-/// The Timeline has at most this many lanes.
-const MAX_LANES: u16 = 9;
+/// Up to this many processes, an exported Timeline is tall enough to give each one a lane.
+const MAX_EXPORTED_LANES: u16 = 24;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct EnabledRecord {
@@ -246,12 +247,13 @@ pub const VIEWS: [&str; 2] = ["space-time", "arena"];
 /// Default size of this view of the run, px. `None` if there is no such view.
 pub fn usual_size(shown: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)> {
     let processes = shown.recording().plan().processes;
-    let (lanes, scale) = (f32::from(processes.min(MAX_LANES)), theme.enlargement());
+    let lanes = f32::from(if processes <= MAX_EXPORTED_LANES { processes } else { MAX_CAPTIONED });
+    let scale = theme.enlargement();
     let is_vertical = view == "space-time" && shown.view.looks.turned == Some(true);
     let height = match view {
         "space-time" if is_vertical => 900.0,
         "space-time" => (50.0 + 66.0 * lanes).max(290.0),
-        "arena" if processes <= MAX_LANES => 380.0,
+        "arena" if processes <= MAX_CAPTIONED => 380.0,
         "arena" => 560.0,
         _ => return None,
     };

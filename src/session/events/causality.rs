@@ -124,7 +124,8 @@ impl Shown {
         let overlay = self.causal_overlay();
         let focus = match hover {
             Some(HitTarget::Event(event)) => event.min(self.recording().last()),
-            _ if self.view.looks.cone => self.focused_event(),
+            // The page asks for the cone that it draws.
+            _ if self.view.looks.cone && self.drawer.is_none() => self.focused_event(),
             _ => return overlay,
         };
         Some(self.caches.cone_overlay.get_or_compute((focus, self.recording().len()), || {

@@ -113,7 +113,8 @@ fn compose(
     input.selection = Selection::Nothing;
 
     let draw = if shown.picture() == Picture::Timeline { timeline_with_tools } else { Shown::draw_picture };
-    let mut run = draw(shown, &input, &outline_at(shown, input.event), options, (width, run_height)).list;
+    let options = RunOptions { is_exported: true, ..options.clone() };
+    let mut run = draw(shown, &input, &outline_at(shown, input.event), &options, (width, run_height)).list;
     if export.clear {
         remove_background(&mut run);
     }
@@ -161,9 +162,9 @@ impl Session {
         run_figure(self, export, &run_options(self, screen_for(export)))
     }
 
-    /// The picture that the export form describes. A session that doesn't narrate draws the `views` of the options.
+    /// The picture that the export form describes. Off the page, the form can also choose the `views` of the options.
     pub fn chosen_figure(&self, export: &ExportOptions) -> DisplayList {
-        if !self.is_narrated() {
+        if !self.is_narrated() || self.drawer.is_none() && self.view.exports_tools_view {
             return figure(self.visible(), export, self.visible().playback.event as f32);
         }
         run_figure(self, export, &with_chosen_parts(self, export, run_options(self, screen_for(export))))

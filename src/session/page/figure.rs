@@ -78,7 +78,11 @@ pub(crate) fn prepare<'a>(
     }
     let screen = if theme == Theme::Projector { Screen::Room } else { Screen::Laptop };
     let outline = Outline::of(input.recording, &column_choice(shown), input.event);
-    (input, outline, RunOptions { screen, pinned_lanes: shown.pins.lanes.clone(), ..RunOptions::default() })
+    (
+        input,
+        outline,
+        RunOptions { screen, pinned_lanes: shown.pins.lanes.clone(), is_exported: true, ..RunOptions::default() },
+    )
 }
 
 /// The exported views at this moment, under their title.

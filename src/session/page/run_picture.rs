@@ -1,6 +1,8 @@
 //! The picture and the options of the run view for a question, a lesson, and a run that is watched.
 
-use orrery_scene::internal::{Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view, run_view};
+use orrery_scene::internal::{
+    MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view, run_view,
+};
 
 use crate::faults::Fault;
 use crate::scene::input::scene_input::{SceneInput, Selection};
@@ -16,9 +18,6 @@ use crate::session::{Panel, Phase, Picture, QuestionView};
 /// A violation is shown with this many of the key steps before it.
 const MAX_CAUSES: usize = 4;
 
-/// A run with more processes than this opens in Network, because its diagram has no lane for most of them.
-const MAX_LANES: u16 = 9;
-
 impl Shown {
     /// The picture in effect: the one that a question needs, else the user's choice, else the run's default.
     pub(crate) fn picture(&self) -> Picture {
@@ -26,7 +25,8 @@ impl Shown {
         let has_shape = || self.lens.viewpoint().is_none() && recording.world_at(0).shape(None).is_some();
         // The editor marks the events of a program's lines, so a program keeps its diagram.
         let is_built_in = recording.algorithm().recorded().is_none() && recording.plan().program.is_none();
-        let is_large = recording.plan().processes > MAX_LANES && is_built_in;
+        // The diagram of a larger run has no lane for most processes.
+        let is_large = recording.plan().processes > MAX_CAPTIONED && is_built_in;
         let (question, chosen) = (self.question_view(), self.pins.picture);
         // Only the diagram has events and cuts to choose from.
         let needs_diagram = question

@@ -112,9 +112,10 @@ fn causal_marks(shown: &Shown, input: &SceneInput<'_>) -> CausalMarks {
 /// The user's cut. Where it lies after the event `now`, it is drawn at that event.
 fn drawn_cut(shown: &Shown, now: u32) -> Option<Cut> {
     let cut = shown.causal_overlay()?.cut.clone()?;
-    let (kind, label) = match cut.torn.is_empty() {
-        true => (CutKind::Consistent, "consistent cut"),
-        false => (CutKind::Inconsistent, "inconsistent cut"),
+    let has_arrived = |serial: &u32| shown.recording().message(*serial).is_some_and(|message| message.ended <= now);
+    let (kind, label) = match cut.torn.iter().any(has_arrived) {
+        true => (CutKind::Inconsistent, "inconsistent cut"),
+        false => (CutKind::Consistent, "consistent cut"),
     };
     let last = cut.lanes.iter().map(|(last, _)| (*last).min(now)).collect();
     Some(Cut { last, label: label.to_owned(), kind, handles: true })

@@ -1,7 +1,8 @@
 //! Moves all the points of a finished picture, as when it's turned upside down.
 
-use super::display_list::{DisplayList, DrawItem, Glyph, Hit, HitShape, ItemGroup};
+use super::display_list::{DisplayList, DrawItem, Glyph, Hit, HitShape, ItemGroup, Text};
 use super::path::{Path, Point, Rect, pt};
+use super::text::{FontTable, TextMeasure};
 
 /// The diagram with time running up, as Lamport drew it in 1978, from one in which it runs down. Marks and text stay
 /// upright.
@@ -10,11 +11,6 @@ pub fn upward(picture: &DisplayList) -> DisplayList {
     let flip = |at: Point| pt(at.x, height - at.y);
     let flip_rect = |rect: &Rect| Rect::new(rect.x, height - rect.bottom(), rect.w, rect.h);
     let flip_item = |item: &DrawItem| match item {
-        DrawItem::Text(text) => {
-            let mut text = text.clone();
-            text.at.y = height - text.at.y + 2.0 * text.face.baseline_offset();
-            Some(DrawItem::Text(text))
-        }
         DrawItem::Rect { rect, radius, fill, stroke } => {
             Some(DrawItem::Rect { rect: flip_rect(rect), radius: *radius, fill: *fill, stroke: *stroke })
         }
@@ -38,9 +34,29 @@ pub fn upward(picture: &DisplayList) -> DisplayList {
         HitShape::Circle(centre, radius) => HitShape::Circle(flip(*centre), *radius),
     };
     let mut list = DisplayList::new(picture.width, height);
-    list.items = picture.items.iter().filter_map(flip_item).collect();
+    for block in picture.items.chunk_by(continues_text) {
+        let texts = block.iter().filter_map(|item| if let DrawItem::Text(text) = item { Some(text) } else { None });
+        let middle = |text: &Text| text.at.y - text.face.baseline_offset();
+        match texts.clone().next().zip(texts.clone().next_back()) {
+            // The lines of a block move together, so that they still read from the top.
+            Some((first, last)) => list.items.extend(texts.map(|text| {
+                let at = text.at + pt(0.0, height - middle(first) - middle(last));
+                DrawItem::Text(Text { at, text: text.text.replace('↓', "↑"), ..text.clone() })
+            })),
+            None => list.items.extend(block.iter().filter_map(flip_item)),
+        }
+    }
     list.hits = picture.hits.iter().map(|hit| Hit { shape: flip_shape(&hit.shape), ..hit.clone() }).collect();
     list
+}
+
+/// Whether the second item is text that goes on where the first one ends, on the same line or on the next.
+fn continues_text(one: &DrawItem, next: &DrawItem) -> bool {
+    let (DrawItem::Text(one), DrawItem::Text(next)) = (one, next) else { return false };
+    let (step, size) = (next.at - one.at, one.face.size.max(next.face.size));
+    let [width, next_width] = [one, next].map(|text| FontTable.width(&text.text, text.face));
+    let is_same_line = step.y == 0.0 && (0.0..=width + size).contains(&step.x);
+    is_same_line || step.y > 0.0 && step.y <= 1.5 * size && step.x.abs() <= width.max(next_width) + size
 }
 
 /// The item with all its points transformed; `None` for text. Glyphs keep their shape.

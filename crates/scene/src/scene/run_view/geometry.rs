@@ -40,6 +40,7 @@ pub struct Geometry {
     pub(super) sizes: &'static Sizes,
     /// Whether a live clock drives the picture, which then has no current step.
     pub(super) is_live: bool,
+    pub(super) is_exported: bool,
     /// The simulated time that a playground's diagram has scrolled to.
     pub time: Option<Time>,
     pub width: f32,
@@ -115,6 +116,7 @@ impl Geometry {
             screen,
             sizes,
             is_live: options.clock.is_some(),
+            is_exported: options.is_exported,
             time: None,
             width,
             height,
@@ -364,8 +366,9 @@ fn shown_processes(input: &SceneInput<'_>, options: &RunOptions, span: f32) -> (
         _ if options.has_tight_lanes => MAX_LANES.min((span / TIGHT_LANE_PITCH) as usize).max(4),
         screen => MAX_LANES.min((span / Sizes::of(screen).min_lane_pitch) as usize).max(4),
     };
+    let has_room = options.is_exported && all.len() as f32 * Sizes::of(options.screen).min_lane_pitch <= span;
     // A cut goes through every lane.
-    if all.len() <= fitting || !options.cuts.is_empty() {
+    if all.len() <= fitting || has_room || !options.cuts.is_empty() {
         return (all, false);
     }
     let recording = input.recording;

@@ -232,14 +232,14 @@ pub fn draw(
         if x + width > end && line + 1 < line_count && x > sizes.margin {
             (x, line) = (sizes.margin, line + 1);
         }
-        if x + width + if line + 1 == line_count { more.width() + gap } else { 0.0 } > end {
+        if x + width + if line + 1 == line_count && !geometry.is_exported { more.width() + gap } else { 0.0 } > end {
             left_out.push(symbol.words());
             continue;
         }
         list.place(entry, pt(x, area.y + 2.0 + (f32::from(line) + 0.5) * line_height));
         x += width + gap;
     }
-    if !left_out.is_empty() {
+    if !left_out.is_empty() && !geometry.is_exported {
         let left = pt(end - more.width(), area.bottom() - 2.0 - 0.5 * line_height);
         more.draw_after(list, left);
         let button = Rect::new(left.x - 8.0, left.y - 0.5 * line_height, more.width() + 16.0, line_height);

@@ -76,6 +76,9 @@ pub struct RunOptions {
     pub hides_table: bool,
     /// Whether it takes the room of the legend.
     pub hides_legend: bool,
+    /// Whether the picture leaves the page. Nobody can click it there, so it keeps every lane that fits, and its legend
+    /// has no link to the rest.
+    pub is_exported: bool,
 }
 
 /// The playhead of a playground, in simulated time.

@@ -33,6 +33,8 @@ mod messages;
 
 mod table;
 
+pub use layout::MAX_CAPTIONED;
+
 use orrery_core::internal::with_process_names;
 
 use super::legend::{self, Symbol};

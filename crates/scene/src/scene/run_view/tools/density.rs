@@ -41,7 +41,9 @@ pub(super) fn within(events: &[u32], from: u32, to: u32) -> &[u32] {
 /// The positions that divide the view into stretches of this many pixels. They scroll with the events.
 pub(super) fn boundaries((ruler, geometry): (&Ruler<'_>, &Geometry), pixels: f32) -> impl Iterator<Item = f64> + use<> {
     let (width, (from, to)) = (ruler.units_in(pixels * geometry.sizes.scale), ruler.window(geometry));
-    ((from / width).floor() as i64..=(to / width).floor() as i64 + 1).map(move |index| index as f64 * width)
+    // While a step is animated, the window also spans the gap between two events, however long that is.
+    let most = 2 * (geometry.width.max(geometry.height) / pixels) as usize + 2;
+    ((from / width).floor() as i64..=(to / width).floor() as i64 + 1).take(most).map(move |index| index as f64 * width)
 }
 
 /// For an event that keeps its symbol at any zoom, a number that is the same for equal symbols.
