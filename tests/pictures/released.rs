@@ -23,7 +23,9 @@ use orrery::scene::input::time_scale::TimeAxis;
 use orrery::scene::input::timestamps::TimestampKind;
 use orrery::scene::overview::legend::LegendMark;
 use orrery::scene::overview::{minimap, page_frame, scrubber};
-use orrery::session::{ActMessage, CausalityMessage, LensMessage, PlaybackMessage, Session, Shown, ViewMessage};
+use orrery::session::{
+    ActMessage, CausalityMessage, CompareMessage, LensMessage, PlaybackMessage, Session, Shown, ViewMessage,
+};
 use orrery::sim::Action;
 use orrery::trace::RunComparison;
 
@@ -172,6 +174,10 @@ fn two_forks_are_stacked_and_overlaid() {
     let moments = ComparedMoments { looks: [other, first], titles, comparison: &comparison, twin: None, chosen: None };
     keep("released_compare.svg", &compare(&moments, VIEW, SIZE.0, 544.0).0);
     let abandoned = moments.looks[0].abandoned_future().expect("the fork has replaced a future");
+    let mut comparing = forked();
+    comparing.update(CompareMessage::Toggle);
+    let (list, ..) = comparing.comparison_picture((24.0, None, 1.0), SIZE).expect("two forks are compared");
+    assert!(list.hits.iter().any(|hit| matches!(hit.id, HitTarget::Other(_))));
     let (list, _) = overlay(&moments, abandoned, VIEW, SIZE.0, SIZE.1);
     assert!(list.hits.iter().any(|hit| matches!(hit.id, HitTarget::Other(_))));
 }

@@ -7,7 +7,8 @@ use orrery::catalog;
 use orrery::faults::{Fault, When};
 use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
 use orrery::paint::svg::{SvgOptions, svg};
-use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
+use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget, ItemGroup};
+use orrery::scene::draw::path::{Rect, pt};
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::causal_overlay::CausalCone;
@@ -261,6 +262,27 @@ fn another_fork_is_drawn_only_up_to_its_own_current_event() {
     compare_with_golden("stacked_phone", &stacked, Theme::Light);
 }
 
+/// Stacked forks hide their headings and legends by clipping them.
+fn without_clipped_text(list: &DisplayList) -> DisplayList {
+    let mut stack = vec![(pt(0.0, 0.0), Rect::new(-1e6, -1e6, 2e6, 2e6))];
+    let mut list = list.clone();
+    list.items.retain(|item| {
+        let (offset, clip) = stack[stack.len() - 1];
+        match item {
+            DrawItem::Push(ItemGroup::Shift(by)) => stack.push((offset + *by, clip)),
+            DrawItem::Push(ItemGroup::Clip(area)) if stack.iter().all(|(_, outer)| outer.w > 1e6) => {
+                stack.push((offset, area.moved(offset)));
+            }
+            DrawItem::Push(_) => stack.push((offset, clip)),
+            DrawItem::Pop => _ = stack.pop(),
+            DrawItem::Text(text) => return clip.distance(text.at + offset) <= 0.0,
+            _ => {}
+        }
+        true
+    });
+    list
+}
+
 #[test]
 fn the_words_of_two_forks_neither_overlap_nor_leave_the_picture() {
     let original = eventful(2_400);
@@ -279,7 +301,7 @@ fn the_words_of_two_forks_neither_overlap_nor_leave_the_picture() {
             draw(&input, &TimelineTools { overlaid: Some(other()), ..zoomed(TimeAxis::Step, zoom) }, LAPTOP).list
         });
         for (index, list) in overlaid.iter().chain([&stacked]).enumerate() {
-            let words = words(list);
+            let words = words(&without_clipped_text(list));
             for (number, word) in words.iter().enumerate() {
                 let what = format!("“{}” in picture {index} at step {now}", word.text);
                 assert!(word.area.x >= 0.0 && word.area.right() <= list.width, "{what} is cut off");

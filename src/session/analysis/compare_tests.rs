@@ -2,10 +2,13 @@
 
 use crate::faults::Fault;
 use crate::model::ProcessId;
+use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::display_list::HitTarget;
 use crate::session::analysis::compare::comparison;
 use crate::session::message::{CompareMessage, SessionMessage};
+use crate::session::page::timeline::timeline_with_tools;
 use crate::session::session::Session;
+use crate::session::watch::outline::outline_at;
 use crate::session::{ActMessage, BranchMessage, DiagramMessage, PanelMessage, PlaybackMessage, ViewMessage};
 use crate::sim::Action;
 use crate::trace::Alignment;
@@ -20,6 +23,13 @@ fn forked_by_crash(event: u32, process: u16) -> Session {
 
 fn send(session: &mut Session, message: CompareMessage) {
     session.update(SessionMessage::Compare(message));
+}
+
+/// The picture of both forks.
+fn picture(session: &Session, size: (f32, f32)) -> DisplayList {
+    assert!(session.comparison.compare.is_some());
+    let input = session.scene_input(session.playback.event as f32, None, 1.0);
+    timeline_with_tools(session, &input, &outline_at(session, input.event), &Default::default(), size).list
 }
 
 #[test]
@@ -141,8 +151,7 @@ fn every_act_leaves_a_pair_that_can_be_drawn() {
     for message in messages {
         session.update(message.clone());
         for size in [(1046.0, 544.0), (10.0, 10.0), (3000.0, 200.0)] {
-            let (list, ..) =
-                session.comparison_picture((session.playback.event as f32, None, 1.0), size).expect("drawn");
+            let list = picture(&session, size);
             assert!(!list.items.is_empty(), "{message:?}");
         }
     }
@@ -164,8 +173,7 @@ fn two_forks_can_be_paired_and_overlaid() {
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (1, Some(0)));
     session.update(PlaybackMessage::Newest);
     let events_of_both = |session: &Session| {
-        let frame_input = (session.playback.event as f32, None, 1.0);
-        let (list, ..) = session.comparison_picture(frame_input, (1046.0, 544.0)).expect("drawn");
+        let list = picture(session, (1046.0, 544.0));
         let heights = |is_wanted: fn(HitTarget) -> bool| -> Vec<f32> {
             list.hits.iter().filter(|hit| is_wanted(hit.id)).map(|hit| hit.shape.bounds().centre().y).collect()
         };
