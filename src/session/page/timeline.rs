@@ -120,3 +120,6 @@ fn drawn_cut(shown: &Shown, now: u32) -> Option<Cut> {
     let last = cut.lanes.iter().map(|(last, _)| (*last).min(now)).collect();
     Some(Cut { last, label: label.to_owned(), kind, handles: true })
 }
+
+#[cfg(test)]
+mod tests;
