@@ -35,7 +35,7 @@
    */
   async function prefetch(/** @type {string[]} */ [algorithm, scenario]) {
     // If the browser has stored the site, everything loads at once, and the single algorithms aren't needed.
-    if (!list || meta("stored") || (location.hash.length < 2 && !query.has("compare") && !isPlayground)) return undefined;
+    if (!list || meta("stored") || (location.hash.length < 2 && !query.has("compare") && !query.has("page"))) return undefined;
     const { digest, algorithms, programs } = list;
     const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
     if (!algorithms.includes(algorithm)) return void start(["watch", "shared", "parser", "interpreter", "tools", "everything"]);

@@ -64,7 +64,7 @@ globalThis.orreryFiles = (() => {
    */
   function applyOpens() {
     if (content("orrery-opens") === "" || location.hash.length > 1 || history.state !== null) return null;
-    if (new URLSearchParams(location.search).has("guide")) return null;
+    if (/[?&](guide|page)=/.test(location.search)) return null;
     try {
       /** @type {{ address?: string, run?: string | null, files?: { name: string, text: string }[] }} */
       const { address = "", run = null, files = [] } = JSON.parse(decoder.decode(fromBase64(content("orrery-opens"))));

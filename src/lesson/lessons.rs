@@ -95,7 +95,6 @@ impl Lessons {
         self.homework.get(id)
     }
 
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn all_homework(&self) -> impl Iterator<Item = &Homework> + '_ {
         self.homework.values()
     }

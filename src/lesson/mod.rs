@@ -53,6 +53,7 @@ pub(crate) use lecture::{LecturePlan, PlannedStep};
 pub use lessons::{ALL_LESSON_IDS, ALL_LESSON_TITLES, Lessons};
 pub use packed::PackedError;
 pub(crate) use packed::{pack_link, unpack_link};
+pub(crate) use part::Part;
 pub use progress::Progress;
 pub use report::{GradedBeat, SubmissionReport, grade_all};
 pub use setup::{Setup, StartedRun};

@@ -1,6 +1,7 @@
 //! Opens an address of the app without a browser, with the readers that the page uses, to find out whether it works.
 
 use crate::session::address::{open_message, part_message};
+use crate::session::route::Route;
 use crate::session::{Input, OpenMessage, PlayMessage, RunMessage, Session, SessionMessage};
 use crate::{charts, side_by_side};
 
@@ -10,6 +11,11 @@ const PRESENTATION: [&str; 2] = ["view", "section"];
 /// Opens an address such as `?charts=time#run=…` in this session. The error is what the page would say.
 pub fn check_link(session: &mut Session, address: &str) -> Result<(), String> {
     let (query, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
+    if let Some(route) = Route::read(query).filter(|_| fragment.is_empty()) {
+        // Only a known algorithm has pages.
+        let load = route.algorithm.map(|algorithm| RunMessage::Load { algorithm, scenario: None });
+        return load.map_or(Ok(()), |load| deliver(session, load.into()));
+    }
     let (mut part, mut algorithm) = (None, None);
     for parameter in query.trim_start_matches('?').split('&').filter(|parameter| !parameter.is_empty()) {
         match parameter.split_once('=').unwrap_or((parameter, "")) {

@@ -147,7 +147,7 @@ pub(crate) use lesson::homework::homework_of;
 pub(crate) use message::{ChartsCommand, PlayButton, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
-pub(crate) use message::{Input, Picture, PlayMessage, Tool, address};
+pub(crate) use message::{Input, Picture, PlayMessage, Tool, address, route};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]

@@ -188,6 +188,11 @@ impl Response {
         Response::default().then(message)
     }
 
+    /// Shows a page in place of the run.
+    pub fn go_to(page: super::message::route::Page) -> Response {
+        Response::send(Input::Go(page.into()))
+    }
+
     /// Tells the person something.
     pub fn notify(text: String) -> Response {
         Notice { text, bad: false }.into()

@@ -16,7 +16,8 @@ use crate::session::explore::page::Explore;
 use crate::session::lab::Labs;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{ChartsCommand, SideBySideCommand};
+use crate::session::message::route::Route;
+use crate::session::message::{ChartsCommand, Panel, SideBySideCommand};
 use crate::session::opening::reading::ReadingPanel;
 use crate::session::run::branches::UndoStack;
 use crate::session::run::stage::{Feedback, RunChanges, Stage};
@@ -38,6 +39,10 @@ pub struct Session {
     /// Undo and redo history.
     pub(super) undo_stack: UndoStack,
     run_changes: RunChanges,
+    /// The page that was asked for last. [`Session::current_route`] says whether it is still shown.
+    pub(super) last_route: Route,
+    /// The panel that was open before the search.
+    pub(super) panel_under_search: Panel,
     /// A command that the side-by-side page hasn't taken yet.
     pub(crate) side_by_side_command: Cell<Option<SideBySideCommand>>,
     /// A command that the page of the charts hasn't taken yet.
@@ -68,6 +73,8 @@ impl From<Shown> for Session {
             visible_past: None,
             undo_stack: UndoStack::default(),
             run_changes: RunChanges::default(),
+            last_route: Route::default(),
+            panel_under_search: Panel::None,
             side_by_side_command: Cell::new(None),
             charts_command: Cell::new(None),
             workspace: Workspace::new(shown),

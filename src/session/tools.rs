@@ -186,6 +186,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
             // The page may be drawing a shorter copy of the run, which has to learn of this too.
             return session.update(QuestionMessage::SetDensity(session.view.density));
         }
+        Input::Go(route) => return session.go_to(route),
         Input::ShowLessonIdea => features.learning.show_idea(),
         Input::Pin(message) => return update_pins(stage, message),
         Input::SideBySide(command) => return session.side_by_side_command.set(Some(command)),

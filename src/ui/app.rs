@@ -25,6 +25,7 @@ use super::workers::jobs::BackgroundJobs;
 use super::{audience, learn, parts, tools};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
+use crate::session::route::Page;
 use crate::session::watch::playground::clock::shows_load;
 use crate::session::{
     Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, Panel, PanelMessage, PinMessage,
@@ -70,9 +71,9 @@ pub struct App {
     focus: FocusTracker,
     question_focus: QuestionFocus,
     lesson_focus: learn::LessonFocus,
-    /// Whether the loading screen was shown at the last render; `None` before the first one.
-    was_loading: Option<bool>,
-    address: Address,
+    /// The page of the last render, and whether it was the loading screen; `None` before the first one.
+    last_page: Option<(Page, bool)>,
+    pub(super) address: Address,
     /// Time of the last render, in the browser's milliseconds.
     pub(super) rendered_at: f64,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
@@ -106,6 +107,14 @@ fn open_usual_tool(session: &mut Session) {
     }
 }
 
+/// What the title of the browser's tab says before “Orrery”.
+fn page_title(session: &Session) -> Option<String> {
+    match session.current_route() {
+        route if route.page != Page::Run => (tools::loaded()?.page_title)(session, &route),
+        _ => session.visible().question_view().map(|question| question.ask),
+    }
+}
+
 impl Component for App {
     type Message = AppMessage;
     type Properties = ();
@@ -118,11 +127,11 @@ impl Component for App {
         session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
         let run = browser::run_in_address();
         (session.drawer, session.view.density) = (Some(Drawer::default()), Density::Simple);
-        let (embed, tool) = (Embed::from_address(), address::named_tool());
+        let (embed, tool, route) = (Embed::from_address(), address::named_tool(), address::named_route());
         if !run.is_empty() {
             session.run.is_placeholder = true;
             session.update(address::open_message(run));
-        } else if let Some(algorithm) = address::named_algorithm() {
+        } else if let Some(algorithm) = address::named_algorithm().filter(|_| route.is_none()) {
             address::open_algorithm(&mut session, algorithm);
         } else if tool.is_none() && embed.is_none_or(|embed| embed.views.is_none()) {
             session.update(calm::first_question_message());
@@ -135,6 +144,9 @@ impl Component for App {
         }
         if let Some(picture) = embed.and_then(Embed::picture).or_else(address::named_picture) {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
+        }
+        if let Some(route) = route {
+            session.handle(Input::Go(route));
         }
         session.feedback.notice = notice;
         let address = Address::new(&session);
@@ -174,7 +186,7 @@ impl Component for App {
             focus: FocusTracker::default(),
             question_focus: QuestionFocus::default(),
             lesson_focus: learn::LessonFocus::default(),
-            was_loading: None,
+            last_page: None,
             address,
             rendered_at: 0.0,
             waiting_for_tools: Vec::new(),
@@ -190,8 +202,9 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.rendered_at = browser::now_ms();
-        let is_loading = self.session.borrow().shows_loading();
-        if self.was_loading.replace(is_loading) != Some(is_loading) {
+        let page = (self.session.borrow().current_route().page, self.session.borrow().shows_loading());
+        let is_new_page = self.last_page.replace(page) != Some(page);
+        if is_new_page {
             self.attach_canvas(ctx);
         }
         if is_first_render {
@@ -213,6 +226,12 @@ impl Component for App {
             ctx.link().send_message(AppMessage::Session(LectureMessage::Present(lecture).into()));
         }
         self.focus.follow(&self.session.borrow());
+        if is_new_page {
+            browser::focus_in_place(calm::HEADING_ID);
+        }
+        if !browser::has_own_page() {
+            browser::set_title(page_title(&self.session.borrow()).as_deref());
+        }
         browser::scroll_to_active_code();
         self.refresh_picture();
         if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
@@ -336,11 +355,13 @@ impl Component for App {
         });
         let link = ctx.link();
         let is_presenting = session.view.presenting.is_some();
-        let is_loading = full_session.shows_loading();
-        let is_covered = session.view.panel.is_modal();
+        let (route, is_loading) = (full_session.current_route(), full_session.shows_loading());
+        let is_page = route.page != Page::Run && !is_loading;
+        let shows_run = !is_page && !is_loading;
+        let is_covered = session.view.panel.is_modal() && session.view.panel != route.page.panel();
         let (tools, watching) = (tools::loaded(), tools::watching());
-        let program_editor = tools.filter(|_| !is_loading).and_then(|tools| (tools.program_editor)(self, &dispatch));
-        let is_home = !is_loading && self.embed.is_none() && home::is_home(&full_session);
+        let program_editor = tools.filter(|_| shows_run).and_then(|tools| (tools.program_editor)(self, &dispatch));
+        let is_home = shows_run && self.embed.is_none() && home::is_home(&full_session);
         let class = match self.embed {
             Some(embed) => embed.class(),
             None => classes!(
@@ -350,9 +371,9 @@ impl Component for App {
                 audience::page_classes(&full_session)
             ),
         };
-        let (calm_page, announcement) = match is_loading {
-            false => calm::page(self, link, &dispatch),
-            true => (html! {}, full_session.feedback.spoken.clone()),
+        let (calm_page, announcement) = match shows_run {
+            true => calm::page(self, link, &dispatch),
+            false => (html! {}, full_session.feedback.spoken.clone()),
         };
         html! {
             <>
@@ -362,10 +383,12 @@ impl Component for App {
             if !self.waiting_for_tools.is_empty() {
                 <p class="arriving" role="status">{ "Loading …" }</p>
             }
-            <div class={classes!("main", "is-simple", class, (!is_loading && full_session.open_tool().is_some()).then_some("has-drawer"))}>
+            <div class={classes!("main", if is_page { "is-page" } else { "is-simple" }, class, (shows_run && full_session.open_tool().is_some()).then_some("has-drawer"))}>
                 // While a panel is open, neither the keyboard nor a screen reader reaches the page under it.
-                <div key={if is_loading { "coming" } else { "run" }} class="under" inert={is_covered}>
-                    if !is_loading {
+                <div key={if is_page { "page" } else if is_loading { "coming" } else { "run" }} class="under" inert={is_covered}>
+                    if let Some(tools) = tools.filter(|_| is_page) {
+                        { (tools.page)(self, &route, link, &dispatch) }
+                    } else if shows_run {
                         if is_home { { home::tagline() } }
                         { program_editor }
                         { calm_page }
@@ -446,8 +469,8 @@ impl App {
     }
 
     /// Brings the address and the background jobs in step with a session that has changed.
-    fn follow_session(&mut self, ctx: &Context<Self>, changes_address: bool) {
-        if self.address.push_if_new_run(&self.session.borrow()) {
+    pub(super) fn follow_session(&mut self, ctx: &Context<Self>, changes_address: bool) {
+        if self.address.push_if_moved(&self.session.borrow()) {
             // A film shows one run.
             self.film = None;
         }
@@ -455,17 +478,6 @@ impl App {
             self.address.schedule_write(&self.session.borrow(), ctx.link());
         }
         self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
-    }
-
-    /// Opens what the address names, after the browser went there.
-    fn open_address(&mut self, ctx: &Context<Self>) {
-        let run = browser::run_in_address();
-        if !run.is_empty() {
-            self.address.is_navigating = true;
-            // A phone opens the QR code of the next question in the same tab.
-            self.session.borrow_mut().view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
-            self.perform(ctx, address::open_message(run).into());
-        }
     }
 
     /// Treats the end of full screen as a press of Escape, which the browser keeps from the page.

@@ -14,6 +14,7 @@ use super::panels::panels;
 use super::side_by_side::SideBySide;
 use super::widgets::notice::progress_notice;
 use super::{learn, work};
+use crate::session::route::Page;
 use crate::session::{Input, PanelMessage};
 
 /// Time between two updates of a film's progress bar, ms.
@@ -28,7 +29,7 @@ pub fn top_strip(app: &App, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             if !full_session.view.panel.is_modal() { { work::warning(&full_session, dispatch) } }
-            { learn::lesson_strip(&full_session, dispatch) }
+            if full_session.current_route().page == Page::Run { { learn::lesson_strip(&full_session, dispatch) } }
         </>
     }
 }
@@ -52,15 +53,14 @@ pub fn presenter_overlay(app: &App, dispatch: &Callback<Input>) -> Html {
 /// Overlays of the page: panels, and the run that is being opened.
 pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Html {
     let full_session = app.session.borrow();
-    let (key_settings, canvas_inputs) =
-        ((app.uses_single_keys, app.shows_all_keys), (&app.session, &app.palette.colours));
+    let key_settings = (app.uses_single_keys, app.shows_all_keys);
     html! {
         <>
-            <SideBySide session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::WriteAddress)} />
-            <Charts session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::WriteAddress)} />
+            <SideBySide session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::ChangedByScript)} />
+            <Charts session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::ChangedByScript)} />
             { progress_notice(&full_session, dispatch) }
             if full_session.view.panel.is_modal() { { work::warning(&full_session, dispatch) } }
-            { panels::panel(&full_session, ctx.link(), dispatch, key_settings, app.film.as_ref().map(Film::progress), canvas_inputs) }
+            { panels::panel(&full_session, ctx.link(), dispatch, key_settings, app.film.as_ref().map(Film::progress), &app.session) }
         </>
     }
 }

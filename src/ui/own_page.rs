@@ -62,15 +62,6 @@ pub fn mark_shown(attribute: &str, is_shown: bool) {
     }
 }
 
-/// Remembers the window's title when a page opens, and restores it when that page closes.
-pub fn keep_title(earlier_title: &mut String, was_shown: bool, is_shown: bool) {
-    match (browser::document(), was_shown, is_shown) {
-        (Some(document), false, true) => *earlier_title = document.title(),
-        (Some(document), true, false) => document.set_title(earlier_title),
-        _ => {}
-    }
-}
-
 /// Listens for a move in the browser's history, for anything that makes the canvases stale, and for keys.
 pub fn listeners<Host: Component>(
     link: &Scope<Host>,

@@ -34,7 +34,11 @@ pub fn is_first_visit() -> bool {
     let is_loaded = |question: QuestionRef| question.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
     let opens_question =
         run.is_empty() && address::named_algorithm().is_none() || address::parse_question(&run).is_some_and(is_loaded);
-    opens_question && address::named_tool().is_none() && !browser::is_embedded() && !browser::is_presenting()
+    opens_question
+        && address::named_route().is_none()
+        && address::named_tool().is_none()
+        && !browser::is_embedded()
+        && !browser::is_presenting()
 }
 
 /// Whether the run in the address opens with the drawer, or in a frame that has only the pictures.

@@ -9,6 +9,7 @@ use std::cell::Cell;
 use js_sys::Promise;
 use orrery_scene::internal::{LiveClock, Outline, RunOptions, RunPicture};
 use wasm_bindgen::prelude::*;
+use yew::html::Scope;
 use yew::prelude::*;
 
 use super::api::api;
@@ -36,6 +37,7 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
+use crate::session::route::Route;
 use crate::session::watch::playground::clock::live_clock;
 use crate::session::{ExportOptions, ExportViews, Input, LoadingView, Session, Shown, Tool};
 
@@ -79,6 +81,9 @@ pub struct Tools {
     pub result: fn(&App, &Callback<Input>) -> Html,
     /// Presenter's controls over the pictures.
     pub presenter_overlay: fn(&App, &Callback<Input>) -> Html,
+    /// A page other than the run's, and its title.
+    pub page: fn(&App, &Route, &Scope<App>, &Callback<Input>) -> Html,
+    pub page_title: fn(&Session, &Route) -> Option<String>,
     /// Panels over everything.
     pub overlays: fn(&App, &Context<App>, &Callback<Input>) -> Html,
     /// Editor of the person's program, beside its run.
@@ -179,6 +184,7 @@ pub fn install_tools() {
     sheets::adopt_styles(embedded_text!("static/settings.css"));
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
+    sheets::adopt_styles(embedded_text!("static/places.css"));
     sheets::adopt_styles(embedded_text!("static/guide-links.css"));
     WATCHING.set(Some(Watching {
         watch_parts: challenge::watch_parts,
@@ -191,6 +197,8 @@ pub fn install_tools() {
         timeline_controls: drawer::timeline::controls,
         result: super::panels::panels::result,
         presenter_overlay: overlays::presenter_overlay,
+        page: super::places::page,
+        page_title: super::places::title,
         overlays: overlays::overlays,
         program_editor: write::program_editor,
         popover: watch::popover,

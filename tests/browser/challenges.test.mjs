@@ -33,9 +33,9 @@ async function act(page, name) {
 test("a challenge is solved from the list by the keyboard alone, kept, and shared", async () => {
   const { page, context, faults } = await open(site, { height: 657, view: null });
   await press(page, "F2");
-  await page.getByText(/You've solved 0 of \d+/).waitFor();
+  await page.getByText(/^0 of \d+ solved/).waitFor();
   assert.deepEqual(await axe(page), []);
-  await choose(page, new RegExp(LEADERS.task.ask));
+  await page.getByRole("link", { name: LEADERS.task.ask }).press("Enter");
   await says(page, LEADERS.task.ask);
   await page.locator(".ask").getByText(LEADERS.task.situation).waitFor();
   await page.waitForFunction(() => location.hash === "#challenge=two-leaders");
@@ -63,7 +63,7 @@ test("a challenge is solved from the list by the keyboard alone, kept, and share
   await choose(page, "Next challenge");
   await says(page, "even though every vote is yes");
   await press(page, "F2");
-  await page.getByText(/You've solved 1 of \d+/).waitFor();
+  await page.getByText(/^1 of \d+ solved/).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -115,25 +115,25 @@ test("a worksheet marks each answer and says which rule was broken", async () =>
 test("logs are opened with a preview, and their fields can be named", async () => {
   const { page, faults } = await open(site);
   await press(page, "$");
-  const dialog = page.getByRole("dialog");
+  const main = page.getByRole("main");
   assert.deepEqual(await axe(page), []);
   const log = [{ who: "A", did: "asks", sends: 1 }, { who: "B", did: "answers", receives: 1 }];
-  await dialog.getByRole("textbox").fill(log.map((line) => JSON.stringify(line)).join("\n"));
-  await dialog.getByRole("textbox").blur();
-  await dialog.getByText("Import preview").waitFor();
-  await dialog.getByRole("combobox", { name: "process", exact: true }).selectOption("who");
-  await dialog.getByRole("combobox", { name: "event", exact: true }).selectOption("did");
-  assert.match(await dialog.locator(".open-preview").textContent(), /2 processes: A, B\.It has 2 events and 1 message\. Messages received: 1\./);
-  await dialog.getByRole("button", { name: "Open this run" }).click();
+  await main.getByRole("textbox").fill(log.map((line) => JSON.stringify(line)).join("\n"));
+  await main.getByRole("textbox").blur();
+  await main.getByText("Import preview").waitFor();
+  await main.getByRole("combobox", { name: "process", exact: true }).selectOption("who");
+  await main.getByRole("combobox", { name: "event", exact: true }).selectOption("did");
+  assert.match(await main.locator(".open-preview").textContent(), /2 processes: A, B\.It has 2 events and 1 message\. Messages received: 1\./);
+  await main.getByRole("button", { name: "Open this run" }).click();
   await painted(page);
   assert.equal((await orrery(page, "events", 2, 2))[0].sentence, "B receives a message from A: answers.");
   // One file for each process, with vector clocks.
   await press(page, "$");
-  await dialog.locator("input[type=file]").setInputFiles([
+  await main.locator("input[type=file]").setInputFiles([
     { name: "a.log", mimeType: "text/plain", buffer: Buffer.from('a {"a":1}\r\nsends\r\n') },
     { name: "b.log", mimeType: "text/plain", buffer: Buffer.from('b {"b":1, "a":1}\nreceives\n') },
   ]);
-  await dialog.getByRole("button", { name: "Open this run" }).click();
+  await main.getByRole("button", { name: "Open this run" }).click();
   await painted(page);
   assert.equal((await orrery(page, "events", 2, 2))[0].sentence, "b receives a message from a: receives.");
   assert.deepEqual(await faults(), []);

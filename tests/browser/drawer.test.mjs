@@ -118,7 +118,7 @@ test("opening the drawer changes neither the top bar, the title, nor the narrati
   await orrery(page, "load", { algorithm: "raft", scenario: "deposed-leader" });
   await press(page, "Home", "ArrowRight");
   const header = async () => ({
-    boxes: await page.$$eval(".top > button, .places button, .top-end button", (all) => all.map((one) => one.getBoundingClientRect().toJSON())),
+    boxes: await page.$$eval(".top > button, .places a, .top-end button", (all) => all.map((one) => one.getBoundingClientRect().toJSON())),
     texts: await page.locator(".title-line, .ask h1, .second-line").allTextContents(),
   });
   const withDrawer = await header();

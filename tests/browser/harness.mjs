@@ -273,6 +273,16 @@ export async function openTool(page, name) {
   return page.getByRole("region", { name, exact: true });
 }
 
+/** Follows a link of the header, which is in a menu on a phone, and then the link with the name `next` on that page. */
+export async function goTo(page, place, next) {
+  const menu = page.getByRole("banner").getByLabel("Menu", { exact: true });
+  if (await menu.isVisible()) await menu.click();
+  await page.getByRole("banner").getByRole("link", { name: place, exact: true }).click();
+  await page.getByRole("heading", { name: place, level: 1 }).waitFor();
+  if (next) await page.getByRole("main").getByRole("link", { name: next, exact: true }).click();
+  await painted(page);
+}
+
 /** Gives a page's links and QR codes an address that other devices could reach, as `orrery serve --host` does. For `prepare`. */
 export function shareAs(page, base) {
   return page.addInitScript((content) => {

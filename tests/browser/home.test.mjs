@@ -37,7 +37,7 @@ test("the home page lists the algorithms, and leads to a run, its idea, and its 
 test("a lesson opens with its idea, which can be read again", async () => {
   const { page, context, faults } = await open(site, { view: null, width: 390, height: 844 });
   await contents(page).locator("a[href='#lesson=paxos']").click();
-  const idea = page.getByRole("dialog", { name: /^The idea/ });
+  const idea = page.locator(".idea-page");
   await idea.getByRole("heading", { name: "The problem" }).waitFor();
   assert.equal(new URL(page.url()).hash, "#lesson=paxos");
   assert.deepEqual(await axe(page), []);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, open, overflow, painted, press, ready, start } from "./harness.mjs";
+import { axe, goTo, open, overflow, painted, press, ready, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -70,10 +70,10 @@ test("a teacher's own question is set, answered, handed in, and graded with its 
   await student.context.close();
 
   const { page } = teacher;
-  await press(page, "Escape", "!");
-  await page.getByText("Grade your class's submissions").click();
+  await press(page, "Escape");
+  await goTo(page, "Teach");
   await page.getByLabel("Paste the submission links").fill(`${submitted}\n\n> ${submitted}\n\n${submitted.slice(0, 80)}`);
-  await button(page, "Grade them").click();
+  await button(page, "Grade submissions").click();
   await button(page, "Zoë Meier").waitFor();
   const cells = await page.locator("table.class tbody tr").evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
   assert.deepEqual(cells, [
@@ -86,7 +86,7 @@ test("a teacher's own question is set, answered, handed in, and graded with its 
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a table").click()]);
   assert.match(readFileSync(await download.path(), "utf8"), /^\ufeff"name",.*\r\n"Zoë Meier",/);
   await page.setViewportSize({ width: 390, height: 844 });
-  assert.equal(await page.locator(".panel-body").evaluate((body) => body.scrollWidth - body.clientWidth), 0);
+  assert.equal(await overflow(page), 0);
   assert.deepEqual(await teacher.faults(), []);
   await teacher.context.close();
 });
@@ -94,8 +94,8 @@ test("a teacher's own question is set, answered, handed in, and graded with its 
 test("each lesson has a link, which is shown when the browser refuses to copy it", async () => {
   const refuse = (page) => page.addInitScript(() => (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
   const { page, context, faults } = await open(site, { prepare: refuse });
-  await press(page, "!");
-  assert.equal(await copyByHand(page, "Copy the lesson's link: All or nothing"), `${site.base}#lesson=transactions`);
+  await goTo(page, "Teach");
+  assert.equal(await copyByHand(page, "Copy link: All or nothing"), `${site.base}#lesson=transactions`);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -132,15 +132,15 @@ test("frames that were due when Next was clicked don't play the next task", asyn
   await context.close();
 });
 
-test("the dashes of a summary stand clear of its text, and Learn then opens with its list", async () => {
+test("the dashes of a summary stand clear of its text, and Practice then opens with its lists", async () => {
   const { page, context, faults } = await open(site, { height: 657, path: "/#lesson=raft/99" });
   const indent = await page.locator(".lesson-end .plain li").first().evaluate((item) => {
     return parseFloat(getComputedStyle(item).paddingLeft) - parseFloat(getComputedStyle(item, "::before").width);
   });
   assert.ok(indent > 0, `the text begins ${indent} px after the dash`);
   assert.equal(await overflow(page), 0);
-  await press(page, "Escape", "!");
-  await button(page, "Start: All or nothing").waitFor();
+  await goTo(page, "Practice");
+  await page.getByRole("link", { name: "All or nothing" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

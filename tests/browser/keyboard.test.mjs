@@ -152,7 +152,7 @@ test("a panel takes the focus, keeps it, closes with Escape and gives it back", 
 
 test("a panel opened by its button gives the focus back to it", async () => {
   const { page, context } = await open(site);
-  for (const name of ["Explore", "Raft", "Share", "Search"]) {
+  for (const name of ["Raft", "Share", "Search"]) {
     const opener = page.getByRole("button", { name, exact: true }).first();
     await opener.focus();
     await press(page, "Enter");

@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, notice, open, orrery, overflow, press, start, until } from "./harness.mjs";
+import { axe, goTo, notice, open, orrery, overflow, press, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
 const says = (page, words) => page.locator(".lab h1", { hasText: words }).waitFor();
-const tap = (page, name) => page.getByRole("dialog").getByRole("button", { name }).click();
+const tap = (page, name) => page.getByRole("main").getByRole("button", { name }).click();
 
 test("a bar is dragged, a puzzle solved by key, and the servers of a room are kept from deciding", async () => {
   const { page, context, faults } = await open(site, { path: "/#lab=read", view: null });
@@ -31,9 +31,7 @@ test("a bar is dragged, a puzzle solved by key, and the servers of a room are ke
   await press(page, "Shift+ArrowRight", "ArrowRight");
   await says(page, "Solved.");
 
-  await tap(page, "Explore");
-  await tap(page, "Labs");
-  await tap(page, "Impossible to be certain");
+  await goTo(page, "Practice", "Impossible to be certain");
   await tap(page, "Present");
   await press(page, "PageDown");
   await page.keyboard.type("1l111l".repeat(3) + "3");
@@ -53,10 +51,9 @@ test("a partition is understood on a dark phone, and Back returns from a way on"
   await page.waitForFunction(() => location.hash.startsWith("#question=abd"));
   await page.goBack();
   await says(page, "Only Cleo waits");
-  await tap(page, "Learn");
-  await tap(page, "Labs");
-  await page.getByRole("button", { name: /What a partition costs.*completed/ }).waitFor();
-  await tap(page, "When was it too late?");
+  await goTo(page, "Practice");
+  await page.getByRole("listitem").filter({ hasText: /What a partition costs.*completed/ }).waitFor();
+  await page.getByRole("link", { name: "When was it too late?" }).click();
   await page.locator(".late").getByText("Watch this run first.").waitFor();
   await page.getByRole("button", { name: "Skip to the end" }).click();
   await page.locator("#late-step:focus").waitFor();
@@ -97,7 +94,7 @@ test("operations are added, moved to another client, and removed by key, and the
   const friend = await open(site, { path: await page.evaluate(() => navigator.clipboard.readText()), view: null });
   assert.deepEqual(await bars(friend.page), await bars(page));
   await press(friend.page, "Escape");
-  assert.equal(await friend.page.locator(".lab").count(), 0);
+  assert.equal(await friend.page.locator(".lab").count(), 1, "there is no run to return to");
   assert.deepEqual([...(await faults()), ...(await friend.faults())], []);
   await Promise.all([context.close(), friend.context.close()]);
 });
@@ -109,7 +106,7 @@ test("a client history continues in the lab, and a healed partition has a distan
   await page.getByRole("region", { name: "Client history" }).getByRole("button", { name: "What may a read return?" }).click();
   await says(page, "Not linearizable");
   await page.evaluate(() => (location.hash = "#lab=partition/a0w1w2"));
-  await page.getByRole("dialog", { name: "What a partition costs" }).waitFor();
+  await page.getByRole("region", { name: "What a partition costs" }).waitFor();
   await press(page, "h");
   const distance = page.locator(".lab").getByRole("slider");
   assert.equal(await distance.getAttribute("max"), "150");

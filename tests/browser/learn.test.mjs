@@ -34,8 +34,7 @@ const told = (page) => strip(page).getByRole("button", { name: /^(Next|Finish th
 
 async function toLesson(page) {
   await press(page, "!");
-  await page.getByRole("dialog", { name: "Learn" }).waitFor();
-  const begin = page.getByRole("button", { name: `Start: ${LESSON}` });
+  const begin = page.getByRole("link", { name: LESSON });
   await begin.waitFor();
   await begin.focus();
   await page.keyboard.press("Enter");
@@ -100,7 +99,7 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
   await page.getByRole("heading", { name: new RegExp(`^${LESSON}: \\d of ${BEATS} correct$`) }).waitFor();
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "All lessons", exact: true }).press("Enter");
-  await page.getByText(`${BEATS} of ${BEATS} done`).waitFor();
+  await page.getByText(new RegExp(`^\\d of ${BEATS} correct$`)).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -136,12 +135,12 @@ test("what was done is kept, handed in by a link, marked anew, and can be forgot
   await ready(page);
   await place(page, 1);
   await press(page, "!");
-  await page.getByText(`1 of ${BEATS} done`).waitFor();
+  await page.getByText(`1 of ${BEATS} answered, 1 correct`).waitFor();
   const kept = await page.evaluate(() => localStorage.getItem("orrery.lessons"));
   assert.match(kept, /snapshots/);
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "Clear my progress" }).click();
-  await page.getByText(`0 of ${BEATS} done`).waitFor();
+  await page.getByRole("listitem").filter({ hasText: LESSON }).getByText(/^\d+ minutes$/).waitFor();
 
   // Made by the learner's page: the answer to the first beat, and nothing else.
   const { deflateRawSync } = await import("node:zlib");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, open, overflow, painted, press, start } from "./harness.mjs";
+import { axe, goTo, open, overflow, painted, press, start } from "./harness.mjs";
 import { firstQuestion, narrates } from "./texts.mjs";
 
 const QUESTION = "two-phase-commit/both-voted-yes/1";
@@ -15,9 +15,9 @@ after(() => site?.close());
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-test("a lecture is given from Learn: its question, its steps, its votes", async () => {
+test("a lecture is given from Teach: its question, its steps, its votes", async () => {
   const { page, context, faults } = await open(site, { width: 1280, height: 720 });
-  await press(page, "!");
+  await goTo(page, "Teach");
   await button(page, "Present: Transactions").click();
   await page.locator(".room-slide h2", { hasText: "Every participant has voted yes" }).waitFor();
   assert.deepEqual(await axe(page), []);
@@ -34,7 +34,8 @@ test("a lecture is given from Learn: its question, its steps, its votes", async 
   await narrates(page, consequence);
   await press(page, "PageDown");
   await page.waitForFunction((headline) => !headline.includes(document.querySelector("h1").textContent), consequence);
-  await press(page, "Escape", "!");
+  await press(page, "Escape");
+  await goTo(page, "Teach");
   await button(page, "Continue at step 2").waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -78,11 +79,10 @@ test("a phone votes: the answer fills its screen, and the outcome waits until it
 
 test("what a class has handed in is marked at once", async () => {
   const { page, context, faults } = await open(site);
-  await press(page, "!");
-  await page.getByText("Grade your class's submissions").click();
+  await goTo(page, "Teach");
   const links = readFileSync(new URL("../../examples/handed-in.txt", import.meta.url), "utf8");
   await page.getByLabel("Paste the submission links, or the emails that contain them").fill(links);
-  await button(page, "Grade them").click();
+  await button(page, "Grade submissions").click();
   await page.getByRole("row", { name: "Berta All or nothing 1 of 11 unknown unknown" }).getByRole("button").click();
   await page.getByRole("row", { name: "Carl All or nothing 0 of 11 unknown unknown" }).waitFor();
   assert.deepEqual(await axe(page), []);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addressed, axe, open, openTool, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
+import { addressed, axe, goTo, open, openTool, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
 import { centerOf, chips, chooseAt, clickAt, clickButton, elapse, headline, isRunning, openPlayground, stateTable } from "./live.mjs";
 
 let site;
@@ -161,7 +161,7 @@ test("a guide, search, and Explore lead to a playground, and so does your own pr
   await orrery(page, "show", "scenarios");
   await page.locator(".shelves .is-free").click();
   await opens("SWIM");
-  await page.locator(".top").getByRole("button", { name: "Write" }).click();
+  await goTo(page, "Create", "Open the editor");
   await page.getByRole("button", { name: "Start with Greeting" }).click();
   await page.locator(".what-if summary").click();
   await clickButton(page, "Continue in the playground");

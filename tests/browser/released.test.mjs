@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { open, orrery, painted, press, ready, start } from "./harness.mjs";
+import { goTo, open, orrery, painted, press, ready, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -26,15 +26,29 @@ async function click(page, name) {
   await painted(page);
 }
 
+/** Checks that Practice lists lessons in which these numbers of parts are answered. */
+async function hasAnswered(page, ...counts) {
+  const answered = async (row) => {
+    const id = (await row.getByRole("link").getAttribute("href")).slice("#lesson=".length);
+    const { beats } = JSON.parse(readFileSync(new URL(`../../src/lesson/shipped/${id}.json`, import.meta.url), "utf8"));
+    return beats.length - Number((await row.innerText()).match(/(\d+) to go/)[1]);
+  };
+  await until(async () => {
+    const found = await Promise.all((await page.getByRole("listitem").filter({ hasText: / to go/ }).all()).map(answered));
+    assert.ok(counts.every((count) => found.includes(count)), `answered: ${found}`);
+  });
+}
+
 /** Checks the work that both the storage and the backup of version 0.1.3 hold. */
 async function showsWorkOfVersion4(page) {
-  await click(page, "Open");
+  await goTo(page, "Create");
   const titles = await page.locator(".work .work-open b").allInnerTexts();
   assert.deepEqual(titles.sort(), ["Homework two", "Order and receipt"]);
   assert.equal(await page.locator(".work-warning").count(), 0);
   await press(page, "Escape");
-  await click(page, "Learn");
-  await page.getByText(/\b2 of \d+ done/).waitFor();
+  await goTo(page, "Practice");
+  await hasAnswered(page, 2);
+  await goTo(page, "Teach");
   await page.getByRole("button", { name: /notes.*: Week 5: Atomic commitment/ }).first().click();
   assert.match(await page.locator(".lecture textarea").first().inputValue(), /^Say: Let them discuss/);
   await press(page, "Escape");
@@ -44,7 +58,7 @@ test("the work and the progress of version 0.1.3 are all there", async () => {
   const stored = JSON.parse(released("version-4-storage.json"));
   const { page, context, faults } = await openWith(stored);
   await showsWorkOfVersion4(page);
-  await click(page, "Write");
+  await goTo(page, "Create", "Open the editor");
   assert.match(await page.locator("#program").inputValue(), /algorithm "Homework two"/);
   assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), stored, "looking at the work doesn't change what is stored");
   await page.goto(`${site.origin}/guides/route/`);
@@ -55,7 +69,7 @@ test("the work and the progress of version 0.1.3 are all there", async () => {
 
 test("a backup and a link to a comparison of version 0.1.3 open whole", async () => {
   const { page, context, faults } = await open(site, { view: null, path: "/?again" });
-  await click(page, "Open");
+  await goTo(page, "Create");
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), click(page, "Import a backup")]);
   await chooser.setFiles({ name: "backup.json", mimeType: "application/json", buffer: Buffer.from(released("version-4-backup.json")) });
   await page.getByText(/^Imported /).waitFor();
@@ -70,19 +84,16 @@ test("a backup and a link to a comparison of version 0.1.3 open whole", async ()
 test("the programs, lectures, and progress of version 0.1.2 are all there", async () => {
   const { page, context, faults } = await openWith(STORED);
   const [lecture] = JSON.parse(STORED["orrery.lectures"]);
-  await click(page, "Write");
+  await goTo(page, "Create", "Open the editor");
   assert.match(await page.locator("#program").inputValue(), /algorithm "Homework one"/);
-  await click(page, "Learn");
-  await page.getByText("14 of 15 done").waitFor();
-  await page.getByText(/\b6 of \d+ done/).waitFor();
+  await goTo(page, "Practice");
+  await hasAnswered(page, 14, 6);
+  await goTo(page, "Teach");
   await page.getByRole("button", { name: /notes.*: Paxos: duelling proposers/ }).first().click();
   assert.equal(await page.locator(".lecture ol > li").count(), lecture.steps.length);
   assert.equal(await page.locator(".lecture textarea").first().inputValue(), "MY NOTE: say prepare, promise, accept");
-  await press(page, "Escape");
-  await click(page, "Learn");
-  await click(page, /^All lessons/);
-  await click(page, "Labs");
-  await page.getByRole("button", { name: /When was it too late\?.*completed/ }).waitFor();
+  await goTo(page, "Practice");
+  await page.getByRole("listitem").filter({ hasText: /When was it too late\?.*completed/ }).waitFor();
   assert.equal(await page.locator(".work-warning").count(), 0);
 
   const stored = await page.evaluate(() => ({ ...localStorage }));
@@ -108,11 +119,11 @@ test("the settings and the progress of the first two releases still apply", asyn
   const event = await orrery(page, "event");
   await press(page, "F7", "@");
   assert.equal(await orrery(page, "event"), event + 1);
-  assert.equal(await page.getByRole("dialog").count(), 0, "single keys are switched off");
+  assert.equal(await page.locator(".draw").count(), 0, "single keys are switched off");
   await page.goto(`${site.origin}/?view=watch`);
   await ready(page);
-  await click(page, "Learn");
-  await page.getByText(/\b1 of \d+ done/).waitFor();
+  await goTo(page, "Practice");
+  await hasAnswered(page, 1);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { writeSingleFile } from "../../xtask/site/single-file.js";
-import { DIST, SINGLE_FILE, axe, notice, onDisk, open, orrery, press, reload, shareAs, start, until } from "./harness.mjs";
+import { DIST, SINGLE_FILE, axe, goTo, notice, onDisk, open, orrery, press, reload, shareAs, start, until } from "./harness.mjs";
 
 const OPENS = '<script type="application/octet-stream" id="orrery-opens">';
 const BLANK = readFileSync(SINGLE_FILE, "utf8");
@@ -138,7 +138,7 @@ test("a lesson is saved at the part that is open", async (t) => {
 
 test("a lecture that is saved in one browser plays in a fresh one", async (t) => {
   const { page } = await visit(t, site);
-  await press(page, "!");
+  await goTo(page, "Teach");
   await button(page, "Steps and notes: Consensus").click();
   const saved = await openFresh(t, await saveWith(page, "Save as a web page"));
   const slides = async (page) => {
@@ -155,7 +155,7 @@ test("a lecture that is saved in one browser plays in a fresh one", async (t) =>
   assert.deepEqual(await saved.faults(), []);
 });
 
-test("an exporter's address opens, and then its files, as if they were chosen under Open", async (t) => {
+test("an exporter's address opens, and then its files, as if they were chosen under Create", async (t) => {
   const files = [
     { name: "client.jsonl", text: '{"process": "client", "event": "fragt höflich", "send": "m1"}' },
     { name: "server.jsonl", text: '{"process": "server", "event": "answers", "receive": "m1"}' },
@@ -170,7 +170,7 @@ test("an exporter's address opens, and then its files, as if they were chosen un
 
 test("Your work says that a moved copy of the file may not find it", async (t) => {
   const { page } = await openFresh(t, withOpens({ address: "?view=simple#write", files: [] }));
-  await button(page, "Open").click();
+  await goTo(page, "Create");
   assert.match(await page.locator(".work-risk").innerText(), /move it, rename it, or download it again/);
 });
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, open, overflow, painted, press, ready, start } from "./harness.mjs";
+import { axe, goTo, open, overflow, painted, press, ready, start } from "./harness.mjs";
 import { narrates, shippedQuestion as question } from "./texts.mjs";
 
 const shipped = (path) => JSON.parse(readFileSync(new URL(`../../dist/${path}`, import.meta.url), "utf8"));
@@ -29,7 +29,7 @@ async function reload(page) {
 
 test("a lecture is given with Page Down alone, with notes showing, and survives a reload and Escape", async () => {
   const { page, context, faults } = await open(site, PROJECTOR);
-  await press(page, "!");
+  await goTo(page, "Teach");
   await button(page, "Present: Consensus").click();
   const notes = await openNotes(page);
   await shows(notes, CONSENSUS.ask);
@@ -71,10 +71,10 @@ test("a lecture is given with Page Down alone, with notes showing, and survives 
   await context.close();
 });
 
-test("Learn starts at any step and continues a paused lecture, and the remote works in the notes window", async () => {
+test("Teach starts at any step and continues a paused lecture, and the remote works in the notes window", async () => {
   const { page, context, faults } = await open(site, PROJECTOR);
   const { ask, consequence } = question(CONSENSUS.steps[4].show.question);
-  await press(page, "!");
+  await goTo(page, "Teach");
   await button(page, "Steps and notes: Consensus").click();
   await button(page, "Present from step 5").click();
   await narrates(page, ask);
@@ -87,7 +87,7 @@ test("Learn starts at any step and continues a paused lecture, and the remote wo
   await page.bringToFront();
   await press(page, "Escape");
   await reload(page);
-  await press(page, "!");
+  await goTo(page, "Teach");
   await button(page, "Continue at step 5").waitFor();
   assert.deepEqual(await axe(page), []);
   await button(page, "Continue at step 5").click();
@@ -99,7 +99,7 @@ test("Learn starts at any step and continues a paused lecture, and the remote wo
 test("a step whose question can't be loaded says so and can be skipped", async () => {
   const prepare = (page) => page.route(/questions\/paxos\.json|texts[^/]*\.json/, (route) => route.abort());
   const { page, context } = await open(site, { ...PROJECTOR, prepare });
-  await press(page, "!");
+  await goTo(page, "Teach");
   await button(page, "Steps and notes: Consensus").click();
   await button(page, "Present from step 6").click();
   await shows(page, "This step couldn't be loaded.");
@@ -116,7 +116,7 @@ test("a note is saved while it is typed, and its limit is shown", async () => {
   await shows(page, "14 of 1000 characters");
   await press(page, "Escape");
   await reload(page);
-  await press(page, "!");
+  await goTo(page, "Teach");
   await page.getByRole("button", { name: "Steps and notes" }).first().click();
   assert.equal(await note.inputValue(), "Let them vote.");
   await note.fill("n".repeat(1500));

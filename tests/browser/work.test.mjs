@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { addressed, axe, notice, open, overflow, painted, press, ready, start } from "./harness.mjs";
+import { addressed, axe, goTo, notice, open, overflow, painted, press, ready, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -36,7 +36,7 @@ async function reloadNow(page) {
 
 /** The titles in the list of all work. */
 async function savedTitles(page) {
-  await click(page, "Open");
+  await goTo(page, "Create");
   const titles = await page.locator(".work .work-open b").allInnerTexts();
   await press(page, "Escape");
   return titles;
@@ -69,7 +69,7 @@ test("two tabs keep each other's programs, and a deletion reaches both", async (
   assert.deepEqual((await savedTitles(page)).sort(), ["Homework one", "Homework two"]);
 
   await click(other, "Programs");
-  await click(page, "Open");
+  await goTo(page, "Create");
   await page.locator(".work").getByRole("button", { name: "Delete Homework one" }).click();
   await other.getByRole("button", { name: "Delete Homework one" }).waitFor({ state: "detached" });
   await edit(other, (text) => `${text}# more\n`);
@@ -100,7 +100,7 @@ test("a reload keeps the last keystrokes and a program with errors, and makes no
 
 test("a reload keeps a drawing, and a worksheet's answer that is still being typed", async () => {
   const { page, context, faults } = await open(site, { view: "simple" });
-  await click(page, "Draw");
+  await goTo(page, "Create", "Start drawing");
   await page.locator(".draw-text textarea").fill(DRAWING);
   await reloadNow(page);
   assert.equal(await page.locator(".draw-text textarea").inputValue(), DRAWING);
@@ -116,7 +116,7 @@ test("a reload keeps a drawing, and a worksheet's answer that is still being typ
 
 test("a reload keeps a half-written question", async () => {
   const { page, context, faults } = await open(site, { view: "simple" });
-  await click(page, "Draw");
+  await goTo(page, "Create", "Start drawing");
   await click(page, "Write a question about it");
   await click(page, /^Add a question/);
   const field = page.getByLabel("The question", { exact: true });
@@ -169,9 +169,8 @@ test("with storage refused, the work can be exported and imported in another bro
   await nameProgram(home.page, "Mine");
   assert.match(await home.page.locator(".work-warning").innerText(), /doesn't let Orrery store anything/);
   await click(home.page, "Close");
-  await click(home.page, "Draw");
+  await goTo(home.page, "Create", "Start drawing");
   await home.page.locator(".draw-text textarea").fill(DRAWING);
-  await click(home.page, "Back to the run");
   await click(home.page, "Search");
   await home.page.getByRole("combobox", { name: "Search" }).fill("backup");
   const file = await downloaded(home.page, () => home.page.getByRole("option", { name: "Export everything" }).click());
@@ -179,7 +178,7 @@ test("with storage refused, the work can be exported and imported in another bro
 
   const { page, context, faults } = await openWrite();
   await nameProgram(page, "Other");
-  await click(page, "Open");
+  await goTo(page, "Create");
   await importBackup(page, file.text.slice(0, 100));
   await page.getByText(/Nothing was imported because the file is corrupted/).waitFor();
   await importBackup(page, file.text);
@@ -196,14 +195,14 @@ test("the ticks on the route reach another browser in a backup, whose date is sh
   for (const index of [0, 1, 2]) await home.page.locator("tr[id] input").nth(index).check();
   await home.page.goto(`${site.base}?view=simple#write`);
   await ready(home.page);
-  await click(home.page, "Open");
+  await goTo(home.page, "Create");
   await home.page.getByText("You haven't exported your work from this browser yet.").waitFor();
   assert.equal(await home.page.locator(".work-risk").count(), 0);
   const file = await downloaded(home.page, () => click(home.page, "Export everything"));
   await home.page.getByText(/You last exported your work on \w+ \d+, \d{4}\./).waitFor();
 
   const { page, context } = await openWrite();
-  await click(page, "Open");
+  await goTo(page, "Create");
   await importBackup(page, file.text);
   await page.getByText("Imported your progress.").waitFor();
   await page.goto(`${site.base}guides/route/`);
@@ -226,7 +225,7 @@ test("Safari is asked to keep the work, and its users are warned once that it ma
   await reloadNow(page);
   await edit(page, (text) => `${text}# more\n`);
   assert.equal(await warning.count(), 0);
-  await click(page, "Open");
+  await goTo(page, "Create");
   assert.match(await page.locator(".work-risk").innerText(), /seven days/);
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -10,6 +10,7 @@ use crate::lesson::{
 use crate::session::Phase;
 use crate::session::challenge::follow::reveal_impossible;
 use crate::session::lesson::learning::Learning;
+use crate::session::message::route::Page;
 use crate::session::message::{ChallengeContinuation, ChallengeMessage, LessonContinuation, Panel, PlaybackMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::run::policy::Guide;
@@ -21,7 +22,7 @@ use crate::trace::{BranchTree, Decision};
 #[derive(Default)]
 pub struct Challenges {
     list: OnceCell<Rc<Vec<Challenge>>>,
-    /// Whether the page *Learn* lists the challenges instead of the lessons.
+    /// Whether the challenges were asked for last. Practice lists them either way.
     pub is_list_shown: bool,
     pub(in crate::session) open: Option<OpenChallenge>,
 }
@@ -81,10 +82,7 @@ impl Challenges {
         match (message, current) {
             (ChallengeMessage::ShowList(is_listed), _) => {
                 self.is_list_shown = is_listed;
-                // Allow another fetch: the network may be back.
-                let mut waiting = shown.waiting.clone();
-                waiting.failed_lesson_files.remove(CHALLENGES_FILE_ID);
-                Response::of(SessionChange::SetWaiting(waiting)).and(SessionChange::ShowPanel(Panel::Learn))
+                Response::go_to(Page::Practice)
             }
             (ChallengeMessage::Open(index), _) => self.begin_challenge(usize::from(index), false),
             (ChallengeMessage::OpenLink(link), _) => self.open_challenge_link(link, shown),

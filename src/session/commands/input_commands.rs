@@ -2,6 +2,7 @@
 //!
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
+use crate::session::message::route::Page;
 use crate::session::message::{
     Input, Panel, PanelMessage, Picture, PinMessage, ScenarioMessage, SideBySideCommand, SpeakerMessage, Tool,
     WorkMessage,
@@ -86,12 +87,12 @@ pub fn input_commands() -> Vec<InputCommand> {
         InputCommand {
             name: "Copy a lesson's link",
             synonyms: &["assign a lesson"],
-            input: PanelMessage::Show(Panel::Learn).into(),
+            input: Input::Go(Page::Teach.into()),
         },
         InputCommand {
             name: "Submit or grade homework",
             synonyms: &["submissions", "gradebook", "hand in homework"],
-            input: PanelMessage::Show(Panel::Learn).into(),
+            input: Input::Go(Page::Teach.into()),
         },
         InputCommand {
             name: "Continue the lecture at its next step",

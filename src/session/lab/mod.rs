@@ -15,7 +15,7 @@ pub struct Labs {
     pub badges: Badges,
     /// URL fragment of the open laboratory. It is cached so that the code which writes it stays out of the first
     /// download.
-    link: String,
+    pub(crate) link: String,
     pub(in crate::session) too_late: Option<late::TooLateQuestion>,
     /// Whether the next “When was it too late?” is about its example, which nobody has seen yet.
     opens_with_story: bool,
@@ -33,7 +33,9 @@ impl Labs {
             (LabMessage::Open(link), open) => match Lab::from_link(&link) {
                 Some(lab) => *open = Some(lab),
                 None => {
-                    return Response::refuse("This lab link is corrupted. Choose a lab from Learn instead.".to_owned());
+                    return Response::refuse(
+                        "This lab link is corrupted. Choose a lab from Practice instead.".to_owned(),
+                    );
                 }
             },
             // The session sends a search to Explore.

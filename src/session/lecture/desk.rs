@@ -7,8 +7,9 @@ use crate::session::lecture::edit::StepSources;
 use crate::session::lecture::place::{PausedLecture, RunIdentity, StepProgress};
 use crate::session::lecture::votes::Votes;
 use crate::session::lesson::learning::Learning;
+use crate::session::message::route::Page;
 use crate::session::message::{LectureId, LectureMessage, Panel};
-use crate::session::response::{Response, SessionChange};
+use crate::session::response::Response;
 use crate::session::shown::Shown;
 
 /// Lecture that is being given. A slide with its question precedes the steps, and one with its takeaway follows them.
@@ -105,14 +106,14 @@ impl LectureLibrary {
             LectureMessage::Import(text) => self.import_lecture(&text),
             LectureMessage::Select(lecture_id) => {
                 self.selected = lecture_id;
-                SessionChange::SetPanel(Panel::Learn).into()
+                Response::go_to(Page::Lecture)
             }
             LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id, sources.learning) {
                 Some(lecture) => {
                     self.present_lecture(OpenLecture::new(Rc::new(lecture), 0), self.wants_notes_window(shown), shown)
                 }
                 None => {
-                    Response::refuse("That lecture wasn't found. Open Learn to see the available lectures.".to_owned())
+                    Response::refuse("That lecture wasn't found. Go to Teach to see the available lectures.".to_owned())
                 }
             },
             LectureMessage::Resume => self.resume_lecture(shown),
@@ -155,7 +156,7 @@ impl LectureLibrary {
         self.own.insert(0, lecture);
         self.selected = Some(LectureId::Own(0));
         self.bump_revision();
-        SessionChange::ShowPanel(Panel::Learn).into()
+        Response::go_to(Page::Lecture)
     }
 
     /// Whether the notes window should be open. It stays open while a lecture is paused.

@@ -95,7 +95,7 @@ impl LectureLibrary {
             _ => self.own.first_mut(),
         };
         let Some(lecture) = own else {
-            return Response::refuse("You don't have a lecture of your own yet. Create one in Learn.".to_owned());
+            return Response::refuse("You don't have a lecture of your own yet. Create one under Teach.".to_owned());
         };
         let paused = self.interrupted.as_mut().filter(|paused| *paused.open.lecture == *lecture);
         change(lecture);

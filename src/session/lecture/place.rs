@@ -159,7 +159,7 @@ impl LectureLibrary {
             SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
                 Some(bookmark) => self.restore_bookmark(bookmark, shown),
                 None => Response::refuse(
-                    "Orrery couldn't restore your place in the lecture. Open it from Learn.".to_owned(),
+                    "Orrery couldn't restore your place in the lecture. Open it from Teach.".to_owned(),
                 ),
             },
             SpeakerMessage::NotesClosed { was_blocked } => {
@@ -215,7 +215,7 @@ impl LectureLibrary {
     pub(in crate::session) fn resume_lecture(&mut self, shown: &Shown) -> Response {
         let keeps_run = self.is_at_paused_lecture(shown);
         let Some(PausedLecture { mut open, progress, shows_notes, .. }) = self.interrupted.take() else {
-            return Response::refuse("No lecture is paused. You can start one from Learn.".to_owned());
+            return Response::refuse("No lecture is paused. You can start one from Teach.".to_owned());
         };
         if !keeps_run {
             open.waiting = Some(progress);

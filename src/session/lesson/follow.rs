@@ -13,8 +13,8 @@ use crate::session::shown::Shown;
 impl Learning {
     /// Grades the open beat again after a message.
     pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage, shown: &Shown) -> Response {
-        if shown.view.panel != Panel::Learn {
-            // Once the summary of a lesson is closed, Learn opens with its list again.
+        if !matches!(shown.view.panel, Panel::Learn | Panel::Search) {
+            // Once the summary of a lesson is closed, Practice shows its lists again.
             self.finished_lesson = None;
             self.idea.take_if(|_| shown.waiting.pending_beat.is_none());
         }

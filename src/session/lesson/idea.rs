@@ -42,7 +42,7 @@ impl Learning {
     /// Shows the idea of the open lesson again.
     pub(in crate::session) fn show_idea(&mut self) -> Response {
         let Some(open) = self.open.as_ref().filter(|open| !guides_of_lesson(&open.lesson_id).is_empty()) else {
-            return Response::refuse("Start a lesson from Learn to read its introduction.".to_owned());
+            return Response::refuse("Start a lesson from Practice to read its introduction.".to_owned());
         };
         self.idea = Some(OpenIdea { lesson_id: open.lesson_id.clone(), is_start: false });
         SessionChange::ShowPanel(Panel::Learn).into()
@@ -51,9 +51,14 @@ impl Learning {
     /// The lesson whose idea is on the screen, and whether that lesson is just starting.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn shown_idea(&self, shown: &Shown) -> Option<(&Lesson, bool)> {
-        let idea = self.idea.as_ref().filter(|_| shown.view.panel == Panel::Learn)?;
+        let idea = self.idea.as_ref().filter(|_| matches!(shown.view.panel, Panel::Learn | Panel::Search))?;
         let open = self.open.as_ref().filter(|open| open.lesson_id == idea.lesson_id)?;
         Some((self.lessons().get(&open.lesson_id)?, idea.is_start))
+    }
+
+    /// Whether the open lesson is at its idea.
+    pub(in crate::session) fn has_idea(&self) -> bool {
+        self.idea.as_ref().zip(self.open.as_ref()).is_some_and(|(idea, open)| idea.lesson_id == open.lesson_id)
     }
 
     /// Whether a lesson is at its opening idea, so that its address shouldn't name a part yet.
@@ -109,6 +114,6 @@ mod tests {
         session.update(PanelMessage::Close);
         assert_eq!(session.beat_view().map(|beat| beat.place), part);
         session.update(PanelMessage::Show(Panel::Learn));
-        assert_eq!(idea(&session), None, "Learn opens with its list");
+        assert_eq!(idea(&session), None, "Practice opens with its lists");
     }
 }

@@ -1,17 +1,21 @@
 //! The lesson that is open, and moving through its beats (the steps of a lesson).
 
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::catalog;
 use crate::lesson::{
-    ALL_LESSON_IDS, Exercise, Gradebook, Homework, Lesson, Lessons, Progress, StartedRun, Work, clean_learner_name,
+    ALL_LESSON_IDS, Exercise, Gradebook, Homework, Lesson, Lessons, Part, Progress, StartedRun, Work,
+    clean_learner_name,
 };
 use crate::question;
 use crate::session::Phase;
 use crate::session::lesson::blanks::{TypedBlanks, clean_blank};
 use crate::session::lesson::idea::OpenIdea;
-use crate::session::message::{LessonContinuation, LessonMessage, Panel};
+use crate::session::lesson::scores::Score;
+use crate::session::message::route::Page;
+use crate::session::message::{LessonContinuation, LessonMessage};
 use crate::session::response::{QuestionChange, Response, SessionChange, ViewChange};
 use crate::session::run::policy::Guide;
 use crate::session::shown::Shown;
@@ -29,14 +33,19 @@ pub struct Learning {
     /// Name under which lessons are handed in; empty if nobody asked for one.
     pub learner_name: String,
     pub(in crate::session) open: Option<OpenBeat>,
-    pub(super) idea: Option<OpenIdea>,
+    pub(in crate::session) idea: Option<OpenIdea>,
     /// The text in blanks that have not been solved yet.
     pub(in crate::session) typed_blanks: Shelf<TypedBlanks>,
     /// The submissions that a teacher has opened.
     pub(crate) submissions: Gradebook,
     /// The id of the lesson whose summary is shown, and the student's own grades in it.
     pub(in crate::session) finished_lesson: Option<(String, Gradebook)>,
+    /// Grading replays runs, so each lesson's score is kept with the work that earned it.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(super) scores: RefCell<BTreeMap<String, GradedWork>>,
 }
+
+type GradedWork = (Vec<Option<Part>>, Score);
 
 thread_local! {
     /// The built-in lessons, parsed on first use.
@@ -212,7 +221,7 @@ impl Learning {
             let finished = (id.clone(), Gradebook::of(self.hand_in(&id)));
             self.finished_lesson = Some(finished);
             self.grade_submissions(shown);
-            return self.close_beat(shown).and(SessionChange::SetPanel(Panel::Learn));
+            return self.close_beat(shown).and(Response::go_to(Page::Summary));
         }
         let question_algorithm = lesson.beats[index].ask.as_ref().and_then(|question_id| question_id.algorithm.clone());
         if let Some(algorithm) = question_algorithm.filter(|algorithm| !shown.view.questions.has(algorithm)) {

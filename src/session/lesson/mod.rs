@@ -8,5 +8,8 @@ pub(crate) mod idea;
 pub(in crate::session) mod learning;
 pub(in crate::session) mod reach;
 mod repeats;
+// Only the page shows scores.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod scores;
 pub(in crate::session) mod submission;
 pub(in crate::session) mod view;

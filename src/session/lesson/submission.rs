@@ -2,8 +2,9 @@
 
 use crate::lesson::{Grade, Gradebook, HandIn, Row, SubmissionReport};
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{LessonContinuation, Panel, QuestionMessage};
-use crate::session::response::{Response, SessionChange};
+use crate::session::message::route::Page;
+use crate::session::message::{LessonContinuation, QuestionMessage};
+use crate::session::response::Response;
 use crate::session::shown::Shown;
 
 /// One submitted solution, in short.
@@ -82,7 +83,7 @@ impl Learning {
         (self.submissions, self.finished_lesson) = (gradebook, None);
         // Files that failed to load earlier get another chance.
         Response::forward(QuestionMessage::RetryLoading)
-            .and(SessionChange::ShowPanel(Panel::Learn))
+            .and(Response::go_to(Page::Grades))
             .and(LessonContinuation::GradeSubmissions)
     }
 

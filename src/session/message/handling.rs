@@ -67,7 +67,7 @@ impl Input {
             Input::Pin(_) => FIRST_VISIT,
             Input::GuidesArrived(_) => Handling { keeps_notice: true, changes_address: false, ..TOOL },
             Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },
-            Input::ShowLessonIdea | Input::ShowWhy(_) | Input::Tool(_) => TOOL,
+            Input::ShowLessonIdea | Input::ShowWhy(_) | Input::Tool(_) | Input::Go(_) => TOOL,
             Input::Play(message) => playground_row(message),
         }
     }

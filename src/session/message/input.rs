@@ -32,6 +32,8 @@ pub enum Input {
     Charts(super::ChartsCommand),
     /// Shows the idea that the open lesson started with.
     ShowLessonIdea,
+    /// Shows a page in place of the run, which stays as it is but pauses.
+    Go(super::route::Route),
 }
 
 impl<Message: Into<SessionMessage>> From<Message> for Input {

@@ -28,6 +28,9 @@ mod opening;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod playground;
 mod questions;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod route;
 mod run;
 mod scenario;
 mod setup;

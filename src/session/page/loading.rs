@@ -1,7 +1,7 @@
 //! Loading screen for the run that a link or a card names: while its files are fetched, and after that has failed.
 
 use crate::catalog;
-use crate::lesson::{ALL_LESSON_IDS, CHALLENGES_FILE_ID};
+use crate::lesson::{ALL_LESSON_IDS, CHALLENGES_FILE_ID, Lesson};
 use crate::question::QuestionRef;
 use crate::session::explore::cards::algorithms_in_explore;
 use crate::session::message::Panel;
@@ -84,13 +84,25 @@ impl Session {
         let others = algorithms_in_explore(self)
             .into_iter()
             .chain(self.workspace.learning.algorithms_of_lessons(self))
-            .chain(of_lecture);
+            .chain(of_lecture)
+            .chain(self.algorithms_to_practice());
         let mut wanted: Vec<String> = awaited.into_iter().chain(shown).chain(others).collect();
         let (questions, failed) = (&self.view.questions, &self.waiting.failed_question_files);
         wanted.retain(|algorithm| !questions.has(algorithm) && !failed.contains(algorithm));
         wanted.sort_unstable();
         wanted.dedup();
         wanted
+    }
+
+    /// The algorithms whose questions Practice needs: those that it scores, and the one that it is limited to.
+    fn algorithms_to_practice(&self) -> Vec<String> {
+        if self.view.panel != Panel::Learn {
+            return Vec::new();
+        }
+        let learning = &self.workspace.learning;
+        let started = learning.homework_and_lessons().filter(|lesson| learning.has_started(lesson));
+        let chosen = self.last_route.algorithm.clone().filter(|id| catalog::find(id).is_some());
+        started.flat_map(Lesson::question_algorithms).chain(chosen).collect()
     }
 
     /// The lessons whose files the page is to fetch now, by id; [`CHALLENGES_FILE_ID`] is the file of the challenges.

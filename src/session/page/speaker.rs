@@ -60,7 +60,7 @@ impl SpeakerNotes {
         };
         let advice = match session.workspace.lectures.is_at_paused_lecture(session) {
             true => "Press Shift+P.".to_owned(),
-            false => format!("Open Learn and click “Continue at step {step_number}”."),
+            false => format!("Go to Teach and click “Continue at step {step_number}”."),
         };
         SpeakerNotes {
             progress: format!("Paused at step {step_number}"),

@@ -37,7 +37,7 @@ impl Shown {
     }
 
     /// Is the run that is shown that of a challenge?
-    pub(in crate::session) fn is_in_challenge(&self) -> bool {
+    pub(crate) fn is_in_challenge(&self) -> bool {
         self.guide == Guide::Challenge
     }
 

@@ -1,18 +1,53 @@
-//! Opening a panel, and closing whatever is on top, which may belong to any feature.
+//! Going to a page, opening a panel, and closing whatever is on top, which may belong to any feature.
 
 use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::fault_form::close_fault_form;
 use crate::session::interfere::split::end_split;
-use crate::session::message::{Input, Panel, PanelMessage, SpeakerMessage};
+use crate::session::message::route::{Page, Route};
+use crate::session::message::{DrawMessage, Input, Panel, PanelMessage, SpeakerMessage};
 use crate::session::opening::replay::stop_opening;
 use crate::session::session::Session;
 use crate::session::view::drawer::show_panel;
 
 impl Session {
+    /// The page that is shown. It stays while the search lies over it.
+    pub(crate) fn current_route(&self) -> Route {
+        let panel = if self.view.panel == Panel::Search { self.panel_under_search } else { self.view.panel };
+        let (learning, lectures) = (&self.workspace.learning, &self.workspace.lectures);
+        let page = match (panel, self.last_route.page) {
+            (Panel::Learn, _) if learning.has_idea() => Page::Idea,
+            // After a reload, for example, these three have nothing to show.
+            (Panel::Learn, Page::Summary) if learning.finished_lesson.is_none() => Page::Practice,
+            (Panel::Learn, Page::Lecture) if lectures.selected.is_none() => Page::Teach,
+            (Panel::Learn, Page::Grades) if learning.submissions.rows.is_empty() => Page::Teach,
+            (_, page) if page != Page::Run && page.panel() == panel => return self.last_route.clone(),
+            (Panel::Learn, _) => Page::Practice,
+            (Panel::Open, _) => Page::Create,
+            (Panel::Draw, _) => Page::Draw,
+            (Panel::Lab, _) => Page::Lab,
+            _ => Page::Run,
+        };
+        page.into()
+    }
+
+    pub(in crate::session) fn go_to(&mut self, route: Route) {
+        self.workspace.learning.idea = None;
+        // The network may be back, so the lists get another chance to load.
+        self.waiting.failed_lesson_files.clear();
+        match route.page {
+            Page::Draw => self.update(DrawMessage::Show),
+            page => self.update(PanelMessage::Show(page.panel())),
+        }
+        self.last_route = route;
+    }
+
     pub(in crate::session) fn update_panel(&mut self, message: PanelMessage) {
         match message {
             PanelMessage::Show(panel) => {
+                if panel != Panel::Search {
+                    self.last_route = Route::default();
+                }
                 show_panel(&mut self.stage(), panel);
                 self.workspace.explore.open();
             }
@@ -24,6 +59,7 @@ impl Session {
 
     /// Closes or ends what lies uppermost, one thing at a time; where there is nothing, the selection is cleared.
     pub(in crate::session) fn close_topmost(&mut self) {
+        let page = self.current_route().page;
         let (stage, features) = &mut self.parts();
         if stop_opening(stage) {
             return;
@@ -38,7 +74,7 @@ impl Session {
         if stage.view.panel == Panel::Interfere {
             close_fault_form(stage);
         } else if stage.view.panel != Panel::None {
-            stage.view.panel = Panel::None;
+            stage.view.panel = if stage.view.panel == Panel::Search { page.panel() } else { Panel::None };
             stage.view.keymap.awaits = None;
         } else if stage.selection.split.open || stage.drawer.is_some() && !stage.selection.group.is_empty() {
             end_split(stage);

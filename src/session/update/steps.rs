@@ -2,7 +2,7 @@
 
 use crate::document::Density;
 use crate::scene::input::time_scale::TimeAxis;
-use crate::session::message::{Handling, Input, PlaybackMessage, SessionMessage};
+use crate::session::message::{Handling, Input, Panel, PlaybackMessage, SessionMessage};
 use crate::session::questions::asked::{interpret_as_answer, refresh_question};
 use crate::session::response::Notice;
 use crate::session::session::Session;
@@ -21,6 +21,9 @@ impl Session {
         let message = message.into();
         let (selection, spoken) = (self.selection.selection, self.feedback.spoken.clone());
         let event = self.playback.event;
+        if self.view.panel != Panel::Search {
+            self.panel_under_search = self.view.panel;
+        }
         self.apply_and_refresh(message);
         if self.selection.selection != selection && self.feedback.spoken == spoken {
             self.feedback.spoken = selection_sentence(self.visible());

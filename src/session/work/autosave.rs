@@ -27,8 +27,6 @@ pub struct SavedWork {
     /// Whether everything has been exported since the last change.
     pub(in crate::session) is_exported: bool,
     pub(in crate::session) file_request: Option<FileRequest>,
-    /// Whether the page was reloaded while the drawing was open, and hasn't shown it again yet.
-    pub(crate) returns_to_drawing: bool,
 }
 
 /// What is wrong with the store.

@@ -1,4 +1,4 @@
-//! The address of the page: it names the run that is shown, or the question, and the browser's history leads back.
+//! The address of the page: it names the page, the run, or the question that is shown, and the browser's history leads back.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsValue;
@@ -10,7 +10,8 @@ use crate::question::QuestionRef;
 use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
 pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
-use crate::session::{DrawingPanel, Input, Panel, Picture, PlayMessage, RunMessage, Session, Tool};
+use crate::session::route::{Page, Route};
+use crate::session::{Input, Picture, PlayMessage, RunMessage, Session, Tool};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
 use crate::{explore, lab};
@@ -54,6 +55,11 @@ const WRITE_DELAY_MS: u32 = 350;
 /// The id in `?algorithm=ID`. It counts only if the address names no run.
 pub fn named_algorithm() -> Option<String> {
     browser::query_parameter("algorithm").filter(|id| !id.is_empty())
+}
+
+/// The page that the query names. It counts only if the address names no run.
+pub fn named_route() -> Option<Route> {
+    Route::read(&browser::query()).filter(|_| browser::run_in_address().is_empty() && !browser::is_embedded())
 }
 
 /// Whether the address has `page=playground`.
@@ -111,7 +117,11 @@ pub enum HistoryEntry {
 pub struct Address {
     /// Number of opened runs when the browser's history was last written.
     runs_opened: u32,
-    /// Whether the run that is being opened came from the address, so that the browser's history has it already.
+    /// The page that the current entry of the browser's history stands for.
+    route: Route,
+    /// The address of the run that was last left for another page, and the number of opened runs then.
+    left_run: Option<(String, u32)>,
+    /// Whether the run or page that is being opened came from the address, so that the browser's history has it already.
     pub is_navigating: bool,
     /// Whether the page stands in a frame, whose history is that of the page around it.
     is_embedded: bool,
@@ -124,6 +134,8 @@ impl Address {
     pub fn new(session: &Session) -> Address {
         Address {
             runs_opened: session.run.opened,
+            route: session.current_route(),
+            left_run: None,
             is_navigating: session.run.opening.is_some(),
             is_embedded: browser::is_embedded(),
             write_timer: None,
@@ -131,26 +143,67 @@ impl Address {
         }
     }
 
-    /// Adds an entry to the browser's history if another run was opened, and returns whether one was.
-    pub fn push_if_new_run(&mut self, session: &Session) -> bool {
+    /// Adds an entry to the browser's history if another run or page was opened. Returns whether a run was.
+    pub fn push_if_moved(&mut self, session: &Session) -> bool {
         let is_new_run = std::mem::replace(&mut self.runs_opened, session.run.opened) != session.run.opened;
-        if is_new_run {
-            browser::scroll_to_top();
+        let route = session.current_route();
+        // On the way from a page to a new run, the old run gets no entry.
+        let is_on_the_way = session.run.opening.is_some() || session.awaited_question().is_some();
+        let has_moved = match route.page {
+            Page::Run => is_new_run || route != self.route && !is_on_the_way,
+            Page::Idea => is_new_run || route != self.route,
+            _ => route != self.route,
+        };
+        if self.is_navigating || self.is_embedded {
+            self.route = route;
+        } else if has_moved {
+            self.complete_entry(session, is_new_run, route.page);
+            self.route = route;
+            self.write_if_loaded(session, HistoryEntry::New);
         }
-        if is_new_run && !self.is_navigating && !self.is_embedded {
-            // Back leads to the step at which the last run was left. A question, a lesson or a laboratory keeps its
-            // name.
-            let old_fragment = browser::fragment();
-            if !session.run.left.is_empty() && holds_run(&old_fragment) && !Attempt::is_link(&old_fragment) {
-                write_entry(HistoryEntry::Current, &session.run.left, None);
-            }
-            if let Some(watching) = tools::watching() {
-                (watching.write_address)(self, session, HistoryEntry::New);
-            }
+        if has_moved && (is_new_run || !self.is_navigating) {
+            browser::scroll_to_top();
         }
         // It may take a while until that run is open.
         self.is_navigating &= session.run.opening.is_some();
         is_new_run
+    }
+
+    /// Brings the entry that is being left up to date, so that Back leads to the same step. A question, a lesson, or a
+    /// challenge keeps its name.
+    fn complete_entry(&mut self, session: &Session, is_new_run: bool, next: Page) {
+        let old_fragment = browser::fragment();
+        let is_unnamed = holds_run(&old_fragment) && !Attempt::is_link(&old_fragment);
+        match self.route.page {
+            Page::Run if is_new_run && is_unnamed && !session.run.left.is_empty() => {
+                write_entry(HistoryEntry::Current, &browser::address_with(&session.run.left), None);
+            }
+            Page::Run if !is_new_run => {
+                if is_unnamed {
+                    self.write_if_loaded(session, HistoryEntry::Current);
+                }
+                // A lesson that has ended is no longer open, so its last part has to be opened again.
+                let address =
+                    if next == Page::Summary { String::new() } else { browser::query() + &browser::fragment() };
+                self.left_run = Some((address, session.run.opened));
+            }
+            _ => {}
+        }
+    }
+
+    /// Whether the user came to this page from a run, as opposed to a guide or a link.
+    pub fn has_left_run(&self) -> bool {
+        self.left_run.is_some()
+    }
+
+    /// Whether the browser has returned to the run that the session still has open.
+    pub fn is_back_at_run(&self, session: &Session) -> bool {
+        let here = (browser::query() + &browser::fragment(), session.run.opened);
+        self.route.page != Page::Run && self.left_run == Some(here)
+    }
+
+    fn write_if_loaded(&mut self, session: &Session, entry: HistoryEntry) -> Option<String> {
+        Some((tools::watching()?.write_address)(self, session, entry))
     }
 
     /// Asks for [`AppMessage::WriteAddress`] shortly after the last change, and at intervals while the run plays.
@@ -165,20 +218,24 @@ impl Address {
     /// address names that run, or before the code that writes links has arrived.
     pub fn write_scheduled(&mut self, session: &Session) -> Option<String> {
         self.write_timer = None;
-        let watching = tools::watching().filter(|_| session.run.opening.is_none())?;
-        Some((watching.write_address)(self, session, HistoryEntry::Current))
+        let is_settled = session.run.opening.is_none() && session.current_route() == self.route;
+        is_settled.then(|| self.write_if_loaded(session, HistoryEntry::Current))?
     }
 
     /// Stores a large run's file with the changes of the view that `write` skipped, before the page is closed or
     /// reloaded.
     pub fn store_before_unload(&mut self, session: &Session) {
-        if self.stored_digest.is_some() && session.fragment().is_empty() {
+        if self.stored_digest.is_some() && self.route.page == Page::Run && session.fragment().is_empty() {
             self.store_file(session);
         }
     }
 
     /// Writes the address of what is shown. Returns its fragment, which is empty for a run too large for a link.
     pub fn write(&mut self, session: &Session, entry: HistoryEntry) -> String {
+        if let Some(address) = self.page_address(session) {
+            write_entry(entry, &address, None);
+            return browser::fragment();
+        }
         if names_playground() && entry == HistoryEntry::Current && session.is_live() && is_untouched(session) {
             // The address already names the run, and a reload should start the playground again.
             write_entry(entry, &with_view(&browser::address(), None, session.open_tool()), None);
@@ -207,6 +264,17 @@ impl Address {
         fragment
     }
 
+    /// The address of a page that isn't named by its run.
+    fn page_address(&self, session: &Session) -> Option<String> {
+        let fragment = match self.route.page {
+            Page::Lab => Some(session.workspace.labs.link.clone()),
+            Page::Draw => session.workspace.drawing.worksheet_link(),
+            _ => None,
+        };
+        let query = self.route.query().filter(|_| !self.is_embedded).map(|query| browser::path() + &query);
+        fragment.map(|fragment| browser::address_with(&fragment)).or(query)
+    }
+
     /// A large file takes longer than a frame to write, so a change of the view alone waits until the page is left.
     pub fn store_if_changed(&mut self, session: &Session) {
         if self.stored_digest.is_none_or(|digest| digest != session.content_digest()) {
@@ -232,12 +300,8 @@ fn is_untouched(session: &Session) -> bool {
 fn fragment_of(session: &Session) -> String {
     let question = session.linkable_question();
     let question = question.as_ref().or(session.awaited_question());
-    let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
     let write_page = session.workspace.writing.is_choosing_program(session).then(|| WRITE_FRAGMENT.to_owned());
-    let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
-    let lab = session.workspace.labs.lab_link(session).map(str::to_owned);
-    let named_fragment =
-        lab.or(write_page).or(worksheet).or_else(|| task_fragment(session)).or_else(|| question.map(question_fragment));
+    let named_fragment = write_page.or_else(|| task_fragment(session)).or_else(|| question.map(question_fragment));
     named_fragment.or_else(|| own_question_fragment(session)).unwrap_or_else(|| session.fragment())
 }
 
@@ -249,7 +313,7 @@ fn write_entry(entry: HistoryEntry, address: &str, file: Option<String>) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let file = file.map_or(JsValue::NULL, JsValue::from);
     // An empty address would leave the last fragment where it is.
-    let address = if address.is_empty() { browser::address() } else { address.to_owned() };
+    let address = if address.is_empty() { browser::address_with("") } else { address.to_owned() };
     // Some browsers refuse when it is called too often, or for a large file; the next call will do.
     let _ = match entry {
         HistoryEntry::New => history.push_state_with_url(&file, "", Some(&address)),

@@ -89,9 +89,19 @@ pub fn is_full_screen() -> bool {
     document.is_some_and(|document| document.fullscreen_element().is_some())
 }
 
+/// The path of the page's address, which is also the address of the home page.
+pub fn path() -> String {
+    web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default()
+}
+
+/// The query of the address, including `?`.
+pub fn query() -> String {
+    web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default()
+}
+
 /// A value from the address's query.
 pub fn query_parameter(name: &str) -> Option<String> {
-    let search = web_sys::window()?.location().search().ok()?;
+    let search = query();
     let pairs = search.strip_prefix('?').unwrap_or(&search).split('&');
     pairs.filter_map(|pair| pair.split_once('=')).find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
 }
@@ -201,7 +211,7 @@ pub fn share_address() -> String {
 
 /// Relative address with this fragment, and without the parameters that the fragment makes unnecessary.
 pub fn address_with(fragment: &str) -> String {
-    let search = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();
+    let search = query();
     // The fragment names the run from now on. Only a frame has views to choose from.
     let is_replaced = |pair: &str| {
         ["algorithm=", "scenario=", "page=", "present="].iter().any(|name| pair.starts_with(name))
@@ -210,7 +220,7 @@ pub fn address_with(fragment: &str) -> String {
     let parameters: Vec<&str> =
         search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair)).collect();
     // Without a query the address needs its path: an empty one would keep the query that it has.
-    let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
+    let path = path();
     if parameters.is_empty() {
         format!("{path}{fragment}")
     } else {
@@ -270,8 +280,9 @@ pub fn consumes_key(element: Option<Element>, key: &str) -> bool {
 
 /// Sets the page's title to “Orrery”, preceded by `subject` if there is one.
 pub fn set_title(subject: Option<&str>) {
-    if let Some(document) = document() {
-        document.set_title(&subject.map_or("Orrery".to_owned(), |subject| format!("{subject} · Orrery")));
+    let title = subject.map_or("Orrery".to_owned(), |subject| format!("{subject} · Orrery"));
+    if let Some(document) = document().filter(|document| document.title() != title) {
+        document.set_title(&title);
     }
 }
 
@@ -309,6 +320,14 @@ pub fn focus(id: &str) -> bool {
     let found = element(id);
     // The cast is unchecked because SVG elements have `focus` too.
     found.is_some_and(|element| element.unchecked_into::<HtmlElement>().focus().is_ok())
+}
+
+/// Like [`focus`], but it leaves the scroll position alone, which the browser may be about to restore.
+pub fn focus_in_place(id: &str) {
+    if let Some(element) = element(id) {
+        // Every element has this method.
+        let _ = call_method(&element, "focus", &[&js_object(&[("preventScroll", true.into())])]);
+    }
 }
 
 /// Sets every `<select>` to the value in its `data-now`. A browser ignores `selected` on an option that somebody once

@@ -22,7 +22,7 @@ pub use loading::loading_page;
 pub use marks::{POPOVER_ID, VARIABLES_ID};
 pub use sheet::{CalmPicture, NARROW_WINDOW_QUERY};
 pub use switch::picture_switch;
-pub use top::{TOOLS_BUTTON_ID, tools_button, top_bar};
+pub use top::{HEADING_ID, TOOLS_BUTTON_ID, header, tools_button, top_bar};
 pub use vote::{card_class, card_name};
 
 use yew::html::Scope;
@@ -196,13 +196,12 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
 pub struct QuestionFocus(Option<(Phase, String)>);
 
 impl QuestionFocus {
-    /// Updates the page's title after a render. If the focused element is gone, focuses the button for the next action.
+    /// Call after a render. If the focused element is gone, this focuses the button for the next action.
     pub fn follow(&mut self, question: Option<&QuestionView>) {
         let current = question.map(|question| (question.phase, question.ask.clone()));
         if current == self.0 {
             return;
         }
-        browser::set_title(question.map(|question| question.ask.as_str()));
         let is_first = std::mem::replace(&mut self.0, current).is_none();
         match question.map(|question| question.phase) {
             _ if is_first || !browser::has_lost_focus() => {}

@@ -1,69 +1,86 @@
-//! The top bar: navigation, search, and the button that opens the drawer.
+//! The header of every page: the four places, the search, and the page's own buttons.
 
 use yew::prelude::*;
 
 use super::first_question_message;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Theme;
-use crate::session::{DrawMessage, Input, Panel, PanelMessage, PresentMessage, QuestionMessage, Shown, WriteMessage};
-use crate::ui::widgets::buttons::{next_theme_button, on_click_send};
+use crate::session::route::{PLACES, Page, Route};
+use crate::session::{Input, Panel, PanelMessage, PresentMessage, QuestionMessage, Shown};
+use crate::ui::browser::browser;
+use crate::ui::widgets::buttons::{next_theme_button, on_click_send, on_follow_send};
 use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
 pub const TOOLS_BUTTON_ID: &str = "tools-button";
 
+/// The heading of a page other than the run's, which takes the focus when that page opens.
+pub const HEADING_ID: &str = "page-heading";
+
 #[derive(PartialEq)]
-struct TopBar {
+struct Header {
     search_key: String,
     theme: Theme,
-    has_program: bool,
-    is_drawer_open: bool,
-    withholds_tools: bool,
+    route: Route,
+    /// The name of the place that the page belongs to.
+    place: &'static str,
 }
 
+impl Header {
+    fn new(shown: &Shown, route: Route) -> Header {
+        let of_run = match shown.recording().plan() {
+            _ if shown.is_in_lesson() || shown.is_in_challenge() => "Practice",
+            plan if plan.program.is_some() || plan.recorded.is_some() => "Create",
+            _ => "Algorithms",
+        };
+        let place = if route.algorithm.is_some() { "Algorithms" } else { route.page.place().unwrap_or(of_run) };
+        Header { search_key: shown.view.keymap.key_label("/"), theme: shown.view.looks.theme, route, place }
+    }
+}
+
+/// The header of a run, which ends with the button that opens the drawer.
 pub fn top_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let bar = TopBar {
-        search_key: shown.view.keymap.key_label("/"),
-        theme: shown.view.looks.theme,
-        has_program: shown.recording().plan().program.is_some(),
-        is_drawer_open: shown.open_tool().is_some(),
-        withholds_tools: shown.withholds_tools(),
-    };
-    cached(bar, dispatch, draw)
+    let values = (Header::new(shown, Page::Run.into()), shown.open_tool().is_some(), shown.withholds_tools());
+    cached(values, dispatch, |(header, is_open, is_withheld), dispatch| {
+        let tools = tools_button(Some(TOOLS_BUTTON_ID), *is_open, *is_withheld, dispatch);
+        draw(header, share_and_present(dispatch), tools, dispatch)
+    })
 }
 
-fn draw(bar: &TopBar, dispatch: &Callback<Input>) -> Html {
+/// The header of any other page, with that page's own buttons.
+pub fn header(shown: &Shown, route: &Route, actions: Html, dispatch: &Callback<Input>) -> Html {
+    draw(&Header::new(shown, route.clone()), actions, html! {}, dispatch)
+}
+
+/// On a phone, the places and `actions` move into a menu, and `last` stays beside it.
+fn draw(header: &Header, actions: Html, last: Html, dispatch: &Callback<Input>) -> Html {
     let search = on_click_send(dispatch, PanelMessage::Show(Panel::Search));
+    let places: Html = PLACES.into_iter().map(|place| place_link(header, place, dispatch)).collect();
+    let actions = html! { <>{ actions }{ next_theme_button(header.theme, dispatch) }</> };
     html! {
         <header class="top">
-            <button type="button" class="brand" title="Go to the home page" onclick={on_click_send(dispatch, first_question_message())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
-            <nav class="places" aria-label="Main navigation">{ navigation_buttons(bar, dispatch) }</nav>
+            <a class="brand" href={browser::path()} title="Go to the home page" onclick={on_follow_send(dispatch, first_question_message())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</a>
+            <nav class="places" aria-label="Main navigation">{ places.clone() }</nav>
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
-                { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ bar.search_key.clone() }</kbd>
+                { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ header.search_key.clone() }</kbd>
             </button>
-            <div class="top-end">{ share_and_present(dispatch) }{ next_theme_button(bar.theme, dispatch) }</div>
-            // On a phone the rest is behind one button.
+            <div class="top-end">{ actions.clone() }</div>
             <details class="top-menu">
                 <summary aria-label="Menu">{ sized_icon(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(bar, dispatch) }{ share_and_present(dispatch) }{ next_theme_button(bar.theme, dispatch) }</div>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ places }{ actions }</div>
             </details>
-            { tools_button(Some(TOOLS_BUTTON_ID), bar.is_drawer_open, bar.withholds_tools, dispatch) }
+            { last }
         </header>
     }
 }
 
-fn navigation_buttons(bar: &TopBar, dispatch: &Callback<Input>) -> Html {
-    html! {
-        <>
-            <a class="place" href="guides/">{ "Guides" }</a>
-            <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Explore))}>{ "Explore" }</button>
-            <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Learn))}>{ "Learn" }</button>
-            <button type="button" onclick={on_click_send(dispatch, DrawMessage::Show)}>{ "Draw" }</button>
-            <button type="button" aria-current={bar.has_program.then_some("page")} onclick={on_click_send(dispatch, WriteMessage::Show)}>{ "Write" }</button>
-            <button type="button" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open" }</button>
-        </>
-    }
+fn place_link(header: &Header, (name, address): (&'static str, &'static str), dispatch: &Callback<Input>) -> Html {
+    let route = Route::read(address);
+    let current =
+        if route.as_ref() == Some(&header.route) { Some("page") } else { (header.place == name).then_some("true") };
+    let onclick = route.map(|route| on_follow_send(dispatch, Input::Go(route)));
+    html! { <a class="place" href={address} aria-current={current} {onclick}>{ name }</a> }
 }
 
 /// Buttons that give the run to others.

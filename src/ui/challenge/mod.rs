@@ -7,17 +7,10 @@ pub use status::act_count_text;
 
 use yew::prelude::*;
 
-use super::browser::sheets;
 use super::calm::{self, WatchParts};
 use super::{learn, watch, write};
-use crate::embedded::embedded_text;
 use crate::session::page::heading::Heading;
 use crate::session::{ChallengeView, Input, Phase, Session};
-
-/// The styles of challenges and of their list.
-pub fn styles() -> &'static str {
-    embedded_text!("static/challenge.css")
-}
 
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
@@ -25,7 +18,6 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
         return learn::lesson_parts(session, dispatch).or_else(|| write::watch_parts(session, dispatch));
     };
     let watch = session.watch_view()?;
-    sheets::adopt_styles(styles());
     Some(WatchParts {
         heading: calm::heading(
             session,

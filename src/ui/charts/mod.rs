@@ -79,8 +79,6 @@ pub struct Charts {
     session_state: SessionState,
     /// The last run of the session that was checked for whether it opens as charts.
     checked_run: Option<(u32, String)>,
-    /// The title of the window before the page was opened.
-    earlier_title: String,
     is_page_new: bool,
     rendered_at: f64,
     work_timer: Option<Timeout>,
@@ -100,7 +98,6 @@ impl Component for Charts {
             pictures: Pictures::new(),
             session_state: session_state(&ctx.props().session.borrow()),
             checked_run: None,
-            earlier_title: String::new(),
             is_page_new: false,
             rendered_at: 0.0,
             work_timer: None,
@@ -275,7 +272,6 @@ impl Charts {
     }
 
     fn show(&mut self, ctx: &Context<Self>, page: Option<Result<Viewer, ChartError>>) {
-        own_page::keep_title(&mut self.earlier_title, self.page.is_some(), page.is_some());
         (self.is_page_new, self.tick_timer, self.write_timer) = (page.is_some(), None, None);
         self.page = page;
         self.work(ctx, FIRST_SLICE_MS);

@@ -13,15 +13,14 @@ use yew::prelude::*;
 
 use crate::paint::colours::Colours;
 use crate::recorded::Edit;
-use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::drawing::Blanks;
-use crate::session::{DrawMessage, DrawingPanel, Input, Panel, PanelMessage, Session, SessionMessage, WriteMessage};
+use crate::session::{DrawMessage, DrawingPanel, Input, Session};
 use crate::ui::app::SharedSession;
+use crate::ui::calm::HEADING_ID;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
-use crate::ui::widgets::icon::{icon, sized_icon};
 use picture::DrawingCanvas;
 
-/// The whole screen.
+/// Everything under the header.
 pub fn page(session: &Session, (shared, colours): (&SharedSession, &Rc<Colours>), dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.drawing;
     let title = if panel.run.title.is_empty() { "Untitled drawing" } else { &panel.run.title };
@@ -31,51 +30,19 @@ pub fn page(session: &Session, (shared, colours): (&SharedSession, &Rc<Colours>)
         _ => "Type each timestamp in its box and press Enter.",
     };
     html! {
-        <div class="veil is-whole">
-            <div class="draw" role="dialog" aria-modal="true" aria-label="Draw">
-                { navigation_bar(dispatch, Panel::Draw) }
-                <div class="draw-head">
-                    <p>{ hint }</p>
-                    <h2 id="panel-first" tabindex="-1">{ title.to_owned() }</h2>
-                </div>
-                <div class="draw-main">
-                    <DrawingCanvas session={shared.clone()} colours={colours.clone()} dispatch={dispatch.clone()} />
-                    <p class="unseen" role="status">{ panel.spoken() }</p>
-                    { edit_buttons(panel, dispatch) }
-                    { text_editor(panel, dispatch) }
-                </div>
-                { side::sidebar(session, shared, colours, dispatch) }
+        <div class="draw">
+            <div class="draw-head">
+                <p>{ hint }</p>
+                <h1 id={HEADING_ID} tabindex="-1">{ title.to_owned() }</h1>
             </div>
+            <div class="draw-main">
+                <DrawingCanvas session={shared.clone()} colours={colours.clone()} dispatch={dispatch.clone()} />
+                <p class="unseen" role="status">{ panel.spoken() }</p>
+                { edit_buttons(panel, dispatch) }
+                { text_editor(panel, dispatch) }
+            </div>
+            { side::sidebar(session, shared, colours, dispatch) }
         </div>
-    }
-}
-
-/// Navigation bar, in which the tab of `current_panel` is highlighted.
-pub fn navigation_bar(dispatch: &Callback<Input>, current_panel: Panel) -> Html {
-    let tab = |panel: Panel, name: &'static str| {
-        let current = (panel == current_panel).then_some("page");
-        let message = if panel == Panel::Draw {
-            DrawMessage::Show.into()
-        } else {
-            SessionMessage::from(PanelMessage::Show(panel))
-        };
-        html! { <button type="button" aria-current={current} onclick={on_click_send(dispatch, message)}>{ name }</button> }
-    };
-    html! {
-        <header class="explore-top">
-            <span class="explore-name">{ sized_icon(GlyphKind::IconOrrery, 20, "") }<b>{ "Orrery" }</b></span>
-            <nav aria-label="Main navigation">
-                <a class="place" href="guides/">{ "Guides" }</a>
-                { tab(Panel::Explore, "Explore") }
-                { tab(Panel::Learn, "Learn") }
-                { tab(Panel::Draw, "Draw") }
-                <button type="button" onclick={on_click_send(dispatch, WriteMessage::Show)}>{ "Write" }</button>
-                { tab(Panel::Open, "Open") }
-            </nav>
-            <button type="button" class="boxed" title="Escape" aria-label="Back to the run" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::None))}>
-                { icon(GlyphKind::IconBack) }<span>{ "Back to the run" }</span>
-            </button>
-        </header>
     }
 }
 

@@ -19,7 +19,6 @@ use yew::prelude::*;
 use shelves::Shelves;
 
 use super::app::SharedSession;
-use super::draw;
 use crate::explore::chapters;
 use crate::session::{ExploreMessage, ExplorePage, Input, Panel, Session};
 use crate::ui::widgets::buttons::on_click_send;
@@ -86,11 +85,13 @@ impl Component for Explore {
         let session = shared.borrow();
         let is_searching = !session.workspace.explore.query.trim().is_empty();
         let has_guides = session.workspace.explore.guides().is_loaded();
+        let back = Input::Go(session.current_route());
+        let close = html! { <button type="button" class="boxed" title="Escape" onclick={on_click_send(dispatch, back)}>{ "Close" }</button> };
         html! {
             <div class="veil is-whole">
                 if !has_guides { <NeedsGuides dispatch={dispatch.clone()} /> }
                 <div class="explore" role="dialog" aria-modal="true" aria-label="Explore" onkeydown={Callback::from(|event| keys::handle_key(&event))}>
-                    { draw::navigation_bar(dispatch, Panel::Explore) }
+                    { super::calm::header(&session, &session.current_route(), close, dispatch) }
                     { table_of_contents(&session, dispatch) }
                     { search::field(&session, shared, dispatch) }
                     <div class="shelves" ref={self.viewport.clone()} tabindex="-1" inert={is_searching} aria-label="Runs" role="region">

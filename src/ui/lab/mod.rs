@@ -14,7 +14,7 @@ use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
 use super::widgets::buttons::on_click_send;
 use crate::lab::{Badges, Lab, LabKind, LabTexts, TOO_LATE_BADGE};
-use crate::session::{Input, LabMessage, Panel, PanelMessage, TooLateMessage};
+use crate::session::{Input, LabMessage, TooLateMessage};
 
 thread_local! {
     /// The laboratories' texts, once they and the styles have arrived.
@@ -29,9 +29,9 @@ pub fn cards(badges: Badges, dispatch: &Callback<Input>) -> Html {
     html! { <Laboratories session={None::<SharedSession>} {badges} dispatch={dispatch.clone()} /> }
 }
 
-/// The open laboratory, over the whole page.
+/// The open laboratory.
 pub fn page(session: &SharedSession, dispatch: &Callback<Input>) -> Html {
-    html! { <div key="lab" class="veil is-whole"><Laboratories session={Some(session.clone())} dispatch={dispatch.clone()} /></div> }
+    html! { <Laboratories session={Some(session.clone())} dispatch={dispatch.clone()} /> }
 }
 
 struct Laboratories {
@@ -100,12 +100,9 @@ impl Component for Laboratories {
         match (LAB_TEXTS.get(), session) {
             (Some(lab_texts), Some(session)) => page::page(&session.borrow(), lab_texts, &self.drag, dispatch),
             (Some(lab_texts), None) => card_list(lab_texts, *badges, dispatch),
-            (None, _) if self.has_failed => html! {
-                <p role="status">
-                    { "The labs couldn't be loaded. Check your connection and try again. " }
-                    <button type="button" class="boxed" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::None))}>{ "Back to the run" }</button>
-                </p>
-            },
+            (None, _) if self.has_failed => {
+                html! { <p role="status">{ "The labs couldn't be loaded. Check your connection and try again." }</p> }
+            }
             (None, _) => html! { <p>{ "Loading …" }</p> },
         }
     }

@@ -9,12 +9,11 @@ use super::figure::{Drag, figure};
 use super::{NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::paint::qr::full_screen_qr_code;
-use crate::session::{HistoryMessage, Input, LabMessage, Panel, PresentMessage, Session, SessionMessage};
+use crate::session::{HistoryMessage, Input, LabMessage, PresentMessage, Session, SessionMessage};
 use crate::ui::audience::screen;
 use crate::ui::browser::{address, browser, clipboard};
-use crate::ui::draw;
 use crate::ui::panels::share;
-use crate::ui::widgets::buttons::{on_click_send, theme_button};
+use crate::ui::widgets::buttons::on_click_send;
 
 /// The open laboratory.
 pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
@@ -38,15 +37,13 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
         groups.iter().enumerate().map(|(index, control)| button_group(index, control, dispatch)).collect::<Html>()
     };
     html! {
-        <div id="panel-first" class={classes!("lab", is_presenting.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
-            { draw::navigation_bar(dispatch, Panel::Lab) }
+        <div id="panel-first" class={classes!("lab", is_presenting.then_some("is-room"))} role="region" aria-label={title} tabindex="-1" {onkeydown}>
             <div class="lab-head">
                 <p><b>{ title }</b>{ understood_badge(texts, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
                 <h1>{ screen.headline.clone() }</h1>
                 <div>
                     <button type="button" onclick={copy_link_callback(lab.link(), texts, dispatch)}>{ texts.get("copy") }</button>
                     <button type="button" aria-pressed={is_presenting.to_string()} onclick={on_click_send(dispatch, LabMessage::TogglePresentation)}>{ texts.get("present") }</button>
-                    { theme_button(session, dispatch) }
                 </div>
             </div>
             <div class="lab-paper">

@@ -5,22 +5,26 @@ use yew::prelude::*;
 
 use crate::lesson::{FirstTry, Grade, Gradebook, Graded, GradedBeat, Row, RowState};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::route::Page;
 use crate::session::{Input, LessonMessage};
 use crate::ui::browser::browser;
+use crate::ui::places::heading;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
-pub fn submissions(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
+pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
     let is_grading = gradebook.rows.iter().any(|row| row.waiting().is_some());
     let csv = gradebook.csv_file();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &csv));
     let only_submission = gradebook.rows.first().and_then(Row::graded).filter(|_| gradebook.rows.len() == 1);
     html! {
         <div class="lessons gradebook">
-            <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
-                <button type="button" class="boxed" disabled={is_grading} onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a table" }</button>
-            </p>
+            { heading("Grades", "", html! {
+                <div class="lesson-doors">
+                    <button type="button" class="boxed" disabled={is_grading} onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a table" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::PutAway)}>{ "Grade other submissions" }</button>
+                </div>
+            }) }
             if is_grading {
                 <p role="status">{ "Grading the submissions …" }</p>
             } else if let Some(graded) = only_submission {
@@ -33,7 +37,8 @@ pub fn submissions(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
 }
 
 /// Form into which a teacher pastes any number of submission links.
-pub fn paste_form(dispatch: &Callback<Input>) -> Html {
+pub fn paste_form(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
+    let show_grades = on_click_send(dispatch, Input::Go(Page::Grades.into()));
     let dispatch = dispatch.clone();
     let field = NodeRef::default();
     let text_area = field.clone();
@@ -43,12 +48,14 @@ pub fn paste_form(dispatch: &Callback<Input>) -> Html {
         dispatch.emit(LessonMessage::Receive(text).into());
     });
     html! {
-        <details class="receive">
-            <summary id="receive">{ "Grade your class's submissions" }</summary>
-            <label><span class="label">{ "Paste the submission links, or the emails that contain them" }</span>
+        <>
+            <label class="receive"><span class="label">{ "Paste the submission links, or the emails that contain them" }</span>
                 <textarea ref={field} class="field mono" rows="4" spellcheck="false" /></label>
-            <p class="lesson-doors"><button type="button" class="boxed" onclick={on_grade}>{ "Grade them" }</button></p>
-        </details>
+            <p class="lesson-doors">
+                <button type="button" class="boxed" onclick={on_grade}>{ "Grade submissions" }</button>
+                if !gradebook.rows.is_empty() { <button type="button" class="boxed" onclick={show_grades}>{ "Show the last grades" }</button> }
+            </p>
+        </>
     }
 }
 
@@ -61,7 +68,7 @@ fn one_submission(graded: &Graded) -> Html {
     };
     html! {
         <>
-            <h3>{ format!("Submission: {}{author}", report.lesson) }</h3>
+            <h2>{ format!("Submission: {}{author}", report.lesson) }</h2>
             <p role="status">{ format!("{} of {} correct{first_tries}", report.right, report.beats.len()) }</p>
             { answers(graded) }
         </>
@@ -120,7 +127,7 @@ fn class_table(gradebook: &Gradebook) -> Html {
     };
     html! {
         <>
-            <h3>{ format!("{} submitted", gradebook.rows.len()) }</h3>
+            <h2>{ format!("{} submitted", gradebook.rows.len()) }</h2>
             <p role="status">{ problems }{ repeats }</p>
             <table class="class">
                 <thead><tr>

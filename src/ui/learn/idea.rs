@@ -78,29 +78,27 @@ impl Component for IdeaPage {
         let topic = topics.get(self.chosen);
         let close = on_click_send(dispatch, PanelMessage::Show(Panel::None));
         html! {
-            <div class="veil is-whole">
-                <div class="idea-page" role="dialog" aria-modal="true" aria-label={format!("The idea: {title}")}>
-                    <div id={TEXT_ID} class="idea-text" role="region" aria-label="The idea" tabindex="0">
-                        <p class="idea-kind">{ "Lesson" }</p>
-                        <h2>{ title.clone() }</h2>
-                        if topics.len() > 1 {
-                            <div class="idea-topics" role="group" aria-label="Algorithms in this lesson">
-                                for (index, topic) in topics.iter().enumerate() {
-                                    <button type="button" class="boxed" aria-pressed={(index == self.chosen).to_string()}
-                                        onclick={ctx.link().callback(move |_| index)}>{ topic.name.clone() }</button>
-                                }
-                            </div>
-                        }
-                        <div class="idea-opening">{ for topic.map(opening) }</div>
-                    </div>
-                    <div class="idea-foot">
-                        if let Some(address) = topic.and_then(|topic| topic.address.clone()) {
-                            <a class="guide-link" href={address}>{ "Read the whole guide" }</a>
-                        }
-                        <button type="button" class="wide primary onward" onclick={close}>
-                            { if *is_start { "Start the questions" } else { "Back to the lesson" } }
-                        </button>
-                    </div>
+            <div class="idea-page">
+                <div id={TEXT_ID} class="idea-text" role="region" aria-label="The idea" tabindex="0">
+                    <p class="idea-kind">{ "Lesson" }</p>
+                    <h1>{ title.clone() }</h1>
+                    if topics.len() > 1 {
+                        <div class="idea-topics" role="group" aria-label="Algorithms in this lesson">
+                            for (index, topic) in topics.iter().enumerate() {
+                                <button type="button" class="boxed" aria-pressed={(index == self.chosen).to_string()}
+                                    onclick={ctx.link().callback(move |_| index)}>{ topic.name.clone() }</button>
+                            }
+                        </div>
+                    }
+                    <div class="idea-opening">{ for topic.map(opening) }</div>
+                </div>
+                <div class="idea-foot">
+                    if let Some(address) = topic.and_then(|topic| topic.address.clone()) {
+                        <a class="guide-link" href={address}>{ "Read the whole guide" }</a>
+                    }
+                    <button type="button" class="wide primary onward" onclick={close}>
+                        { if *is_start { "Start the questions" } else { "Back to the lesson" } }
+                    </button>
                 </div>
             </div>
         }

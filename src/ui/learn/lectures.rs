@@ -1,9 +1,9 @@
-//! Lectures in the panel *Learn*: the list, and the steps of the selected one.
+//! Lectures: the list under Teach, and the page with the steps of the selected one.
 
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::lesson::{LectureItem, LecturePlan, PlannedStep};
+use crate::lesson::{LectureItem, PlannedStep};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, MAX_FIELD_CHARS, Session,
@@ -12,25 +12,26 @@ use crate::session::{
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::panels::share;
+use crate::ui::places::heading;
 use crate::ui::single_file::{self, Opens};
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 use crate::ui::widgets::text_field::{TextField, TextKind};
 
-pub fn lectures(session: &Session, dispatch: &Callback<Input>) -> Html {
+/// The user's own lectures, then the built-in ones, and the button that starts a new one.
+pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (own, shipped) = session.workspace.lectures.lecture_list();
     html! {
-        <section class="lectures" aria-labelledby="lectures-title">
-            <h3 id="lectures-title" tabindex="-1">{ "Lectures to present in class" }</h3>
-            <p class="hint">{ "Press Page Down to step through a whole lecture, including the answers. Press N to open your notes in a separate window." }</p>
+        <>
+            <ul class="rows lectures">{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Create a lecture from the current view" }</button>
+                <button type="button" class="boxed" title="Its first step is the run that you watched last" onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Build your own lecture" }</button>
                 if session.workspace.lectures.has_deleted_lecture() {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Restore the deleted lecture" }</button>
                 }
             </p>
-            <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
-        </section>
+            <p class="hint">{ "Press Page Down to step through a whole lecture, including the answers. Press N to open your notes in a separate window." }</p>
+        </>
     }
 }
 
@@ -51,31 +52,24 @@ fn row(lecture: &LectureRow, dispatch: &Callback<Input>) -> Html {
         LectureId::Shipped(index) => format!("shipped-{index}"),
         LectureId::Lesson(id) => id.clone(),
     };
-    let length_text = format!(
-        "{} · {}",
-        count_with_noun(lecture.step_count, "step"),
-        count_with_noun(lecture.minutes as usize, "minute")
-    );
+    let whose = if matches!(lecture.id, LectureId::Own(_)) { "yours · " } else { "" };
+    let length = format!("{whose}{}", count_with_noun(lecture.minutes as usize, "minute"));
     let (select_message, present_message) =
         (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
     html! {
         <li {key}>
-            <div><b>{ lecture.title.clone() }</b><span>{ lecture.question.clone() }</span><small>{ length_text }</small></div>
-            <p class="lesson-doors">
-                <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={on_click_send(dispatch, present_message)}>{ "Present" }</button>
-                <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={on_click_send(dispatch, select_message)}>{ "Steps and notes" }</button>
-            </p>
+            <button type="button" class="row-link" aria-label={format!("Steps and notes: {}", lecture.title)} title={lecture.question.clone()}
+                onclick={on_click_send(dispatch, select_message)}>{ lecture.title.clone() }</button>
+            <span class="row-fact">{ length }</span>
+            <button type="button" aria-label={format!("Present: {}", lecture.title)} onclick={on_click_send(dispatch, present_message)}>{ icon(GlyphKind::IconPresent) }{ "Present" }</button>
         </li>
     }
 }
 
 /// The steps of a lecture with the speaker's notes. In the person's own lectures they can be edited and reordered.
-pub fn lecture_details(
-    view: &LectureView,
-    lecture: &LecturePlan,
-    link: &Scope<App>,
-    dispatch: &Callback<Input>,
-) -> Html {
+pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
+    let selected = session.workspace.lectures.selected_lecture(&session.workspace.learning);
+    let Some((view, lecture)) = &session.lecture_view().zip(selected) else { return html! {} };
     let own_index = match view.id {
         LectureId::Own(index) => Some(index),
         _ => None,
@@ -92,8 +86,10 @@ pub fn lecture_details(
     let opens = move || Ok(Opens::lecture(&saved));
     html! {
         <section class="lecture">
+            { heading(if lecture.title.is_empty() { "Untitled lecture" } else { &lecture.title }, &count_with_noun(lecture.steps.len(), "step"), html! {}) }
+            { continue_button(session, dispatch) }
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lectures" }</button>
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
                 if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
@@ -104,17 +100,17 @@ pub fn lecture_details(
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Copy(view.id.clone()))}>{ "Edit a copy" }</button>
                 }
             </p>
-            if own_index.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
+            if own_index.is_some() { { field("Title", &lecture.title, LectureField::Title) } }
             { field("Opening question: ", &lecture.ask, LectureField::Question) }
             <ol>{ for (0..).zip(&lecture.steps).map(|(index, step)| self::step_row(view, index, step, own_index.is_some(), dispatch)) }</ol>
             { field("Takeaway: ", &lecture.remember, LectureField::Takeaway) }
             if own_index.is_some() {
                 <p class="lesson-doors">
-                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add the current view" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add the last run" }</button>
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
                 </p>
                 <p class="hint">{ "Open a question, a run, or part of a lesson, and then press F4 or come back here to add it. Drawings \
-                                   are added exactly as they appear in Draw." }</p>
+                                   are added exactly as you drew them." }</p>
             }
         </section>
     }

@@ -5,15 +5,20 @@ use yew::prelude::*;
 
 use crate::lesson::{Grade, GradedBeat, MAX_LEARNER_NAME_CHARS};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, LessonEndView, LessonMessage, Session};
+use crate::session::route::Page;
+use crate::session::{Input, LessonMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::panels::share;
+use crate::ui::places::heading;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
 /// After the last part of a lesson: what is to be remembered, the link to hand it in, and what was wrong.
-pub fn lesson_summary(session: &Session, view: &LessonEndView, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
+pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
+    let Some(view) = &session.workspace.learning.lesson_end() else {
+        return heading("Results", "Grading your answers …", html! {});
+    };
     let address = session
         .workspace
         .learning
@@ -29,10 +34,10 @@ pub fn lesson_summary(session: &Session, view: &LessonEndView, link: &Scope<App>
     };
     html! {
         <section class="lessons lesson-end" aria-label="What you learned">
-            <h3>{ format!("{}: {} of {} correct", view.title, view.report.right, view.report.beats.len()) }</h3>
+            { heading(&format!("{}: {} of {} correct", view.title, view.report.right, view.report.beats.len()), "", html! {}) }
             <ul class="plain">for sentence in view.takeaways.iter() { <li>{ sentence.clone() }</li> }</ul>
             if let Some(address) = address {
-                <h4>{ "Submit your work" }</h4>
+                <h2>{ "Submit your work" }</h2>
                 <p class="hint">{ "The link contains your answers, your first try at each part, and how many tries \
                                    you took." }</p>
                 { name_field(session, dispatch) }
@@ -43,10 +48,10 @@ pub fn lesson_summary(session: &Session, view: &LessonEndView, link: &Scope<App>
                 if let Some((id, title)) = &view.next_lesson {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Open(id.clone()))}>{ format!("Next lesson: {title}") }</button>
                 }
-                <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::PutAway)}>{ "All lessons" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Go(Page::Practice.into()))}>{ "All lessons" }</button>
             </p>
             if view.report.right < view.report.beats.len() {
-                <h4>{ "Worth another look" }</h4>
+                <h2>{ "Worth another look" }</h2>
                 <ul class="handed">{ for missed_beats.map(retry_row) }</ul>
             }
         </section>

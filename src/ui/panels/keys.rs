@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lecture::presentation::presenter_key;
+use crate::session::route::Page;
 use crate::session::view::arena;
 use crate::session::{
     Command, ExploreMessage, Input, KeymapMessage, LectureMessage, Panel, PanelMessage, Session, SessionMessage, Shown,
@@ -62,6 +63,14 @@ impl App {
             if adds_step {
                 return Some(LectureMessage::AddDrawing.into());
             }
+        }
+        let page = session.current_route().page;
+        if page != Page::Run && session.view.panel == page.panel() {
+            // Escape only leads to a run that the user has come from.
+            let has_run = self.address.has_left_run() || page == Page::Idea || session.view.presenting.is_some();
+            let message = arena::key(&session, &key, event.shift_key()).filter(|_| !has_command_key)?;
+            let opens_search = open_search.released() == Some(&message) && self.uses_single_keys;
+            return (opens_search || key == "Escape" && has_run).then_some(message);
         }
         if session.view.panel.is_modal() && key != "Escape" {
             return None;

@@ -5,7 +5,6 @@ pub mod exercise;
 pub mod fault_picker;
 pub mod history;
 pub mod keys;
-pub mod open;
 pub mod panels;
 pub mod record;
 pub mod share;

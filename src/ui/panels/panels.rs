@@ -1,12 +1,9 @@
 //! The panels over the run, and the results that take the place of its picture.
 
-use std::rc::Rc;
-
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::{check, exercise, history, keys, open, record, share, states, sweep};
-use crate::paint::colours::Colours;
+use super::{check, exercise, history, keys, record, share, states, sweep};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::interfere::fault_form::{fault_form_groups, target_field};
 use crate::session::setup::algorithm::rules;
@@ -15,10 +12,10 @@ use crate::session::{Input, Panel, PanelMessage, Session, Shown, WriteMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::canvas::export;
 use crate::ui::drawer::{self, code, settings};
+use crate::ui::explore;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
-use crate::ui::{draw, explore, lab, learn};
 
 pub fn panel(
     session: &Session,
@@ -26,11 +23,8 @@ pub fn panel(
     dispatch: &Callback<Input>,
     (uses_single_keys, shows_all_keys): (bool, bool),
     film_progress: Option<f64>,
-    canvas_inputs: (&SharedSession, &Rc<Colours>),
+    shared: &SharedSession,
 ) -> Html {
-    if let Some(page) = learn::idea_page(session, dispatch) {
-        return page;
-    }
     let visible = session.visible();
     let recorded = visible.recording().algorithm().recorded();
     let (name, content) = match session.view.panel {
@@ -40,11 +34,10 @@ pub fn panel(
         // These are results.
         Panel::States | Panel::Check | Panel::History | Panel::Sweep => return html! {},
         Panel::Explore | Panel::Search => {
-            return html! { <explore::Explore session={canvas_inputs.0.clone()} dispatch={dispatch.clone()} /> };
+            return html! { <explore::Explore session={shared.clone()} dispatch={dispatch.clone()} /> };
         }
-        Panel::Draw => return draw::page(session, canvas_inputs, dispatch),
-        Panel::Lab => return lab::page(canvas_inputs.0, dispatch),
-        Panel::Open => ("Open a run", open::panel(session, link, dispatch)),
+        // These are pages.
+        Panel::Draw | Panel::Lab | Panel::Open | Panel::Learn => return html! {},
         Panel::Card if recorded.is_some() => {
             ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, dispatch)))
         }
@@ -52,15 +45,13 @@ pub fn panel(
         Panel::Card => ("About this algorithm", algorithm_card(session, dispatch)),
         Panel::Keys => ("Keyboard shortcuts", keys::panel(session, link, uses_single_keys, shows_all_keys)),
         Panel::Exercise => ("Write a question", exercise::panel(session, dispatch)),
-        Panel::Share => ("Share or save this run", share::panel(session, canvas_inputs.0, link)),
+        Panel::Share => ("Share or save this run", share::panel(session, shared, link)),
         Panel::Picture => {
             ("Export or print", html! { <>{ export::panel(visible, link, film_progress) }{ slides_section(link) }</> })
         }
         Panel::Legend => ("Legend", crate::ui::watch::legend_panel(session)),
-        Panel::Learn => ("Learn", learn::panel(session, link, dispatch)),
     };
-    let wide =
-        matches!(session.view.panel, Panel::Card | Panel::Interfere | Panel::Legend | Panel::Learn | Panel::Open);
+    let wide = matches!(session.view.panel, Panel::Card | Panel::Interfere | Panel::Legend);
     // The legend has nothing focusable, so its body must take the focus to be scrolled by keyboard.
     let needs_focus = session.view.panel == Panel::Legend;
     html! {

@@ -83,8 +83,6 @@ pub struct SideBySide {
     dialog_node: NodeRef,
     pictures: Pictures,
     session_state: SessionState,
-    /// The title of the window before the page was opened.
-    earlier_title: String,
     /// The element that had the focus before the dialog opened.
     opener: Option<HtmlElement>,
     is_page_new: bool,
@@ -105,7 +103,6 @@ impl Component for SideBySide {
             dialog_node: NodeRef::default(),
             pictures: Pictures::new(),
             session_state: session_state(&ctx.props().session.borrow()),
-            earlier_title: String::new(),
             opener: None,
             is_page_new: false,
             tick_timer: None,
@@ -280,7 +277,6 @@ impl SideBySide {
     }
 
     fn show(&mut self, ctx: &Context<Self>, page: Option<Page>) {
-        own_page::keep_title(&mut self.earlier_title, self.page.is_some(), page.is_some());
         (self.is_page_new, self.dialog, self.tick_timer, self.write_timer) = (page.is_some(), None, None, None);
         self.page = page;
         if self.page.is_some() {

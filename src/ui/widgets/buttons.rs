@@ -66,3 +66,19 @@ pub fn on_click_send(dispatch: &Callback<Input>, message: impl Into<Input>) -> C
     let (dispatch, message) = (dispatch.clone(), message.into());
     Callback::from(move |_: MouseEvent| dispatch.emit(message.clone()))
 }
+
+/// A link to `address` that stays in the page: a plain click sends `message`, which leads to the same place.
+pub fn app_link(dispatch: &Callback<Input>, address: String, message: impl Into<Input>, text: String) -> Html {
+    html! { <a href={address} onclick={on_follow_send(dispatch, message)}>{ text }</a> }
+}
+
+/// Click handler for a link. It leaves a click that asks for a new tab or window to the browser.
+pub fn on_follow_send(dispatch: &Callback<Input>, message: impl Into<Input>) -> Callback<MouseEvent> {
+    let send = on_click_send(dispatch, message);
+    Callback::from(move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            send.emit(event);
+        }
+    })
+}

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use super::lifetime;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, ItemKind, ItemList, ItemRow, Panel, PanelMessage, Session, StoreStatus, WorkMessage};
+use crate::session::route::Page;
+use crate::session::{Input, ItemKind, ItemList, ItemRow, Panel, Session, StoreStatus, WorkMessage};
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
@@ -22,7 +23,7 @@ pub fn section(session: &Session, dispatch: &Callback<Input>) -> Html {
     let kinds = [ItemKind::Program, ItemKind::Drawing, ItemKind::Question];
     html! {
         <section class="work" aria-labelledby={HEADING_ID}>
-            <h3 id={HEADING_ID}>{ "Your work" }</h3>
+            <h2 id={HEADING_ID}>{ "Your work" }</h2>
             <p>{ "Orrery saves your programs, drawings, lectures, and progress in this browser as you work. \
                 Export them to keep a backup or to move to another browser. Importing a backup merges it with your \
                 existing work." }</p>
@@ -41,7 +42,7 @@ pub fn section(session: &Session, dispatch: &Callback<Input>) -> Html {
                 if let Some(lectures) = status.lectures {
                     <div class="work-list">
                         <h3>{ "Your lectures" }</h3>
-                        <p>{ lectures }{ button(dispatch, PanelMessage::Show(Panel::Learn), "Go to Learn") }</p>
+                        <p>{ lectures }{ button(dispatch, Input::Go(Page::Teach.into()), "Go to Teach") }</p>
                     </div>
                 }
             </div>

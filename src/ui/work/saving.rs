@@ -8,9 +8,7 @@ use web_sys::{Event, HtmlInputElement};
 use yew::Callback;
 
 use super::{lifetime, tab};
-use crate::session::{
-    DrawMessage, FileRequest, Input, Panel, PanelMessage, Session, WorkMessage, connect_store, save_changes,
-};
+use crate::session::{FileRequest, Input, PanelMessage, Session, WorkMessage, connect_store, save_changes};
 use crate::store::{Backend, Backup, StorageError};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -43,7 +41,6 @@ impl Backend for LocalStorage {
 pub fn connect(session: &mut Session) {
     if !browser::is_embedded() {
         session.workspace.writing.name_before_reload = tab::program();
-        session.workspace.work.returns_to_drawing = tab::was_drawing();
         connect_store(session, Rc::new(LocalStorage));
     }
 }
@@ -66,13 +63,6 @@ impl Saving {
         save_changes(&mut session.borrow_mut());
         if session.borrow().workspace.work.has_changed && !std::mem::replace(&mut self.has_asked_to_keep, true) {
             lifetime::ask_to_keep();
-        }
-        // The run in the address opens first, because opening a run closes every panel.
-        let is_run_open = session.borrow().run.opening.is_none() && session.borrow().workspace.awaited.is_none();
-        let returns = is_run_open && std::mem::take(&mut session.borrow_mut().workspace.work.returns_to_drawing);
-        // A worksheet is in the address, so it is open already.
-        if returns && session.borrow().view.panel != Panel::Draw {
-            dispatch.emit(DrawMessage::Show.into());
         }
         let request = session.borrow_mut().workspace.work.take_file_request();
         // A browser that blocks downloads says so itself.

@@ -29,7 +29,7 @@ pub fn of_article(library: &Library, assets: &Assets, page: &Page, article: &Art
     };
     let content = format!(
         "<div class=\"columns\">{}<main id=\"content\" class=\"text\"><header>\
-         <p class=\"trail\"><a href=\"{root}guides/\">Guides</a>{trail}</p><h1>{title}</h1><p class=\"lede\">{}</p></header>\
+         <p class=\"trail\"><a href=\"{root}guides/\">Algorithms</a>{trail}</p><h1>{title}</h1><p class=\"lede\">{}</p></header>\
          {card}{}{}{}</main></div>",
         sidebar(library, page, article),
         article.summary,

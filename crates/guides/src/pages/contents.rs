@@ -24,9 +24,9 @@ pub fn contents(library: &Library, assets: &Assets) -> String {
             guides.iter().map(entry).collect::<String>(),
         );
     }
-    Frame { assets, root: "../", title: "Guides", description: DESCRIPTION }.page(&format!(
+    Frame { assets, root: "../", title: "Algorithms", description: DESCRIPTION }.page(&format!(
         "<div class=\"columns\"><nav class=\"sidebar\" aria-label=\"Contents\"><p>Chapters</p><ul>{sidebar}</ul></nav>\
-         <main id=\"content\" class=\"text\"><header><h1>Guides</h1><p class=\"lede\">{DESCRIPTION}</p>\
+         <main id=\"content\" class=\"text\"><header><h1>Algorithms</h1><p class=\"lede\">{DESCRIPTION}</p>\
          <p>If you are reading <cite>Database Internals</cite>, \
          <a href=\"../guides/route/\">follow its Part II section by section</a>.</p></header>{sections}</main></div>"
     ))

@@ -1,19 +1,11 @@
 //! What every page has around its content: the head, the header, and the icons.
 
+use orrery::internal::PLACES;
 use orrery::paint::svg::escape;
 
 use super::Assets;
 
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
-
-/// The parts of the app that the header links to, each with its address.
-const PARTS: [(&str, &str); 5] = [
-    ("Explore", "?open=explore"),
-    ("Learn", "?open=learn"),
-    ("Draw", "?open=draw"),
-    ("Write", "#write"),
-    ("Open", "?open=open"),
-];
 
 /// An icon of 16 by 16 px.
 pub fn icon(name: &str) -> String {
@@ -67,10 +59,14 @@ impl Frame<'_> {
 
     fn header(&self) -> String {
         let root = self.root;
-        let parts: String = PARTS.map(|(name, address)| format!("<a href=\"{root}{address}\">{name}</a>")).concat();
+        let link = |(name, address): (&str, &str)| {
+            let current = if address == "guides/" { " aria-current=\"true\"" } else { "" };
+            format!("<a{current} href=\"{root}{address}\">{name}</a>")
+        };
+        let places = PLACES.map(link).concat();
         format!(
             "<header class=\"top\"><a class=\"brand\" href=\"{root}\">{}Orrery</a>\
-             <nav aria-label=\"Orrery\"><a aria-current=\"true\" href=\"{root}guides/\">Guides</a>{parts}</nav>\
+             <nav aria-label=\"Main navigation\">{places}</nav>\
              <a class=\"search\" href=\"{root}?open=search\">{}<span>Search</span><kbd aria-hidden=\"true\">/</kbd></a>\
              <button data-do=\"print\">{}<span>Print</span></button>\
              <button data-do=\"theme\" aria-label=\"Change the theme\" title=\"Change the theme\">{}</button></header>\n",

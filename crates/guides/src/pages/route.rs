@@ -65,7 +65,7 @@ pub fn route(library: &Library, assets: &Assets) -> Route {
         ),
     };
     let html = Frame { assets, root: ROOT, title: TITLE, description: DESCRIPTION }.page(&format!(
-        "<main id=\"content\" class=\"route\"><header><p class=\"trail\"><a href=\"{ROOT}guides/\">Guides</a></p>\
+        "<main id=\"content\" class=\"route\"><header><p class=\"trail\"><a href=\"{ROOT}guides/\">Algorithms</a></p>\
          <h1>{TITLE}</h1><p>{DESCRIPTION}</p><div class=\"progress\"><p role=\"status\"></p>\
          <progress max=\"{covered}\" value=\"0\" aria-label=\"Sections done\"></progress>\
          <small></small><a class=\"button dark\" href=\"#content\">Start</a></div>\

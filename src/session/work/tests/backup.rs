@@ -143,7 +143,6 @@ const KEYS_WITHOUT_WORK: [&str; 10] = [
     "followed",
     "keys",
     "lecture-place",
-    "open-drawing",
     "open-program",
     "presenting",
     "single-keys",

@@ -1,42 +1,60 @@
-//! Opening a run from files: a preview of what was parsed, and the mapping of a log's field names.
+//! Create: the ways to make or open a run, the preview of an import, and the user's saved work.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
+use super::{file_button, heading};
 use crate::recorded::FieldNames;
-use crate::session::{Input, PASTED, ReadMessage, Session};
+use crate::session::address::WRITE_FRAGMENT;
+use crate::session::route::{Page, Route};
+use crate::session::{Input, PASTED, ReadMessage, Session, WriteMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::widgets::buttons::text_button;
+use crate::ui::widgets::buttons::{on_follow_send, text_button};
 use crate::ui::work;
 
-pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
-    let panel = &session.workspace.reading;
-    let on_files_chosen = link.callback(|event: Event| {
-        let files = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.files());
-        let files = files.map(|files| (0..files.length()).filter_map(|index| files.get(index)).collect());
-        AppMessage::OpenFiles(files.unwrap_or_default())
-    });
-    let paste_dispatch = dispatch.clone();
-    let on_paste = Callback::from(move |event: Event| {
-        let text = browser::field_text(&event);
-        paste_dispatch.emit(ReadMessage::Files(vec![(PASTED.to_owned(), text)]).into());
-    });
+pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
+    let tile = |title: &'static str, text: &'static str, button: Html| {
+        html! { <section class="tile"><h2>{ title }</h2><p>{ text }</p><div class="lesson-doors">{ button }</div></section> }
+    };
+    let draw = Route::from(Page::Draw);
     html! {
-        <div class="open-run">
-            <p>{ "You can open a run that a program logged or that someone drew. Orrery reads logs with vector \
-                 clocks (ShiViz and GoVector), JSON Lines, OpenTelemetry and Jaeger spans, Maelstrom journals \
-                 (net-journal.fressian), Mermaid and PlantUML sequence diagrams, and its own links and files." }</p>
-            <label class="file"><span class="label">{ "Choose one file, or one file per process" }</span>
-                <input type="file" multiple=true onchange={on_files_chosen} />
-            </label>
+        <>
+            { heading("Create", "Whatever you make opens in the same workspace.", html! {}) }
+            <div class="open-run">
+                <div class="cols">
+                    { tile("Write an algorithm", "Start from an example, run it, and let the checker look for bugs.", html! {
+                        <a class="boxed" href={WRITE_FRAGMENT} onclick={on_follow_send(dispatch, WriteMessage::Show)}>{ "Open the editor" }</a>
+                    }) }
+                    { tile("Draw a run", "Sketch a diagram or a worksheet, and Orrery works out its timestamps.", html! {
+                        <a class="boxed" href={draw.query()} onclick={on_follow_send(dispatch, Input::Go(draw.clone()))}>{ "Start drawing" }</a>
+                    }) }
+                    { tile("Open a log or a saved run", "Drop one file, or one file per process, anywhere on this page.",
+                        file_button("Choose files", true, link.callback(AppMessage::OpenFiles))) }
+                </div>
+                { import(session, dispatch) }
+            </div>
+        </>
+    }
+}
+
+/// The field for pasted text, and then the preview of an import or, without one, the saved work.
+fn import(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let panel = &session.workspace.reading;
+    let on_paste = dispatch
+        .reform(|event: Event| ReadMessage::Files(vec![(PASTED.to_owned(), browser::field_text(&event))]).into());
+    html! {
+        <>
             <label><span class="label">{ "Or paste the text" }</span>
-                <textarea class="field mono" rows="4" onchange={on_paste} spellcheck="false" />
+                <textarea class="field mono" rows="2" onchange={on_paste} spellcheck="false" aria-describedby="formats" />
             </label>
+            <p id="formats" class="hint">{ "Orrery reads logs with vector clocks (ShiViz and GoVector), JSON Lines, OpenTelemetry and \
+                 Jaeger spans, Maelstrom journals (net-journal.fressian), Mermaid and PlantUML sequence diagrams, \
+                 and its own links and files." }</p>
             if let Some(preview) = &panel.preview {
                 <section class="open-preview" aria-live="polite">
-                    <h3>{ "Import preview" }</h3>
+                    <h2>{ "Import preview" }</h2>
                     { match preview {
                         Ok(lines) => html! { <ul class="plain">for line in lines.iter() { <li>{ line.clone() }</li> }</ul> },
                         Err(error) => html! { <p role="alert">{ error.clone() }</p> },
@@ -50,7 +68,7 @@ pub fn panel(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -
             } else {
                 { work::section(session, dispatch) }
             }
-        </div>
+        </>
     }
 }
 

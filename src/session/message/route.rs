@@ -1,0 +1,121 @@
+//! The pages of the app, their addresses, and the four places that every header links to.
+
+use super::Panel;
+
+/// The links of the header: each place's name, and its address from the top of the site.
+pub const PLACES: [(&str, &str); 4] =
+    [("Algorithms", "guides/"), ("Practice", "?page=practice"), ("Teach", "?page=teach"), ("Create", "?page=create")];
+
+/// What fills the window under the header.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Page {
+    #[default]
+    Run,
+    Practice,
+    /// The introduction of the open lesson.
+    Idea,
+    /// The results of the lesson that has just ended.
+    Summary,
+    Lab,
+    Teach,
+    /// The steps and notes of the selected lecture.
+    Lecture,
+    Grades,
+    Create,
+    Draw,
+}
+
+/// The pages that `?page=` can name. The address of any other page is a fragment.
+const NAMED_PAGES: [(&str, Page); 7] = [
+    ("practice", Page::Practice),
+    ("summary", Page::Summary),
+    ("teach", Page::Teach),
+    ("lecture", Page::Lecture),
+    ("grades", Page::Grades),
+    ("create", Page::Create),
+    ("draw", Page::Draw),
+];
+
+/// The values of `?open=` that earlier releases linked to, and that are pages now.
+const OPENED_PAGES: [(&str, Page); 3] = [("learn", Page::Practice), ("open", Page::Create), ("draw", Page::Draw)];
+
+impl Page {
+    /// The released panel that is open while this page is shown.
+    pub fn panel(self) -> Panel {
+        match self {
+            Page::Run => Panel::None,
+            Page::Practice | Page::Idea | Page::Summary | Page::Teach | Page::Lecture | Page::Grades => Panel::Learn,
+            Page::Lab => Panel::Lab,
+            Page::Create => Panel::Open,
+            Page::Draw => Panel::Draw,
+        }
+    }
+
+    /// The name of the place that it belongs to. A run can belong to any of them.
+    pub fn place(self) -> Option<&'static str> {
+        match self {
+            Page::Run => None,
+            Page::Practice | Page::Idea | Page::Summary | Page::Lab => Some("Practice"),
+            Page::Teach | Page::Lecture | Page::Grades => Some("Teach"),
+            Page::Create | Page::Draw => Some("Create"),
+        }
+    }
+}
+
+/// Where the user is. Each change of it adds an entry to the browser's history.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Route {
+    pub page: Page,
+    /// The id of the algorithm that the page is limited to.
+    pub algorithm: Option<String>,
+}
+
+impl From<Page> for Route {
+    fn from(page: Page) -> Route {
+        Route { page, algorithm: None }
+    }
+}
+
+impl Route {
+    /// The page that a query such as `?algorithm=raft&page=practice` names, if it names one.
+    pub fn read(query: &str) -> Option<Route> {
+        let value = |name: &str| query.trim_start_matches('?').split('&').find_map(|pair| pair.strip_prefix(name));
+        let find = |pages: &[(&str, Page)], id: &str| pages.iter().find(|named| named.0 == id).map(|named| named.1);
+        let algorithm = value("algorithm=").filter(|id| !id.is_empty()).map(str::to_owned);
+        match value("page=") {
+            Some(id) => Some(Route { page: find(&NAMED_PAGES, id)?, algorithm }),
+            // With an algorithm, such a link also opens a run.
+            None => find(&OPENED_PAGES, value("open=")?).filter(|_| algorithm.is_none()).map(Route::from),
+        }
+    }
+
+    /// The query that names it, unless its address is a fragment.
+    pub fn query(&self) -> Option<String> {
+        let (id, _) = NAMED_PAGES.iter().find(|(_, page)| *page == self.page)?;
+        Some(match &self.algorithm {
+            Some(algorithm) => format!("?algorithm={algorithm}&page={id}"),
+            None => format!("?page={id}"),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_route_is_read_back_from_its_query() {
+        for (_, page) in NAMED_PAGES {
+            for route in [page.into(), Route { page, algorithm: Some("raft".to_owned()) }] {
+                assert_eq!(Route::read(&route.query().unwrap()), Some(route));
+            }
+        }
+        for (name, address) in &PLACES[1..] {
+            assert_eq!(Route::read(address).and_then(|route| route.page.place()), Some(*name));
+        }
+        assert_eq!(Route::read("?open=learn"), Some(Page::Practice.into()));
+        for query in ["", "?algorithm=raft&page=playground", "?algorithm=raft&open=learn", "?open=search", "?page="] {
+            assert_eq!(Route::read(query), None, "{query}");
+        }
+    }
+}

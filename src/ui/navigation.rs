@@ -1,0 +1,44 @@
+//! Follows the browser when it goes back, forward, or to an address that the user has typed.
+
+use yew::prelude::*;
+
+use super::app::App;
+use super::browser::{address, browser};
+use super::calm;
+use crate::session::route::Page;
+use crate::session::{Input, Panel, PanelMessage};
+
+impl App {
+    /// Opens what the address names, after the browser went there.
+    pub(super) fn open_address(&mut self, ctx: &Context<Self>) {
+        if let Some(route) = address::named_route() {
+            return self.arrive(ctx, Input::Go(route));
+        }
+        let is_still_open = self.address.is_back_at_run(&self.session.borrow());
+        if self.session.borrow().current_route().page != Page::Run {
+            self.arrive(ctx, PanelMessage::Show(Panel::None).into());
+        }
+        if is_still_open || browser::has_own_page() {
+            return;
+        }
+        let run = browser::run_in_address();
+        if !run.is_empty() {
+            // A phone opens the QR code of the next question in the same tab.
+            self.session.borrow_mut().view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
+            self.arrive(ctx, address::open_message(run).into());
+        } else if let Some(algorithm) = address::named_algorithm() {
+            address::open_algorithm(&mut self.session.borrow_mut(), algorithm);
+            self.session.borrow_mut().playback.playing = false;
+            self.address.is_navigating = true;
+            self.follow_session(ctx, true);
+        } else if browser::query().is_empty() {
+            self.arrive(ctx, calm::first_question_message().into());
+        }
+    }
+
+    /// Performs a message for which the browser's history has an entry already.
+    fn arrive(&mut self, ctx: &Context<Self>, input: Input) {
+        self.address.is_navigating = true;
+        self.perform(ctx, input);
+    }
+}

@@ -1,0 +1,104 @@
+//! The pages that take the place of the run, and the parts that they share.
+
+mod create;
+mod practice;
+mod teach;
+
+use web_sys::{File, HtmlInputElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+use super::app::{App, AppMessage};
+use super::calm::{HEADING_ID, header};
+use super::learn::{self, gradebook, lectures, summary};
+use super::widgets::icon::icon;
+use super::{draw, lab};
+use crate::explore::name_and_purpose;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::route::{Page, Route};
+use crate::session::{Input, Session};
+
+/// The page that the route names, with the header above it.
+pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
+    let session = &*app.session.borrow();
+    let contents = match route.page {
+        Page::Run => html! {},
+        Page::Practice => practice::page(session, route.algorithm.as_deref(), link, dispatch),
+        Page::Idea => learn::idea_page(session, dispatch).unwrap_or_default(),
+        Page::Summary => summary::page(session, link, dispatch),
+        Page::Lab => lab::page(&app.session, dispatch),
+        Page::Teach => teach::page(session, link, dispatch),
+        Page::Lecture => lectures::page(session, link, dispatch),
+        Page::Grades => gradebook::page(&session.workspace.learning.submissions, dispatch),
+        Page::Create => create::page(session, link, dispatch),
+        Page::Draw => draw::page(session, (&app.session, &app.palette.colours), dispatch),
+    };
+    html! {
+        <>
+            { header(session, route, html! {}, dispatch) }
+            // The key keeps one page from reusing the fields of another.
+            <main key={route.page as usize} class="page">{ contents }</main>
+        </>
+    }
+}
+
+/// The title of the browser's tab.
+pub fn title(session: &Session, route: &Route) -> Option<String> {
+    let workspace = &session.workspace;
+    let own = match route.page {
+        Page::Run | Page::Practice | Page::Teach | Page::Create => None,
+        Page::Idea => workspace.learning.shown_idea(session).map(|(lesson, _)| lesson.title.clone()),
+        Page::Summary => workspace.learning.lesson_end().map(|end| format!("Results: {}", end.title)),
+        Page::Lab => workspace.labs.open.as_ref().map(|lab| lab.kind.title().to_owned()),
+        Page::Lecture => workspace.lectures.selected_lecture(&workspace.learning).map(|lecture| lecture.title),
+        Page::Grades => Some("Grades".to_owned()),
+        Page::Draw => Some("Draw".to_owned()),
+    };
+    let title = own.or(route.page.place().map(str::to_owned))?;
+    let algorithm = route.algorithm.as_deref().and_then(name_and_purpose);
+    Some(algorithm.map_or(title.clone(), |(name, _)| format!("{title}: {name}")))
+}
+
+/// The heading of a page, which takes the focus when the page opens. `aside` goes at the other end of its line.
+pub fn heading(title: &str, remark: &str, aside: Html) -> Html {
+    html! {
+        <div class="page-head">
+            <h1 id={HEADING_ID} tabindex="-1">{ title.to_owned() }</h1>
+            <p>{ remark.to_owned() }</p>
+            { aside }
+        </div>
+    }
+}
+
+/// A row of a list: its link, and a short fact at the right.
+pub fn row(link: Html, fact: impl Into<Html>) -> Html {
+    html! { <li>{ link }<span class="row-fact">{ fact.into() }</span></li> }
+}
+
+/// A button that sends a link to the clipboard. `subject` tells it apart from others with the same label.
+fn copy_button(link: &Scope<App>, label: &'static str, subject: &str, fragment: &str) -> Html {
+    let address = super::panels::share::base_url() + fragment;
+    let onclick = link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()));
+    html! { <button type="button" aria-label={format!("{label}: {subject}")} {onclick}>{ icon(GlyphKind::IconCopy) }{ label }</button> }
+}
+
+/// A button that lets the user choose files.
+fn file_button(label: &'static str, multiple: bool, on_chosen: Callback<Vec<File>>) -> Html {
+    let onchange = move |event: Event| {
+        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+        let files = input.files().map(|files| (0..files.length()).filter_map(|index| files.get(index)).collect());
+        // Otherwise, choosing the same file again would do nothing.
+        input.set_value("");
+        on_chosen.emit(files.unwrap_or_default());
+    };
+    html! { <label class="boxed file-button">{ label }<input class="unseen" type="file" {multiple} {onchange} /></label> }
+}
+
+/// What to say in place of a list whose files haven't arrived.
+fn missing_list(session: &Session, things: &str) -> Html {
+    let text = match session.wanted_lessons().is_empty() {
+        true => format!("The {things} couldn't be loaded. Check your connection and try again."),
+        false => format!("Loading the {things} …"),
+    };
+    html! { <p role="status">{ text }</p> }
+}

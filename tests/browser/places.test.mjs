@@ -1,0 +1,161 @@
+// Practice, Teach, and Create: each is a page with its own address and title, and Back returns to where you were.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { axe, goTo, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const heading = (page, name) => page.getByRole("heading", { name, level: 1 }).waitFor();
+const link = (page, name) => page.getByRole("link", { name, exact: true });
+const search = (page) => new URL(page.url()).search;
+
+async function visit(t, options) {
+  const { page, context, faults } = await open(site, { view: null, height: 657, ...options });
+  t.after(async () => {
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+  return page;
+}
+
+/** Goes back or forward, also to a page that has to load again. */
+async function move(page, steps) {
+  const before = page.url();
+  await page.evaluate((steps) => history.go(steps), steps);
+  await page.waitForURL((url) => url.href !== before);
+}
+
+test("each place has its address, title, and focus, and passes axe in both themes and on a phone", async (t) => {
+  for (const options of [{ theme: "light" }, { theme: "dark" }, { width: 390, height: 844 }]) {
+    const page = await visit(t, options);
+    await page.evaluate(() => (globalThis.isSameDocument = true));
+    for (const place of ["Practice", "Teach", "Create"]) {
+      await goTo(page, place);
+      assert.deepEqual([search(page), await page.title()], [`?page=${place.toLowerCase()}`, `${place} · Orrery`]);
+      assert.equal(await page.locator("h1:focus").textContent(), place);
+      assert.equal(await page.locator(".places [aria-current=page]").textContent(), place);
+      assert.deepEqual([await axe(page), await overflow(page)], [[], 0]);
+    }
+    assert.ok(await page.evaluate(() => globalThis.isSameDocument), "a plain click doesn't reload");
+    await page.reload();
+    await ready(page);
+    await heading(page, "Create");
+  }
+});
+
+test("a place opens in a new tab, and Escape doesn't lead from there to a run that was never shown", async (t) => {
+  const page = await visit(t);
+  const [tab] = await Promise.all([page.context().waitForEvent("page"), link(page, "Teach").click({ button: "middle" })]);
+  await heading(tab, "Teach");
+  await press(tab, "Escape", "/");
+  await tab.getByRole("combobox", { name: "Search" }).waitFor();
+  await press(tab, "Escape");
+  await heading(tab, "Teach");
+  assert.deepEqual([search(tab), search(page)], ["?page=teach", ""]);
+});
+
+test("three Backs from Practice restore the playground, the guide, and the home page", async (t) => {
+  const page = await visit(t, { reducedMotion: false });
+  const home = await page.title();
+  await page.locator("a[href$='guides/raft/']").first().click();
+  await heading(page, "Raft");
+  const playground = page.locator("a[href*='page=playground']").last();
+  await playground.scrollIntoViewIfNeeded();
+  await playground.focus();
+  const top = await page.evaluate(() => scrollY);
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/page=playground/);
+  await ready(page);
+  await until(async () => assert.ok((await orrery(page, "event")) > 3));
+  await goTo(page, "Practice");
+  const event = await orrery(page, "event");
+
+  await move(page, -1);
+  await page.locator(".sheet canvas").waitFor();
+  await page.getByRole("button", { name: /^Play/ }).first().waitFor();
+  assert.equal(await orrery(page, "event"), event);
+  await move(page, -1);
+  await heading(page, "Raft");
+  await until(async () => assert.equal(await page.evaluate(() => scrollY), top));
+  await move(page, -1);
+  await ready(page);
+  assert.equal(await page.title(), home);
+
+  await move(page, 2);
+  await ready(page);
+  await until(async () => assert.equal(await orrery(page, "event"), event));
+  await move(page, 1);
+  await heading(page, "Practice");
+});
+
+test("Back returns from whatever a place has opened, and then to the run at its step", async (t) => {
+  const page = await visit(t, { path: "/?algorithm=paxos" });
+  await press(page, "ArrowRight", "ArrowRight");
+  const event = await orrery(page, "event");
+  const ways = [
+    ["Create", "Start drawing", ".draw"],
+    ["Create", "Open the editor", "#program"],
+    ["Practice", "What a partition costs", ".lab"],
+    ["Practice", "All or nothing", ".idea-page"],
+    ["Practice", "Create two leaders at the same time.", ".sheet canvas"],
+  ];
+  for (const [place, name, selector] of ways) {
+    await goTo(page, place, name);
+    await page.locator(selector).waitFor();
+    assert.equal(await page.getByRole("banner").getByRole("link").count(), 5, `${name} has the header`);
+    await move(page, -1);
+    await heading(page, place);
+  }
+  await goTo(page, "Teach");
+  await page.getByRole("button", { name: "Steps and notes: Consensus" }).click();
+  await heading(page, "Consensus");
+  await move(page, -1);
+  await heading(page, "Teach");
+  await move(page, -3);
+  await until(async () => assert.deepEqual([(await orrery(page, "scenario")).algorithm, await orrery(page, "event")], ["paxos", event]));
+  await page.locator(".sheet canvas").waitFor();
+});
+
+test("released links and calls lead to the pages, without an extra entry in the history", async (t) => {
+  const page = await visit(t, { path: "/?open=learn" });
+  await heading(page, "Practice");
+  await page.waitForURL(/\?page=practice$/);
+  const entries = await page.evaluate(() => history.length);
+  assert.equal(entries, 2, "the blank page and this one");
+  await orrery(page, "show", "open");
+  await heading(page, "Create");
+  await orrery(page, "show", "draw");
+  await page.waitForURL(/\?page=draw$/);
+});
+
+test("Practice shows the score, lists a missed question until it is right, and filters by algorithm", async (t) => {
+  const page = await visit(t, { path: "/#lesson=snapshots/1" });
+  await press(page, "2");
+  await goTo(page, "Practice");
+  await page.reload();
+  await ready(page);
+  const next = page.getByRole("region", { name: "Your next lesson" });
+  await next.getByText("1 of 9 answered, 0 correct").waitFor();
+  await page.getByText("Review 1 missed question").click();
+  assert.deepEqual(await axe(page), []);
+  await page.getByRole("button", { name: /^Try again/ }).click();
+  await page.locator("button.answer").first().click();
+  await goTo(page, "Practice");
+  await next.getByText("1 of 9 answered, 1 correct").waitFor();
+  assert.equal(await page.locator(".missed").count(), 0);
+  await next.getByRole("button", { name: "Continue" }).click();
+  await page.waitForURL(/#lesson=snapshots\/2$/);
+
+  await goTo(page, "Practice");
+  await page.getByLabel("Algorithm", { exact: true }).selectOption("raft");
+  await painted(page);
+  assert.deepEqual([search(page), await page.title()], ["?algorithm=raft&page=practice", "Practice: Raft · Orrery"]);
+  assert.equal(await link(page, "Cuts and snapshots").count(), 0);
+  await page.getByRole("region", { name: "Questions" }).getByRole("link", { name: "Split vote" }).click();
+  await page.waitForURL(/#question=raft\/split-vote\/1$/);
+  await move(page, -1);
+  await until(async () => assert.equal(await page.getByLabel("Algorithm", { exact: true }).inputValue(), "raft"));
+});
