@@ -2,6 +2,7 @@
 
 use crate::faults::Fault;
 use crate::model::ProcessId;
+use crate::scene::draw::display_list::HitTarget;
 use crate::session::analysis::compare::comparison;
 use crate::session::message::{CompareMessage, SessionMessage};
 use crate::session::session::Session;
