@@ -89,6 +89,7 @@ test("the lens is turned by a key and by the pointer, and steps along the proces
   const { page, context, faults } = await open(site);
   await press(page, "ArrowRight", "ArrowDown", "Shift+E");
   assert.match(await page.textContent("main"), /A's view/);
+  assert.match(await page.locator("main").getByRole("row", { name: /^B / }).textContent(), /heard (just now|.* ago)/);
   assert.match(await page.textContent("#drawer"), /A message may arrive/);
   assert.match(await (await openTool(page, "Check")).textContent(), /A can't tell on its own/);
   const options = (await openTool(page, "Causality")).getByRole("group", { name: "See as" });

@@ -52,12 +52,17 @@ test("a variable, a message and a word of the field explain themselves when they
   await press(page, "Enter");
   await popover.getByText("All variables").click();
   assert.match(await popover.getByRole("row", { name: /^votedFor/ }).locator(".entry-meaning").textContent(), /vote/);
+  await popover.getByRole("button", { name: "votedFor", exact: true }).press("Enter");
+  assert.match(await popover.locator(".entry-story").textContent(), /Since step \d+: .*votedFor/);
+  assert.deepEqual(await axe(page), []);
   await press(page, "Escape");
   await page.locator(".tray li.is-message", { hasText: "AppendEntries" }).first().hover();
   await page.getByRole("button", { name: "Inspect" }).click();
   await painted(page);
   assert.match(await popover.getByRole("heading").textContent(), /^AppendEntries/);
   assert.match(await popover.getByRole("row", { name: /^term/ }).locator(".entry-meaning").textContent(), /term/);
+  await popover.getByText("In the pseudocode").click();
+  assert.match(await popover.locator(".entry-story").innerText(), /In the pseudocode.*AppendEntries/s);
   await press(page, "a");
   await page.getByText("crash-recovery", { exact: true }).click();
   assert.equal(await page.getByText("A process may crash and later recover", { exact: false }).isVisible(), true);

@@ -12,7 +12,7 @@ use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::Selection;
 use orrery::scene::input::time_scale::TimeAxis;
 use orrery::scene::overview::scrubber::strip;
-use orrery::session::outside::picture_on;
+use orrery::session::outside::{picture, picture_on};
 use orrery::session::{
     ActMessage, EventFilter, LensMessage, PlaybackMessage, RunMessage, SelectionMessage, Session, SessionMessage,
     ViewMessage, message_for_key,
@@ -378,7 +378,7 @@ fn nothing_heard_is_said() {
         session
     };
     assert_eq!(session.visible().lens_sentence().as_deref(), Some("C hasn't received any messages yet."));
-    let list = orrery::scene::arena::arena(&session.visible().scene_input(0.0, None, 1.0), 900.0, 290.0);
+    let list = picture(session.visible(), "arena", Theme::Light, (900.0, 290.0)).expect("the arena");
     let blank =
         list.items.iter().filter(|item| matches!(item, DrawItem::Text(text) if text.text == "no contact yet")).count();
     assert_eq!(blank, usize::from(session.recording().plan().processes) - 1);

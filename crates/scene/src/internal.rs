@@ -14,6 +14,7 @@ pub use crate::scene::run_view::figure::{Figure, FigurePictures, FigureStep};
 pub use crate::scene::run_view::geometry::{Geometry, VisibleSpan};
 pub use crate::scene::run_view::heading::{heading, split_names};
 pub use crate::scene::run_view::key_steps::{KeyStep, key_steps};
+pub use crate::scene::run_view::legend::Symbol;
 pub use crate::scene::run_view::moments::{StatePanel, moments, state_legend, state_panel};
 pub use crate::scene::run_view::network::partition::partition_sides;
 pub use crate::scene::run_view::network::{MAX_CAPTIONED, network_view};

@@ -12,7 +12,10 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::session::page::popover::{self, Entry, Section};
-use crate::session::{Input, MenuChoice, PinMessage, RequestValue, SelectionMessage, Session, SessionMessage};
+use crate::session::view::term::{TermView, explained_variable, message_lines};
+use crate::session::{
+    Input, MenuChoice, PinMessage, PlaybackMessage, RequestValue, SelectionMessage, Session, SessionMessage,
+};
 use crate::ui::browser::browser;
 use crate::ui::calm::{POPOVER_ID, VARIABLES_ID, with_names};
 use crate::ui::widgets::buttons::on_click_send;
@@ -25,11 +28,25 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
     let refusal = |choice: &MenuChoice| choice.refusal.as_deref().map(|text| with_full_stop(capital(text)));
     let notes = choices().filter_map(|choice| refusal(choice).or_else(|| choice.effect.clone()));
     let is_menu = !matches!(session.selection.selection, Selection::Message(_)) && !view.actions.is_empty();
+    // During a question, the pseudocode could give the answer away.
+    let explains = session.offers_moves();
+    let process = match session.visible().selection.selection {
+        Selection::Process(process) if explains => Some(process),
+        _ => None,
+    };
+    let explained = process.and_then(|process| explained_variable(session.visible(), process));
+    let lines = if explains { message_lines(session.visible()) } else { Vec::new() };
     let contents = html! {
         if !view.sections.is_empty() {
             // It can take the focus, so that the keyboard can scroll it.
             <div class="popover-contents" tabindex="0" role="group" aria-label="Contents">
-                <table>{ for view.sections.iter().map(|section| self::section(section, dispatch)) }</table>
+                <table>{ for view.sections.iter().map(|section| self::section(section, process.is_some(), explained.as_ref(), dispatch)) }</table>
+                if !lines.is_empty() {
+                    <details class="entry-story" ontoggle={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                        <summary>{ "In the pseudocode" }</summary>
+                        { code_lines(&lines) }
+                    </details>
+                }
             </div>
         }
     };
@@ -77,12 +94,26 @@ fn link_buttons(links: &[(ProcessId, ProcessId)], dispatch: &Callback<Input>) ->
     html! { <div class="popover-links">{ if links.len() == 1 { "Link" } else { "Links" } }{ for links.iter().map(button) }</div> }
 }
 
-fn section(section: &Section, dispatch: &Callback<Input>) -> Html {
+/// With `can_unfold`, each name is a button that shows the story of its variable.
+fn section(
+    section: &Section,
+    can_unfold: bool,
+    explained: Option<&(&str, TermView<'_>)>,
+    dispatch: &Callback<Input>,
+) -> Html {
     let row = |entry: &Entry| {
         let variable = entry.id;
-        html! {
+        let term = explained.filter(|(name, _)| *name == variable).map(|(_, term)| term);
+        let cells = html! {
             <tr>
-                <th scope="row">{ entry.name }</th>
+                <th scope="row">
+                    if can_unfold {
+                        <button type="button" class="term" aria-expanded={term.is_some().to_string()}
+                            onclick={on_click_send(dispatch, SelectionMessage::Term(variable))}>{ entry.name }</button>
+                    } else {
+                        { entry.name }
+                    }
+                </th>
                 <td class="entry-value">
                     if let Some(was) = &entry.was {
                         <mark>{ value(entry) }<small>{ format!(" (was {was})") }</small></mark>
@@ -99,7 +130,8 @@ fn section(section: &Section, dispatch: &Callback<Input>) -> Html {
                     }
                 </td>
             </tr>
-        }
+        };
+        html! { <>{ cells }{ term.map(|term| story(term, dispatch)).unwrap_or_default() }</> }
     };
     html! {
         <tbody>
@@ -107,6 +139,24 @@ fn section(section: &Section, dispatch: &Callback<Input>) -> Html {
             { for section.entries.iter().map(row) }
         </tbody>
     }
+}
+
+/// The row under a variable, with the step that last changed it and the lines of pseudocode that mention it.
+fn story(term: &TermView<'_>, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <tr><td class="entry-story" colspan="4">
+            if let Some((event, sentence)) = &term.since {
+                <button type="button" onclick={on_click_send(dispatch, PlaybackMessage::Seek(*event))}>{ format!("Since step {event}: {sentence}") }</button>
+            } else {
+                <p>{ "No recent step has changed it." }</p>
+            }
+            { code_lines(&term.lines) }
+        </td></tr>
+    }
+}
+
+fn code_lines(lines: &[&str]) -> Html {
+    lines.iter().map(|line| html! { <code>{ line.to_string() }</code> }).collect()
 }
 
 /// A value as text, or a list as one box for each item.

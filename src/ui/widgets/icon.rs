@@ -94,6 +94,10 @@ fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
             DrawItem::Circle { centre, radius, fill, stroke } => {
                 draw_shape(&Path::circle(*centre, *radius), *fill, stroke.as_ref())
             }
+            DrawItem::Rect { rect, radius, fill: Some(Fill::Solid(fill)), stroke: Some(stroke) } if stroke.dash.pattern().is_none() => {
+                let [x, y, width, height, rx] = [rect.x, rect.y, rect.w, rect.h, *radius].map(svg_number);
+                html! { <rect {x} {y} {width} {height} {rx} fill={tone_colour(*fill)} stroke={tone_colour(stroke.tone)} stroke-width={svg_number(stroke.width)} /> }
+            }
             DrawItem::Rect { rect, fill, stroke, .. } => draw_shape(&Path::boxes(&[*rect]), *fill, stroke.as_ref()),
             DrawItem::Boxes { rects, fill, .. } => draw_shape(&Path::boxes(rects), Some(*fill), None),
             DrawItem::Arc { centre, radius, start, sweep, stroke } => {

@@ -83,6 +83,15 @@ impl Symbol {
         .to_owned()
     }
 
+    /// The sample as a picture of its own. All samples have the same size.
+    pub fn sample(&self) -> DisplayList {
+        let (mut picture, mut sample) = (DisplayList::new(32.0, 20.0), DisplayList::new(0.0, 0.0));
+        let width = self.draw_sample(&mut sample, pt(0.0, 0.0), Sizes::of(Screen::Laptop));
+        let left = pt(0.5 * (picture.width - width), 0.5 * picture.height);
+        picture.place(sample, left);
+        picture
+    }
+
     /// The sample followed by the words, centered on a height of zero.
     fn entry(&self, sizes: &Sizes) -> DisplayList {
         let mut entry = DisplayList::new(0.0, 0.0);

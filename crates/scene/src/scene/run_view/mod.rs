@@ -34,7 +34,7 @@ pub mod network;
 
 mod phases;
 
-mod legend;
+pub(crate) mod legend;
 
 pub mod heading;
 

@@ -143,13 +143,25 @@ fn process_fault(recording: &Recording, event: u32, row: &EventRow) -> Option<Na
         EventKind::Slow => {
             (format!("{process} starts running at a different speed."), "Its timers also run at the new speed.")
         }
-        EventKind::Clock => (format!("{process}’s clock changes."), "The process doesn’t notice the change."),
+        EventKind::Clock => {
+            (format!("{process}’s clock {}.", clock_change(recording, event)), "The process doesn’t notice the change.")
+        }
         EventKind::CrashArmed => {
             return Some(Narration::routine(format!("{process} is set to crash partway through a later step.")));
         }
         _ => return None,
     };
     Some(Narration::new(headline, reason))
+}
+
+/// What a fault does to a clock, such as "jumps 50 ms forward".
+fn clock_change(recording: &Recording, event: u32) -> String {
+    match recording.act(event) {
+        Some(Action::Fault(Fault::StepClock { micros, .. })) => format!("jumps {}", sentence::clock_step_text(*micros)),
+        Some(Action::Fault(Fault::SlewClock { ppm: 0, .. })) => "returns to the correct rate".to_owned(),
+        Some(Action::Fault(Fault::SlewClock { ppm, .. })) => format!("now runs {}", sentence::clock_rate_text(*ppm)),
+        _ => "changes".to_owned(),
+    }
 }
 
 fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {

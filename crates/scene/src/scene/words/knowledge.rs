@@ -37,6 +37,15 @@ pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
     }
 }
 
+/// The note that stands in for the state of another process. A large run has no ages.
+pub(in crate::scene) fn news_note(viewpoint: &Viewpoint, other: ProcessId) -> String {
+    match viewpoint.last_heard(other) {
+        _ if other == viewpoint.process => String::new(),
+        Some(heard) if heard.ago.is_none() => "heard earlier".to_owned(),
+        _ => age(viewpoint, other),
+    }
+}
+
 /// A process as a sentence, as far as it is known.
 pub fn known_status_line(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
     if viewpoint.never_heard_of(process) {

@@ -377,12 +377,12 @@ fn forgery_name(algorithm: &dyn DynAlgorithm, forgery: u8) -> &str {
 }
 
 /// "5 ms forward".
-fn clock_step_text(micros: i64) -> String {
+pub(super) fn clock_step_text(micros: i64) -> String {
     format!("{} {}", crate::model::Time(micros.unsigned_abs()), if micros < 0 { "back" } else { "forward" })
 }
 
 /// "100 parts per million faster".
-fn clock_rate_text(ppm: i32) -> String {
+pub(super) fn clock_rate_text(ppm: i32) -> String {
     format!("{} parts per million {}", ppm.unsigned_abs(), if ppm < 0 { "slower" } else { "faster" })
 }
 

@@ -14,7 +14,7 @@ use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_sta
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::table::model::{StateTable, TableRow};
-use crate::scene::words::sentence;
+use crate::scene::words::{knowledge, sentence};
 use crate::sim::{ArmedTimer, CellItem, ColumnStyle, EventKind, Shape, StateCell, ViewSpec};
 
 /// The color of a timer is taken from this many first events.
@@ -173,6 +173,9 @@ impl Network<'_> {
             add(&name, FontWeight::Strong, Tone::Ink0);
         }
         let Some(row) = row else {
+            if let Some(viewpoint) = input.viewpoint().filter(|_| input.process_count() <= MAX_CAPTIONED) {
+                add(&knowledge::news_note(viewpoint, process), FontWeight::Label, Tone::Ink1);
+            }
             add(of_shape.unwrap_or_default(), FontWeight::Label, Tone::Ink1);
             return lines;
         };

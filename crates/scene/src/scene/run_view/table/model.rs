@@ -7,6 +7,7 @@ use crate::model::{ProcessId, ReplyVerdict};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rows::Reading;
+use crate::scene::words::knowledge;
 use crate::scene::words::recorded;
 use crate::sim::{ColumnStyle, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, StateRow, World};
 use crate::trace::Recording;
@@ -202,8 +203,8 @@ impl TableReader<'_> {
 
     /// The row of a process while the run is limited to what another one knows.
     fn unknown_row(&self, process: ProcessId) -> TableRow {
-        let viewer = self.input.viewpoint().map_or(process, |viewpoint| viewpoint.process);
-        let pairs = vec![("", TableCell::new(StateCell::noted("", format!("unknown to {viewer}")), None))];
+        let note = self.input.viewpoint().map(|viewpoint| knowledge::news_note(viewpoint, process));
+        let pairs = vec![("", TableCell::new(StateCell::noted("", note.unwrap_or_default()), None))];
         TableRow { pairs, is_acting: false, ..self.empty_row(process, "", String::new()) }
     }
 
