@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axe, marks, notice, open, openTool, orrery, painted, press, reload, start, where } from "./harness.mjs";
+import { elapse, isRunning, openPlayground } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -100,6 +101,22 @@ test("what is compared can be read by everybody", async () => {
     assert.deepEqual(await faults(), []);
     await context.close();
   }
+});
+
+test("a fork can be renamed while a playground runs", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft");
+  await openTool(page, "Forks");
+  const forks = page.getByRole("list", { name: "Forks" });
+  await forks.locator("summary").click();
+  const field = forks.getByRole("textbox", { name: "Name" });
+  await field.fill("first try");
+  await elapse(page, 2);
+  assert.ok(await isRunning(page));
+  assert.equal(await field.inputValue(), "first try");
+  await field.press("Tab");
+  await forks.getByRole("button", { name: /^first try / }).waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
 });
 
 test("forks are renamed, taken out and put back", async () => {

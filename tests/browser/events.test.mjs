@@ -17,7 +17,9 @@ test("events are found by a word, by a process and as a request with its reply",
   await steps.getByLabel("Filter the steps").fill("requestvote A");
   await painted(page);
   const found = await rows();
-  assert.ok(found.length > 0 && found.length < (await orrery(page, "summary")).events, found.join("\n"));
+  const { events } = await orrery(page, "summary");
+  assert.ok(found.length > 0);
+  assert.equal(await steps.getByText(/so far match/).textContent(), `${found.length} of the ${events} events so far match.`);
   assert.ok(found.every((row) => /^\d+A/.test(row)), found.join("\n"));
   assert.ok(found.every((row) => /RequestVote/.test(row)), found.join("\n"));
   await press(page, "Enter");

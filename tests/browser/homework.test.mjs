@@ -87,6 +87,9 @@ test("a teacher's own question is set, answered, handed in, and graded with its 
   assert.match(readFileSync(await download.path(), "utf8"), /^\ufeff"name",.*\r\n"Zoë Meier",/);
   await page.setViewportSize({ width: 390, height: 844 });
   assert.equal(await overflow(page), 0);
+  await button(page, "Grade other submissions").click();
+  await button(page, "Show the last grades").click();
+  await button(page, "Zoë Meier").waitFor();
   assert.deepEqual(await teacher.faults(), []);
   await teacher.context.close();
 });

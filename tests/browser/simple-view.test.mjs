@@ -191,7 +191,7 @@ test("a run is saved as it is shown: as a picture, on a transparent background, 
   const { page, context, faults } = await watch("raft", "cold-start", 7);
   await press(page, "Shift+Y");
   const dialog = page.getByRole("dialog");
-  assert.equal(await dialog.getByLabel(/^content/).locator("option:checked").textContent(), "as shown");
+  assert.equal(await dialog.getByLabel(/^content/).locator("option:checked").textContent(), "with the state table");
   const save = async () => {
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
     return readFile(await download.path(), "utf8");

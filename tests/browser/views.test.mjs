@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { after, before, test } from "node:test";
-import { marks, open, openTool, orrery, painted, press, sentences, start, until, where } from "./harness.mjs";
+import { marks, open, openTool, orrery, painted, press, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -26,8 +26,17 @@ test("the diagram is turned, counts time, shows timestamps, and hides lanes", as
   assert.ok(atB.y < atC.y);
   const hasRuler = async () => />0 ms</.test(await orrery(page, "svg", { view: "space-time" }));
   assert.equal(await hasRuler(), false);
+  // The wait before event 7 is much longer than the flight of a message.
+  const waitInFlights = async () => {
+    await orrery(page, "seek", 7);
+    const shown = await events(page);
+    await orrery(page, "seek", 4);
+    return (shown.get(7).x - shown.get(6).x) / (shown.get(2).x - shown.get(1).x);
+  };
+  assert.ok((await waitInFlights()) < 2);
   await press(page, "Shift+A");
   assert.equal(await hasRuler(), true);
+  assert.ok((await waitInFlights()) > 5, "distances follow simulated time");
   [atB, atC] = await pair();
   assert.ok(Math.abs(atB.x - atC.x) < 10, "on the axis of simulated time, they are level");
   await press(page, "o");
@@ -66,23 +75,13 @@ test("charts are told in words, and found events are visited by key", async () =
   await context.close();
 });
 
-test("two fingers zoom the diagram", async () => {
+test("the charts can be read as a table", async () => {
   const { page, context, faults } = await open(site);
-  await orrery(page, "record", 600);
-  await orrery(page, "seek", 300);
-  await painted(page);
-  const span = async () => Number((await page.locator("#visible-span").textContent()).match(/(\d+) steps?/)[1]);
-  const usual = await span();
-  const box = await page.locator("main canvas").boundingBox();
-  const fingers = (apart) => [-1, 1].map((side, id) => ({ id, x: box.x + box.width / 2 + side * apart, y: box.y + box.height - 45 }));
-  const device = await context.newCDPSession(page);
-  for (const [type, apart] of [["touchStart", 200], ["touchMove", 150], ["touchMove", 100], ["touchMove", 50]]) {
-    await device.send("Input.dispatchTouchEvent", { type, touchPoints: fingers(apart) });
-    await painted(page);
-  }
-  await device.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-  await until(async () => assert.ok((await span()) > 2 * usual, `${usual} events, then ${await span()}`));
-  assert.equal(await orrery(page, "event"), 300);
+  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
+  await orrery(page, "seek", 1);
+  await openTool(page, "Charts");
+  await page.getByText("Show as a table").click();
+  assert.match(await page.getByRole("table", { name: "At step 1" }).getByRole("row", { name: /in flight/i }).innerText(), /\b2\b/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

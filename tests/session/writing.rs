@@ -298,7 +298,10 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
     assert_eq!(notice(&session), "plan: processes: Program requires 2 to 9 processes, not 12.");
     load(&mut session, "raft", "cold-start");
     session.update(WriteMessage::ChangeAlgorithm);
-    assert_eq!(notice(&session), "“Raft” isn't available as a program yet. Start from an example in Write instead.");
+    assert_eq!(
+        notice(&session),
+        "“Raft” isn't available as a program yet. Start from an example under Create instead."
+    );
     assert_eq!(session.card().id, "raft");
 }
 

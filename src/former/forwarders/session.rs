@@ -3,8 +3,8 @@
 use crate::explore::SearchTarget;
 use crate::scene::draw::display_list::DisplayList;
 use crate::session::{
-    ClassView, FoundGroupView, LectureRow, LessonEndView, LessonRow, PropertyView, Session, SessionMessage, ShelfView,
-    SlideView, SubmissionView, TooLateView, VotesView, questions, write,
+    ClassView, FoundGroupView, LectureRow, LessonEndView, LessonRow, Panel, PropertyView, Session, SessionMessage,
+    ShelfView, SlideView, SubmissionView, TooLateView, VotesView, questions, write,
 };
 
 #[doc(hidden)]
@@ -34,7 +34,7 @@ impl Session {
     }
 
     pub fn lab_link(&self) -> Option<&str> {
-        self.workspace.labs.lab_link(self)
+        (self.view.panel == Panel::Lab).then_some(&self.workspace.labs.link)
     }
 
     pub fn too_late_view(&self) -> Option<TooLateView> {

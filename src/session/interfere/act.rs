@@ -5,7 +5,7 @@ use orrery_core::internal::Directive;
 use crate::faults::Fault;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
-use crate::session::interfere::fault_form::apply_form_action;
+use crate::session::interfere::fault_form::{apply_form_action, close_fault_form};
 use crate::session::interfere::next_up::NextUpRow;
 use crate::session::interfere::sides::other_side;
 use crate::session::interfere::split::{end_split, update_split};
@@ -48,7 +48,7 @@ pub(in crate::session) fn update_act(stage: &mut Stage<'_>, message: ActMessage)
         ActMessage::Form(act) => apply_form_action(stage, act),
         ActMessage::Action(action) => {
             if self::act(stage, &action).is_ok() && stage.view.panel == Panel::Interfere {
-                stage.view.panel = Panel::None;
+                close_fault_form(stage);
             }
         }
         ActMessage::Choose(number) => {

@@ -49,9 +49,4 @@ impl Labs {
         self.link = self.open.as_ref().map(Lab::link).unwrap_or_default();
         Response::with_changes([SessionChange::ShowPanel(Panel::Lab)])
     }
-
-    /// Fragment of the address, while a laboratory is shown.
-    pub(crate) fn lab_link(&self, shown: &Shown) -> Option<&str> {
-        (shown.view.panel == Panel::Lab).then_some(&self.link)
-    }
 }

@@ -41,10 +41,10 @@ pub(in crate::session) fn drawing_item(
     });
     let drawing = latest.as_ref().unwrap_or(panel);
     if drawing.refused.is_some() {
-        return Err("Your drawing has an error. Fix it in Draw first.");
+        return Err("Your drawing has an error. Fix it under Create first.");
     }
     if drawing.run.events.is_empty() {
-        return Err("You don't have a drawing yet. Create one in Draw.");
+        return Err("You don't have a drawing yet. Draw one under Create.");
     }
     let link = drawing.link().ok_or("This drawing is too large for a lecture. Save it as an image instead.")?;
     let title = if drawing.run.title.is_empty() { "A drawing" } else { &drawing.run.title };

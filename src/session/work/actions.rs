@@ -61,7 +61,7 @@ fn program_download(index: Option<usize>, shown: &Shown, writing: &WritingPanel)
         Some(index) => (writing.saved.list.get(index).and_then(|program| writing.typed_text(program)))
             .ok_or("This program can't be downloaded because its saved copy is corrupted.")?,
         None if shown.recording().plan().program.is_some() => writing.editor_text(shown).to_owned(),
-        None => return Err("There's no program to download. Open a program in Write first."),
+        None => return Err("There's no program to download. Open a program under Create first."),
     };
     let name = format!("{}.orr", file_stem(algorithm_name_in(&text)));
     Ok(FileRequest::Program { name, text })

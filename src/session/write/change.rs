@@ -111,7 +111,7 @@ impl WritingPanel {
         let Some((document, missing)) = as_own_program(shown.document(), entry) else {
             let name = shown.card().name.to_owned();
             return Response::refuse(format!(
-                "“{name}” isn't available as a program yet. Start from an example in Write instead."
+                "“{name}” isn't available as a program yet. Start from an example under Create instead."
             ));
         };
         let next = match replay_document(shown, &document) {

@@ -13,7 +13,7 @@ impl WritingPanel {
     pub(in crate::session) fn update_scenario(&mut self, message: ScenarioMessage, shown: &Shown) -> Response {
         let scenarios = scenarios_of(shown.recording().plan());
         if scenarios.is_empty() {
-            return Response::refuse("First, go to Write and open a program that has scenarios.".to_owned());
+            return Response::refuse("First, go to Create and open a program that has scenarios.".to_owned());
         }
         let current = current_scenario(shown).and_then(|own| scenarios.iter().position(|other| other.id == own.id));
         let scenario = match &message {

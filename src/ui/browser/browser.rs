@@ -212,10 +212,11 @@ pub fn share_address() -> String {
 /// Relative address with this fragment, and without the parameters that the fragment makes unnecessary.
 pub fn address_with(fragment: &str) -> String {
     let search = query();
-    // The fragment names the run from now on. Only a frame has views to choose from.
+    // The fragment names the run from now on. Only a frame has views to choose from, but `view=watch` also decides
+    // how scripts open a run.
     let is_replaced = |pair: &str| {
         ["algorithm=", "scenario=", "page=", "present="].iter().any(|name| pair.starts_with(name))
-            || pair.starts_with("view=") && !is_embedded()
+            || pair.starts_with("view=") && pair != "view=watch" && !is_embedded()
     };
     let parameters: Vec<&str> =
         search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair)).collect();

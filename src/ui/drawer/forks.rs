@@ -9,10 +9,11 @@ use crate::scene::draw::path::pt;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::session::{BranchMessage, BranchView, Input, Session};
 use crate::trace::Recording;
-use crate::ui::browser::browser;
 use crate::ui::side_by_side::compare_button;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::disclosure::Disclosure;
+use crate::ui::widgets::field_label::FieldLabel;
+use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 
 /// The size of the picture of a whole run in the list.
@@ -44,7 +45,7 @@ fn row(session: &Session, forks: &[BranchView], index: usize, dispatch: &Callbac
         }
         None => format!("{} events", fork.events),
     };
-    let rename = dispatch.reform(move |event: Event| BranchMessage::Rename(index, browser::field_text(&event)).into());
+    let rename = on_change(dispatch, move |name| BranchMessage::Rename(index, name));
     html! {
         <li key={index}>
             <button type="button" class="fork-name" aria-pressed={fork.current.to_string()}
@@ -58,7 +59,7 @@ fn row(session: &Session, forks: &[BranchView], index: usize, dispatch: &Callbac
             </button>
             <Disclosure class="fork-menu" summary={html! { <><span aria-hidden="true">{ "···" }</span><span class="unseen">{ format!("Rename or remove {}", fork.name) }</span></> }}>
                 <div>
-                    <input class="field" value={fork.name.clone()} onchange={rename} aria-label="Name" maxlength="80" />
+                    <FieldLabel><input class="field" value={fork.name.clone()} onchange={rename} aria-label="Name" maxlength="80" /></FieldLabel>
                     if index > 0 { { text_button(dispatch, BranchMessage::Remove(index).into(), "boxed", html! { "Remove" }) } }
                 </div>
             </Disclosure>

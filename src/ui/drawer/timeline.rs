@@ -3,6 +3,7 @@
 use orrery_scene::internal::{Outline, RunOptions, RunPicture};
 use yew::prelude::*;
 
+use crate::history::counted;
 use crate::model::{ProcessId, Time};
 use crate::scene::input::scene_input::SceneInput;
 use crate::session::page::timeline::{extent_of, timeline_with_tools};
@@ -43,7 +44,7 @@ pub fn draw_picture(
             millis => format!("{} s", millis / 1_000),
         };
         let steps = input.event + 1 - first.max(1);
-        browser::set_text(SPAN_ID, &format!("{duration}, {steps} {}", if steps == 1 { "step" } else { "steps" }));
+        browser::set_text(SPAN_ID, &format!("{duration}, {}", counted(steps as usize, "step", "steps")));
     }
     picture
 }

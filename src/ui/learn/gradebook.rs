@@ -22,7 +22,7 @@ pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
             { heading("Grades", "", html! {
                 <div class="lesson-doors">
                     <button type="button" class="boxed" disabled={is_grading} onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a table" }</button>
-                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::PutAway)}>{ "Grade other submissions" }</button>
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Go(Page::Teach.into()))}>{ "Grade other submissions" }</button>
                 </div>
             }) }
             if is_grading {

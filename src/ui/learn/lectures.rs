@@ -3,8 +3,10 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
+use crate::history::counted;
 use crate::lesson::{LectureItem, PlannedStep};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::route::Page;
 use crate::session::{
     DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, MAX_FIELD_CHARS, Session,
     SpeakerMessage, note_sections,
@@ -25,7 +27,8 @@ pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
         <>
             <ul class="rows lectures">{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
             <p class="lesson-doors">
-                <button type="button" class="boxed" title="Its first step is the run that you watched last" onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Build your own lecture" }</button>
+                <button type="button" class="boxed" title={format!("Its first step is the run “{}”", session.run.title)}
+                    onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Build your own lecture" }</button>
                 if session.workspace.lectures.has_deleted_lecture() {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Restore the deleted lecture" }</button>
                 }
@@ -53,7 +56,7 @@ fn row(lecture: &LectureRow, dispatch: &Callback<Input>) -> Html {
         LectureId::Lesson(id) => id.clone(),
     };
     let whose = if matches!(lecture.id, LectureId::Own(_)) { "yours · " } else { "" };
-    let length = format!("{whose}{}", count_with_noun(lecture.minutes as usize, "minute"));
+    let length = format!("{whose}{}", counted(lecture.minutes as usize, "minute", "minutes"));
     let (select_message, present_message) =
         (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
     html! {
@@ -86,10 +89,10 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
     let opens = move || Ok(Opens::lecture(&saved));
     html! {
         <section class="lecture">
-            { heading(if lecture.title.is_empty() { "Untitled lecture" } else { &lecture.title }, &count_with_noun(lecture.steps.len(), "step"), html! {}) }
+            { heading(if lecture.title.is_empty() { "Untitled lecture" } else { &lecture.title }, &counted(lecture.steps.len(), "step", "steps"), html! {}) }
             { continue_button(session, dispatch) }
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lectures" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Go(Page::Teach.into()))}>{ icon(GlyphKind::IconBack) }{ "All lectures" }</button>
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
                 if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
@@ -132,7 +135,7 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
         <button type="button" class="boxed lecture-start" onclick={dispatch.reform(move |_| present_message.clone())}>{ format!("Present from step {number}") }</button>
     };
     if !is_own {
-        let minutes = count_with_noun(step.minutes.into(), "minute");
+        let minutes = counted(step.minutes.into(), "minute", "minutes");
         return html! {
             <li key={index}>
                 <b>{ title }</b><small>{ format!("{kind} · {minutes}") }</small>
@@ -165,10 +168,6 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
             </div>
         </li>
     }
-}
-
-fn count_with_noun(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 fn text_field(label: &'static str, value: &str, field: LectureField, dispatch: &Callback<Input>) -> Html {

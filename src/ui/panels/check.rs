@@ -13,6 +13,7 @@ use crate::session::{
     Shown, budget_words,
 };
 use crate::ui::widgets::buttons::text_button;
+use crate::ui::widgets::field_label::FieldLabel;
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 
@@ -82,12 +83,12 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                     "clock" => Some(SchedulingMode::Clock),
                     _ => None,
                 })), scheduling_options) }
-                <label>{ "Budget for faults and other events" }
+                <FieldLabel>{ "Budget for faults and other events" }
                     <input class="field" value={checks.budget.clone()} placeholder="default: everything that the algorithm assumes"
                         title={format!("For example, crashes=1,timers=2. The available names are {}. Give each one a number or the word “any”. Any kind of event that you don't list won't happen.", budget_words())}
                         aria-invalid={aria_invalid(&budget_error)} aria-describedby={aria_invalid(&budget_error).map(|_| "wrong-budget")}
                         onchange={on_change(dispatch, CheckMessage::Budget)} />
-                </label>
+                </FieldLabel>
                 if checks.symmetry || symmetry.is_ok() {
                     { select_field("Symmetry reduction", if checks.symmetry { "once" } else { "each" }, None,
                         on_change(dispatch, |value| CheckMessage::Symmetry(value == "once")), vec![
@@ -96,11 +97,11 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                                 symmetry.map_or("processes".to_owned(), |symmetry| symmetry.names().join(", ")))),
                         ]) }
                 }
-                <label>{ "Maximum states per property" }
+                <FieldLabel>{ "Maximum states per property" }
                     <input class="field" type="number" min="1000" max="5000000" value={checks.states.clone()}
                         aria-invalid={aria_invalid(&states_error)} aria-describedby={aria_invalid(&states_error).map(|_| "wrong-states")}
                         onchange={on_change(dispatch, CheckMessage::States)} />
-                </label>
+                </FieldLabel>
                 if running {
                     { text_button(dispatch, SessionMessage::Check(CheckMessage::Cancel), "boxed", html! { "Stop" }) }
                     if is_other_run { { text_button(dispatch, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }

@@ -22,6 +22,7 @@ use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
+use crate::ui::widgets::field_label::FieldLabel;
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 
@@ -86,7 +87,7 @@ fn initial_value_field(current: Option<String>, dispatch: &Callback<Input>) -> H
     let onchange = on_change(dispatch, HistoryMessage::Initial);
     html! {
         if let Some(current) = current {
-            <label>{ "Initial value" }<input class="field mono" size="8" value={current} placeholder="default" {onchange} /></label>
+            <FieldLabel>{ "Initial value" }<input class="field mono" size="8" value={current} placeholder="default" {onchange} /></FieldLabel>
         }
     }
 }

@@ -8,8 +8,9 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::session::{Input, MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage, SweepSorting};
 use crate::sweep::{Distribution, FinalStatus, RunOutcome, SeedVerdict};
-use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
+use crate::ui::widgets::field_label::FieldLabel;
+use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 
 fn on_click_send_sweep(dispatch: &Callback<Input>, message: SweepMessage) -> Callback<MouseEvent> {
@@ -18,23 +19,17 @@ fn on_click_send_sweep(dispatch: &Callback<Input>, message: SweepMessage) -> Cal
 
 pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let sweeps = &session.workspace.sweeps;
-    let on_seeds_change = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: Event| {
-            let typed = browser::field_text(&event);
-            // Text that is not a number becomes 0, which the session refuses.
-            dispatch.emit(SweepMessage::Seeds(typed.trim().parse().unwrap_or(0)).into());
-        })
-    };
+    // Text that is not a number becomes 0, which the session refuses.
+    let on_seeds_change = on_change(dispatch, |typed| SweepMessage::Seeds(typed.trim().parse().unwrap_or(0)));
     let running = sweeps.last.as_ref().is_some_and(|sweep| sweep.running);
     html! {
         <div class="sweep">
             <p class="hint">{ format!("Repeat “{}” with seeds 1, 2, 3, and so on. Each seed gives different delays, \
                  losses, and random choices. Your manual changes aren't included.", session.run.title) }</p>
             <div class="sweep-start">
-                <label>{ "Seeds" }
+                <FieldLabel>{ "Seeds" }
                     <input id="panel-field" class="field" type="number" min="1" max={MOST_SEEDS.to_string()} value={sweeps.seeds.to_string()} onchange={on_seeds_change} />
-                </label>
+                </FieldLabel>
                 if running { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Cancel), "boxed", html! { "Stop" }) } }
                 else { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Start), "boxed", html! { "Run" }) } }
             </div>

@@ -10,8 +10,8 @@ use crate::session::address::WRITE_FRAGMENT;
 use crate::session::route::{Page, Route};
 use crate::session::{Input, PASTED, ReadMessage, Session, WriteMessage};
 use crate::ui::app::{App, AppMessage};
-use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::{on_follow_send, text_button};
+use crate::ui::widgets::fields::on_change;
 use crate::ui::work;
 
 pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
@@ -42,8 +42,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
 /// The field for pasted text, and then the preview of an import or, without one, the saved work.
 fn import(session: &Session, dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.reading;
-    let on_paste = dispatch
-        .reform(|event: Event| ReadMessage::Files(vec![(PASTED.to_owned(), browser::field_text(&event))]).into());
+    let on_paste = on_change(dispatch, |text| ReadMessage::Files(vec![(PASTED.to_owned(), text)]));
     html! {
         <>
             <label><span class="label">{ "Or paste the text" }</span>

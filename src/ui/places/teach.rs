@@ -25,7 +25,8 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                     <h2>{ "Assign homework" }</h2>
                     <div class="tile">
                         <h3>{ "Send a link" }</h3>
-                        <p>{ "Choose a lesson below, or write your own questions about the run that you watched last. Each student sends a link back." }</p>
+                        <p>{ format!("Choose a lesson below, or write your own questions about the run “{}”. To ask about another run, open it first. \
+                                      Each student sends a link back.", session.run.title) }</p>
                         <div class="lesson-doors">
                             <button type="button" class="boxed" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Exercise))}>{ "Write a question" }</button>
                             { file_button("Load a lesson from a file", false, load_lesson) }
