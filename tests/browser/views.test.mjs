@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { after, before, test } from "node:test";
-import { marks, open, openTool, orrery, painted, press, sentences, start, where } from "./harness.mjs";
+import { marks, open, openTool, orrery, press, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
