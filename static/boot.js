@@ -103,6 +103,9 @@
     }
   }
 
+  // `src/session/message/route.rs` has the same list of parameters.
+  const leadsAway = /[?&](algorithm|charts|compare|embed|open(?!=search)|page|picture|present|tool|view|vote)(=|&|$)/;
+  root.dataset.opens = location.hash.length > 1 || history.state !== null || leadsAway.test(location.search) ? "link" : "home";
   root.dataset.boot = "loading";
   const started = start();
   // A script may use all calls at once, also those that a first visit does not need.

@@ -11,6 +11,7 @@
   const list = JSON.parse(meta("parts") ?? "null");
 
   const query = new URLSearchParams(location.search);
+  const isHome = document.documentElement.dataset.opens === "home";
   const isPlayground = query.get("page") === "playground" && query.has("algorithm") && location.hash.length < 2;
 
   /**
@@ -18,6 +19,7 @@
    * @returns {Promise<string[]>}
    */
   async function named(/** @type {string} */ fragment) {
+    if (isHome) return ["raft"];
     if (isPlayground) return [query.get("algorithm") ?? ""];
     if (fragment.startsWith("#question=")) return fragment.slice("#question=".length).split("/");
     if (!fragment.startsWith("#s=") || fragment.length > LONGEST) return [];
@@ -35,7 +37,7 @@
    */
   async function prefetch(/** @type {string[]} */ [algorithm, scenario]) {
     // If the browser has stored the site, everything loads at once, and the single algorithms aren't needed.
-    if (!list || meta("stored") || (location.hash.length < 2 && !query.has("compare") && !query.has("page"))) return undefined;
+    if (!list || meta("stored") || (location.hash.length < 2 && !isHome && !query.has("compare") && !query.has("page"))) return undefined;
     const { digest, algorithms, programs } = list;
     const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
     if (!algorithms.includes(algorithm)) return void start(["watch", "shared", "parser", "interpreter", "tools", "everything"]);

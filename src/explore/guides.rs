@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::words::search_words;
 use crate::catalog;
 
-/// The files that describe the pages. The app fetches them when Explore, About, or a lesson first needs them.
+/// The files that describe the pages. The app fetches them when the search, About, or a lesson first needs them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GuideFiles {
     /// The index that `crates/gather/src/guide_index.rs` writes.

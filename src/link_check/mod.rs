@@ -43,7 +43,7 @@ pub fn check_link(session: &mut Session, address: &str) -> Result<(), String> {
         deliver(session, open_message(fragment.to_owned()))?;
     }
     match part {
-        Some(name) => deliver(session, part_message(name, session.run.entry.card.id)?),
+        Some(name) => deliver(session, part_message(name)?),
         None => Ok(()),
     }
 }

@@ -41,6 +41,8 @@ pub struct Session {
     run_changes: RunChanges,
     /// The page that was asked for last. [`Session::current_route`] says whether it is still shown.
     pub(super) last_route: Route,
+    /// The number of the run that the home page covers, and its step.
+    pub(crate) under_home: Option<(u32, u32)>,
     /// The panel that was open before the search.
     pub(super) panel_under_search: Panel,
     /// A command that the side-by-side page hasn't taken yet.
@@ -74,6 +76,7 @@ impl From<Shown> for Session {
             undo_stack: UndoStack::default(),
             run_changes: RunChanges::default(),
             last_route: Route::default(),
+            under_home: None,
             panel_under_search: Panel::None,
             side_by_side_command: Cell::new(None),
             charts_command: Cell::new(None),

@@ -1,4 +1,4 @@
-//! "Break both": the form that chooses a fault and its time.
+//! The form that chooses a fault for both runs, and its time.
 
 use super::comparison::MAX_TIME;
 use super::error::ComparisonError;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_scene::internal::Screen;
+use orrery_scene::internal::{Palette, Screen};
 
 use super::builtin;
 use super::change::{ChangeEdit, ChangeForm, ChangeKind};
@@ -263,4 +263,20 @@ fn a_damaged_link_is_refused() {
     let address = own.address().unwrap();
     let (_, fragment) = address.split_once('#').unwrap();
     assert!((0..fragment.len()).all(|length| Viewer::open("own", &fragment[..length]).is_err()));
+}
+
+#[test]
+fn a_kind_of_message_has_the_same_color_in_both_runs() {
+    for (id, _) in RESULTS {
+        let viewer = open(id);
+        let runs = viewer.comparison.sides.each_ref().map(|side| &side.recording);
+        let mut hues = std::collections::BTreeMap::new();
+        for (run, palette) in runs.into_iter().zip(Palette::of_compared(runs)) {
+            let sent = run.sent_between(0, run.last()).filter_map(|serial| run.message(serial));
+            for row in sent.filter(|row| !palette.is_reply(row) && row.sign.is_none()) {
+                let name = run.algorithm().kinds()[usize::from(row.kind)].name;
+                assert_eq!(*hues.entry(name).or_insert(palette.hue(row)), palette.hue(row), "{id}: {name}");
+            }
+        }
+    }
 }

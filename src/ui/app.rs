@@ -11,7 +11,7 @@ use super::browser::address::Address;
 use super::browser::focus::FocusTracker;
 use super::browser::preferences::PreferenceChanges;
 use super::browser::{address, browser, crash_page};
-use super::calm::{self, CalmPicture, QuestionFocus, home};
+use super::calm::{self, CalmPicture, QuestionFocus};
 use super::canvas::animation::AnimationLoop;
 use super::canvas::colours::CanvasColours;
 use super::canvas::film::Film;
@@ -22,7 +22,7 @@ use super::input::pull::TimeDrag;
 pub use super::message::AppMessage;
 use super::widgets::notice::notice;
 use super::workers::jobs::BackgroundJobs;
-use super::{audience, learn, parts, tools};
+use super::{audience, home, learn, own_page, parts, search, tools};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::Page;
@@ -92,6 +92,7 @@ pub struct App {
 /// Puts the page into its element.
 pub fn render() {
     if let Some(root) = browser::element("page") {
+        home::keep_text();
         // The placeholder's layout must not stay with the page.
         root.set_class_name("");
         // The page has its own `<main>`. Removing an attribute cannot fail.
@@ -120,6 +121,7 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
+        search::note_arrival();
         let mut session = Session::landing();
         if let Some(tools) = tools::loaded().filter(|_| parts::is_complete()) {
             (tools.connect_store)(&mut session);
@@ -133,8 +135,10 @@ impl Component for App {
             session.update(address::open_message(run));
         } else if let Some(algorithm) = address::named_algorithm().filter(|_| route.is_none()) {
             address::open_algorithm(&mut session, algorithm);
+        } else if address::names_home() {
+            session.go_home();
         } else if tool.is_none() && embed.is_none_or(|embed| embed.views.is_none()) {
-            session.update(calm::first_question_message());
+            session.ask_opening_question();
         }
         // What the address says about the view must not clear what there is to say about its run.
         let notice = session.feedback.notice.take();
@@ -145,7 +149,7 @@ impl Component for App {
         if let Some(picture) = embed.and_then(Embed::picture).or_else(address::named_picture) {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
         }
-        if let Some(route) = route {
+        if let Some(route) = route.filter(|route| route.page != Page::Home) {
             session.handle(Input::Go(route));
         }
         session.feedback.notice = notice;
@@ -361,7 +365,7 @@ impl Component for App {
         let is_covered = session.view.panel.is_modal() && session.view.panel != route.page.panel();
         let (tools, watching) = (tools::loaded(), tools::watching());
         let program_editor = tools.filter(|_| shows_run).and_then(|tools| (tools.program_editor)(self, &dispatch));
-        let is_home = shows_run && self.embed.is_none() && home::is_home(&full_session);
+        let is_home = is_page && route.page == Page::Home;
         let class = match self.embed {
             Some(embed) => embed.class(),
             None => classes!(
@@ -386,10 +390,11 @@ impl Component for App {
             <div class={classes!("main", if is_page { "is-page" } else { "is-simple" }, class, (shows_run && full_session.open_tool().is_some()).then_some("has-drawer"))}>
                 // While a panel is open, neither the keyboard nor a screen reader reaches the page under it.
                 <div key={if is_page { "page" } else if is_loading { "coming" } else { "run" }} class="under" inert={is_covered}>
-                    if let Some(tools) = tools.filter(|_| is_page) {
+                    if let Some(watching) = watching.filter(|_| is_home) {
+                        { (watching.home_page)(&full_session, &dispatch) }
+                    } else if let Some(tools) = tools.filter(|_| is_page) {
                         { (tools.page)(self, &route, link, &dispatch) }
                     } else if shows_run {
-                        if is_home { { home::tagline() } }
                         { program_editor }
                         { calm_page }
                     } else if let Some((watching, view)) = watching.zip(full_session.loading_view()) {
@@ -401,7 +406,6 @@ impl Component for App {
                 { notice(&full_session, &dispatch) }
                 if let Some(tools) = tools { { (tools.overlays)(self, ctx, &dispatch) } }
             </div>
-            if is_home { <div inert={is_covered}><home::Contents /></div> }
             </>
         }
     }
@@ -444,7 +448,7 @@ impl App {
             Input::Released(SessionMessage::Run(RunMessage::Open(text))) => {
                 RunMessage::Opening(OpenMessage::Begin(text)).into()
             }
-            other => other,
+            other => own_page::without_hidden_run(other),
         };
         let message = input.released();
         let preferences = PreferenceChanges::before(message, &self.session.borrow());

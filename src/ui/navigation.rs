@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::app::App;
 use super::browser::{address, browser};
-use super::calm;
 use crate::session::route::Page;
 use crate::session::{Input, Panel, PanelMessage};
 
@@ -16,6 +15,7 @@ impl App {
         }
         let is_still_open = self.address.is_back_at_run(&self.session.borrow());
         if self.session.borrow().current_route().page != Page::Run {
+            self.session.borrow_mut().under_home = None;
             self.arrive(ctx, PanelMessage::Show(Panel::None).into());
         }
         if is_still_open || browser::has_own_page() {
@@ -31,8 +31,6 @@ impl App {
             self.session.borrow_mut().playback.playing = false;
             self.address.is_navigating = true;
             self.follow_session(ctx, true);
-        } else if browser::query().is_empty() {
-            self.arrive(ctx, calm::first_question_message().into());
         }
     }
 

@@ -10,16 +10,21 @@ use yew::prelude::*;
 
 use super::app::SharedSession;
 use super::browser::browser::{self, listen, listen_in_phase};
+use super::calm::closable_header;
 use super::canvas::colours::CanvasColours;
 use super::canvas::surface::Surface;
+use super::widgets::icon::{icon, sized_icon};
 use crate::scene::draw::display_list::DisplayList;
+use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
-use crate::session::{Input, Panel, PanelMessage, Phase, Session};
+use crate::session::route::Page;
+use crate::session::view::arena;
+use crate::session::{Input, LectureMessage, Panel, PanelMessage, Phase, Session, SessionMessage, Shown};
 
 /// The time from a change until the address is written, in milliseconds. Browsers limit how often that may happen.
 pub const WRITE_DELAY_MS: u32 = 300;
 
-#[derive(Properties)]
+#[derive(Clone, Properties)]
 pub struct Props {
     pub session: SharedSession,
     pub dispatch: Callback<Input>,
@@ -50,7 +55,77 @@ pub fn is_question_open(session: &Session) -> bool {
 
 /// Whether the session shows a panel that belongs to its own page.
 pub fn has_own_panel(session: &Session) -> bool {
-    !matches!(session.view.panel, Panel::None | Panel::Search | Panel::Explore)
+    !matches!(session.view.panel, Panel::None | Panel::Search)
+}
+
+/// Whether the user is looking at the session's run, so that closing a page that opens now should lead back to it.
+pub fn is_at_run(session: &Session) -> bool {
+    !browser::has_own_page() && session.current_route().page == Page::Run
+}
+
+/// Sends the message of a key that also works on these pages. Returns whether it is such a key.
+pub fn pass_on_key(event: &KeyboardEvent, props: &Props) -> bool {
+    let message = arena::key(&props.session.borrow(), &event.key(), event.shift_key());
+    let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
+    let Some(message) = message.filter(|message| is_plain && *message == LectureMessage::AddShown.into()) else {
+        return false;
+    };
+    event.prevent_default();
+    props.dispatch.emit(message.into());
+    true
+}
+
+/// Keeps the run under one of these pages from being added to a lecture in place of what the user sees.
+pub fn without_hidden_run(input: Input) -> Input {
+    const REASON: &str = "A lecture can't include comparisons or charts. Open a single run and add that instead.";
+    match input {
+        Input::Released(SessionMessage::Lecture(LectureMessage::AddShown)) if browser::has_own_page() => {
+            PanelMessage::Say(REASON.to_owned()).into()
+        }
+        other => other,
+    }
+}
+
+pub fn header(
+    shown: &Shown,
+    on_copy: Option<Callback<MouseEvent>>,
+    on_close: Callback<MouseEvent>,
+    dispatch: &Callback<Input>,
+) -> Html {
+    let copy = on_copy.map(
+        |onclick| html! { <button type="button" {onclick}>{ icon(GlyphKind::IconShare) }{ "Copy link" }</button> },
+    );
+    closable_header(shown, copy.unwrap_or_default(), on_close, dispatch)
+}
+
+/// The playback buttons, as under a run.
+pub struct Playback {
+    pub is_playing: bool,
+    pub is_at_start: bool,
+    pub is_at_end: bool,
+}
+
+impl Playback {
+    pub fn buttons(&self, [start, back, play, forward]: [Callback<MouseEvent>; 4]) -> Html {
+        // A disabled button would lose the focus at the end of the run, so these only say that they are.
+        let button = |class: &'static str,
+                      label: &'static str,
+                      glyph,
+                      is_at_limit: bool,
+                      onclick: Callback<MouseEvent>| {
+            html! { <button type="button" {class} aria-label={label} title={label} aria-disabled={is_at_limit.to_string()} {onclick}>{ sized_icon(glyph, 18, "") }</button> }
+        };
+        let (glyph, label) =
+            if self.is_playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
+        html! {
+            <div class="foot-time">
+                { button("go only-wide", "Go to the start", GlyphKind::IconStart, self.is_at_start, start) }
+                { button("go", "Back one step", GlyphKind::IconPrev, self.is_at_start, back) }
+                { button("go boxed", label, glyph, false, play) }
+                { button("go", "Forward one step", GlyphKind::IconNext, self.is_at_end, forward) }
+            </div>
+        }
+    }
 }
 
 /// Sets or removes the attribute that makes a style hide the session's page. The style sheet could find this out with

@@ -64,7 +64,7 @@ pub async fn load_for_link(algorithm: String, texts: String, needs_tools: bool) 
     explore::provide_texts(texts.leak());
     let fragment = browser::fragment();
     let is_named = address::parse_question(&fragment).is_some() || fragment.len() < 2 && address::names_playground();
-    if !is_named && !(tools::watching()?.is_plain_link)(&fragment) {
+    if !is_named && !address::names_home() && !(tools::watching()?.is_plain_link)(&fragment) {
         return None;
     }
     if needs_tools {

@@ -57,6 +57,7 @@ pub struct Watching {
     pub draw_picture: PictureFn,
     pub picture_switch: fn(&Shown, &Callback<Input>) -> Html,
     pub playground_parts: fn(&Session, &Callback<Input>) -> WatchParts,
+    pub home_page: fn(&Session, &Callback<Input>) -> Html,
     /// Runs the clock of a playground for a frame of this many milliseconds, unless a message is pointed at.
     pub advance_playground: fn(&mut LiveFrames, &mut Session, Option<HitTarget>, f64),
     pub live_clock: fn(&Shown) -> LiveClock,
@@ -160,6 +161,7 @@ const PLAIN_WATCHING: Watching = Watching {
     draw_picture: Shown::draw_picture,
     picture_switch: super::calm::picture_switch,
     playground_parts: playground::playground_parts,
+    home_page: super::home::page,
     advance_playground: playground::advance,
     live_clock,
     glossary_terms: watch::glossary_terms,
@@ -185,6 +187,7 @@ pub fn install_tools() {
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     sheets::adopt_styles(embedded_text!("static/work.css"));
     sheets::adopt_styles(embedded_text!("static/places.css"));
+    sheets::adopt_styles(embedded_text!("static/search.css"));
     sheets::adopt_styles(embedded_text!("static/guide-links.css"));
     WATCHING.set(Some(Watching {
         watch_parts: challenge::watch_parts,

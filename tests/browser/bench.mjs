@@ -48,7 +48,7 @@ async function coldStart({ browser, origin }, slowdown) {
     // The first animation frame in which the program is there has painted the run by its end.
     await page.addInitScript(() => {
       const look = () => {
-        if (!globalThis.orrery || !document.querySelector(".sheet canvas")?.width) return requestAnimationFrame(look);
+        if (!globalThis.orrery || !document.querySelector(".cluster canvas")?.width) return requestAnimationFrame(look);
         requestAnimationFrame(() => requestAnimationFrame(() => performance.mark("bench:painted")));
       };
       requestAnimationFrame(look);
@@ -82,7 +82,7 @@ async function untilPainted(browser, address, awaited = ".sheet") {
   await session.send("Network.emulateNetworkConditions", NETWORK);
   await page.addInitScript((awaited) => {
     const look = () => {
-      if (!document.querySelector(".sheet canvas")?.width || !document.querySelector(awaited)) return requestAnimationFrame(look);
+      if (!document.querySelector(".sheet canvas, .cluster canvas")?.width || !document.querySelector(awaited)) return requestAnimationFrame(look);
       requestAnimationFrame(() => {
         const files = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
         globalThis.benchResult = { ms: performance.now(), bytes: files.reduce((sum, file) => sum + file.encodedBodySize, 0) };
@@ -109,7 +109,7 @@ async function links(site) {
   const { origin, close } = await serve(DIST, { compressed: true });
   const repeated = (path) => Array(RUNS).fill(path);
   const cases = [
-    ["a first visit", repeated(""), false],
+    ["the home page", repeated(""), true, ".cluster-foot"],
     ["a link to Raft", repeated(`?view=watch${fragments.raft}`), true],
     ["a link to a question on Raft", repeated("#question=raft/split-vote/1"), true],
     ["a link to each algorithm", Object.values(fragments).map((fragment) => `?view=watch${fragment}`), true],
@@ -131,7 +131,7 @@ async function links(site) {
   return rows;
 }
 
-/** orrery.html from the disk, until the first question is there. */
+/** orrery.html from the disk, until the home page runs. */
 async function singleFile({ browser }) {
   const values = [];
   for (let run = 0; run < RUNS; run++) {
@@ -141,7 +141,7 @@ async function singleFile({ browser }) {
   }
   return [
     { what: "orrery.html", unit: "kB", target: "≤ 6000", values: [(await readFile(SINGLE_FILE)).length / 1000] },
-    { what: "orrery.html: the first question", unit: "ms", values },
+    { what: "orrery.html: the home page", unit: "ms", values },
   ];
 }
 

@@ -13,13 +13,12 @@ const origin = async (page) => (await orrery(page, "scenario")).origin;
 test("Back and Forward go between the runs that were opened, each where it was left", async () => {
   const { page, context, faults } = await open(site);
   const first = await orrery(page, "event");
-  // By a script, by a card of Explore, and by a link in the address.
+  // By a script, by the Scenarios tab, and by a link in the address.
   await press(page, "ArrowRight", "ArrowRight");
   await orrery(page, "load", { algorithm: "raft", scenario: "gap" });
   await press(page, "End", "g");
   const left = await orrery(page, "event");
-  await page.getByRole("navigation", { name: "Chapters" }).getByRole("button", { name: "Consensus" }).press("Enter");
-  await page.getByRole("button", { name: /^An old entry on a majority of the servers/ }).first().press("Enter");
+  await page.getByRole("link", { name: /^An old entry on a majority of the servers/ }).first().press("Enter");
   await page.waitForFunction(() => orrery.scenario().origin === "figure-8");
   const seen = [await origin(page)];
   const go = async (way) => {
@@ -27,11 +26,16 @@ test("Back and Forward go between the runs that were opened, each where it was l
     await page.waitForFunction((last) => orrery.scenario().origin !== last, seen.at(-1));
     seen.push(await origin(page));
   };
+  const list = page.getByRole("heading", { name: "Raft scenarios" });
+  await page.goBack();
+  await list.waitFor();
   await go("back");
   assert.equal(await orrery(page, "event"), left);
   await go("back");
   assert.equal(await orrery(page, "event"), first + 2);
   await go("forward");
+  await page.goForward();
+  await list.waitFor();
   await go("forward");
   assert.deepEqual(seen, ["figure-8", "gap", "two-crowns", "gap", "figure-8"]);
   // Steps add nothing.
@@ -195,9 +199,9 @@ test("for a finger nothing is smaller than 24 px", async () => {
   const found = { page: await small() };
   await press(page, "2", "ArrowDown");
   found.selected = await small();
-  for (const key of ["g", "a", "y", "?", ".", "Shift+Y", "Shift+W", "d", "Shift+X"]) {
+  for (const key of ["/", "g", "a", "y", "?", ".", "Shift+Y", "Shift+W", "d", "Shift+X"]) {
     await press(page, key);
-    await page.locator("[aria-modal=true], .result").waitFor();
+    await page.locator("[aria-modal=true], .result, .scenario-lists").waitFor();
     found[key] = await small();
     await press(page, "Escape");
   }

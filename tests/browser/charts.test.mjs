@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, command, open, overflow, ready, start, until } from "./harness.mjs";
+import { axe, command, notice, open, overflow, press, ready, start, until } from "./harness.mjs";
 import { chartsOfStorm, STORM } from "./storm.mjs";
 
 let site;
@@ -92,6 +92,8 @@ test("a lesson's question about load offers the charts once it is answered", asy
   await hasHeadline(page, /after the pause ended/);
   await page.getByText("9 more settings").click();
   await page.getByRole("slider", { name: "Clients" }).waitFor();
+  await click(page, "Close");
+  await charts.waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -104,7 +106,7 @@ test("on a phone, the keyboard reaches every setting, and the timeline never cov
   await page.locator(".measures h1").focus();
   const settings = await page.locator(".measures-side :is(input, button, select, summary)").count();
   const gaps = [];
-  while (!(await page.getByRole("button", { name: "Earlier" }).evaluate((button) => button === document.activeElement))) {
+  while (!(await page.getByRole("button", { name: "Back one step" }).evaluate((button) => button === document.activeElement))) {
     const gap = await page.evaluate(() => {
       const [focused, foot] = [document.activeElement, document.querySelector(".measures-foot")];
       return focused.closest(".measures-side") && foot.getBoundingClientRect().top - focused.getBoundingClientRect().bottom;
@@ -135,6 +137,19 @@ test("on a projector, the rules and the choices of a sweep are fully visible, an
   const chart = page.locator(".measures-chart canvas");
   await chart.click({ position: { x: (await chart.boundingBox()).width * 0.53, y: 200 } });
   await hasHeadline(page, /^With load = 30 per second,/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("charts have the common header, and Close returns to the list that opened them", async () => {
+  const { page, context, faults } = await open(site, { path: "/?algorithm=retry-storm&page=scenarios", view: null });
+  await page.locator("a[href$='scenario=storm']").click();
+  await click(page, "Compare…");
+  await page.getByRole("banner").getByRole("link", { name: "Practice" }).waitFor();
+  await press(page, "F4");
+  assert.match(await notice(page), /can't include comparisons or charts/);
+  await click(page, "Close");
+  await page.getByRole("heading", { name: /scenarios$/, level: 1 }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

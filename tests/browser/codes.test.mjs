@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { open, press, start } from "./harness.mjs";
+import { open, press, shareAs, start } from "./harness.mjs";
 
 const QUESTION = "#question=two-phase-commit/both-voted-yes/1";
 
@@ -36,12 +36,12 @@ async function read(part) {
 
 for (const theme of ["light", "dark"]) {
   test(`the panel that shares: the code is its link (${theme})`, async () => {
-    const { page, context, faults } = await open(site, { theme });
+    const { page, context, faults } = await open(site, { theme, prepare: (page) => shareAs(page, "http://orrery.example/") });
     await press(page, "y");
     const panel = page.getByRole("dialog");
-    await panel.locator(".qr").scrollIntoViewIfNeeded();
+    await panel.getByRole("img", { name: "QR code of the link" }).scrollIntoViewIfNeeded();
     const link = await panel.locator("textarea[readonly]").inputValue();
-    assert.ok(link.startsWith(`${site.origin}/?tool=steps#`), link);
+    assert.ok(link.startsWith("http://orrery.example/?tool=steps#"), link);
     assert.equal(await read(panel.locator(".share-code")), link);
     assert.deepEqual(await faults(), []);
     await context.close();

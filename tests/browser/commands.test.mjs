@@ -13,7 +13,7 @@ const APART = {
   "Start or stop presenting": "it asks the browser for the whole screen, which comes when it likes",
   "Show or hide the Rust source": "its file comes when it likes; tried in source.test.mjs",
   "Play or pause": "how far the run is depends on when one looks; tried in time.test.mjs",
-  "Learn: guided lessons": "its files come when they like; tried in learn.test.mjs",
+  "Practice: guided lessons": "its files come when they like; tried in learn.test.mjs",
   "Add the current view to your lecture": "it opens Learn, whose files come when they like; tried in lectures.test.mjs",
   "Challenges: steer a run to a goal": "their file comes when it likes; tried in challenges.test.mjs",
   "Search for runs, concepts, and commands": "its pointer's way is the button that the others are found with; tried below",
@@ -123,8 +123,8 @@ async function state(page) {
 
 /** From the search to the list of all commands. */
 async function list(page) {
-  await page.getByRole("navigation", { name: "Chapters" }).getByRole("button", { name: "Commands" }).click();
-  await page.locator(".commands").waitFor();
+  await page.getByRole("option", { name: "All commands" }).click();
+  await page.getByRole("group", { name: "Commands" }).waitFor();
 }
 
 /** The parts of two states that differ. */
@@ -134,7 +134,7 @@ const parts = (one, other) => Object.keys(one).filter((part) => one[part] !== ot
 async function point(page, name) {
   await page.getByRole("button", { name: "Search", exact: true }).click();
   await list(page);
-  await page.locator(".commands button").filter({ has: page.getByText(name, { exact: true }) }).click();
+  await page.locator(".found a").filter({ has: page.getByText(name, { exact: true }) }).click();
 }
 
 /** Does it by its key, or by its name where it has none. */
@@ -153,8 +153,8 @@ test("every command does the same by the pointer alone and by the keyboard alone
   link = new URL(await orrery(pointer, "link"), site.origin).hash;
   await press(pointer, "/");
   await list(pointer);
-  const commands = await pointer.$$eval(".commands button", (rows) =>
-    rows.map((row) => ({ name: row.querySelector("span").textContent, cap: row.querySelector("kbd")?.textContent })),
+  const commands = await pointer.$$eval(".found a", (rows) =>
+    rows.map((row) => ({ name: row.querySelector("b").textContent, cap: row.querySelector("kbd")?.textContent })),
   );
   assert.ok(commands.length > 80, `only ${commands.length} commands`);
   const known = new Set(commands.map(({ name }) => name));

@@ -27,8 +27,8 @@ for (const name of NAMES) {
       await page.says("h1", `Not quite. ${consequence.split(". ")[0]}.`);
     };
 
-    test("a first visit answers the first question", async () => {
-      await page.visit();
+    test("the opening question can be answered", async () => {
+      await page.visit("&view=simple");
       await answerFirstQuestion();
       await fine();
     });
@@ -85,7 +85,7 @@ for (const name of NAMES) {
 
     test("the single file answers the first question, opens a link, and searches in a worker", async () => {
       const file = pathToFileURL(SINGLE_FILE).href;
-      await page.visit("", "", file);
+      await page.visit("&view=simple", "", file);
       await answerFirstQuestion();
       assert.ok(await page.run(() => [...document.fonts].some(({ status }) => status === "loaded")), "the fonts are in the file");
 

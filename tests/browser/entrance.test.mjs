@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, notice, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
+import { OPENING, axe, notice, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
 import { firstQuestion, narrates, shippedQuestion } from "./texts.mjs";
 
 const { ask: QUESTION, consequence: CONSEQUENCE, answers: ANSWERS } = firstQuestion();
@@ -13,7 +13,7 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 /** Opens the page as somebody who has never been there. */
-const visit = (options = {}) => open(site, { height: 657, view: null, ...options });
+const visit = (options = {}) => open(site, { height: 657, view: null, path: OPENING, ...options });
 
 const heading = (page) => page.locator("h1").textContent();
 
@@ -42,7 +42,7 @@ async function future(page, event) {
   return after.map(({ sentence }) => sentence).filter((sentence) => !before.has(sentence));
 }
 
-test("a first visit is asked a question, and nothing tells the answer", async () => {
+test("the opening question is asked, and nothing tells the answer", async () => {
   const { page, context, faults } = await visit();
   await says(page, QUESTION);
   assert.deepEqual(await answers(page), [COMMIT, ABORT, WAIT]);
@@ -201,7 +201,7 @@ test("the tools are one button away once the question is answered, and the next 
   await tools.click();
   await drawer.getByRole("region", { name: "Steps", exact: true }).waitFor();
   assert.equal(await orrery(page, "event"), stop, "the run is another");
-  await page.goto(`${site.base}?again`);
+  await page.goto(`${site.base}?view=simple`);
   await ready(page);
   await says(page, QUESTION);
   assert.equal(await drawer.count(), 0);

@@ -16,6 +16,9 @@ export const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
 export const DIST = join(TOP, "dist");
 export const SINGLE_FILE = join(DIST, "orrery.html");
 
+/** The address of the opening question, which needs only the first download. */
+export const OPENING = "/#question=two-phase-commit/both-voted-yes/1";
+
 /** With ORRERY_SINGLE_FILE=1, `start` has no server: pages open orrery.html from the disk, with the network off. */
 export const IS_SINGLE_FILE = process.env.ORRERY_SINGLE_FILE === "1";
 

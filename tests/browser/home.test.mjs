@@ -1,31 +1,61 @@
-// The ways from the home page to a guide, a run, and a lesson. What search finds is tested in src/explore/answer/tests.rs.
+// The home page, and the ways from it to a guide, a run, and a lesson. What search finds is tested in src/explore/answer/tests.rs.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, press, reloadedBy, start } from "./harness.mjs";
+import { axe, open, orrery, overflow, press, reloadedBy, start } from "./harness.mjs";
+import { chips, clickButton, elapse, isRunning, openPlayground, stateTable } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-const contents = (page) => page.getByRole("navigation", { name: "Contents" });
+const cluster = (page) => page.getByRole("region", { name: "A live Raft cluster" });
+const news = (page) => page.locator(".cluster-head p").textContent();
 
-test("the home page lists the algorithms, and leads to a run, its idea, and its guide", async () => {
-  const { page, context, faults } = await open(site, { view: null, height: 657 });
-  await page.getByText("Orrery is an interactive textbook").waitFor();
-  const heading = await contents(page).getByRole("heading", { name: /^The \d+ algorithms$/ }).boundingBox();
-  assert.ok(heading.y + heading.height <= 657, "the first screen shows that the list follows");
-  assert.equal(await contents(page).getByRole("link", { name: "Raft", exact: true }).last().getAttribute("href"), "guides/raft/");
+test("the cluster crashes its own leader, obeys the visitor, and goes on in the playground", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft", { path: "/?from=a-newsletter" });
+  assert.ok(await isRunning(page));
+  await elapse(page, 5.5);
+  const [, leader] = (await news(page)).match(/^The leader, (.), crashes\.$/);
+  assert.match((await stateTable(page))[leader].Role, /crashed/);
+  await clickButton(page, "Partition");
+  assert.match(await news(page), /^You /);
+  assert.deepEqual(await axe(page), []);
+  assert.equal(new URL(page.url()).hash, "");
 
-  await reloadedBy(page, () => contents(page).getByRole("link", { name: "Run Raft", exact: true }).click());
-  assert.equal((await orrery(page, "scenario")).origin, "cold-start");
-  assert.equal(await contents(page).count(), 0);
+  await page.getByRole("link", { name: "Open in the playground" }).click();
+  await page.locator(".play-foot").waitFor();
+  assert.equal((await chips(page)).length, 2, "the crash and the partition are still there");
+  await page.goBack();
+  await cluster(page).waitFor();
+  await page.goForward();
+  await page.locator(".play-foot").waitFor();
+  await page.getByRole("link", { name: "Orrery", exact: true }).click();
+  await cluster(page).waitFor();
+  assert.equal(new URL(page.url()).hash, "");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
 
-  await page.locator(".card-link").click();
-  await page.getByRole("link", { name: "Read the whole guide" }).waitFor();
-  await page.waitForFunction(() => location.hash.startsWith("#s=") && !location.search.includes("algorithm"));
-  assert.match(await page.locator(".card-idea").textContent(), /^The idea.*leader/);
-  await press(page, "Escape", "/");
+test("before the program arrives, the page has its picture, its links, and a preview", async () => {
+  const prepare = (page) => page.route("**/*.wasm{,.xz}", () => {});
+  const { page, context } = await open(site, { view: null, wait: false, prepare });
+  await page.getByRole("img", { name: "Five Raft servers replicate a write." }).getByText("leader", { exact: true }).first().waitFor();
+  const links = await page.getByRole("link").evaluateAll((links) => links.map((link) => link.href));
+  assert.equal(links.length, 6);
+  const preview = new URL(await page.getAttribute("meta[property='og:image']", "content"), site.base);
+  for (const address of [...links, preview]) assert.ok((await fetch(address)).ok, `${address}`);
+  await context.close();
+});
+
+test("with reduced motion the cluster waits, and search leads from it to a section of a guide", async () => {
+  const { page, context, faults } = await open(site, { view: null, width: 320, height: 740, theme: "dark" });
+  await cluster(page).getByRole("button", { name: "Play", exact: true }).waitFor();
+  assert.equal(await overflow(page), 0);
+  assert.deepEqual(await axe(page), []);
+  await press(page, "/", "Escape");
+  await cluster(page).waitFor();
+  await press(page, "/");
   await page.keyboard.type("election timeout");
   await page.getByRole("option", { selected: true }).filter({ hasText: "Raft" }).waitFor();
   await page.keyboard.press("Enter");
@@ -34,9 +64,25 @@ test("the home page lists the algorithms, and leads to a run, its idea, and its 
   await context.close();
 });
 
+test("a script finds the run of earlier releases there, and an algorithm's address opens its first scenario", async () => {
+  const { page, context, faults } = await open(site, { view: null });
+  assert.equal((await orrery(page, "scenario")).origin, "both-voted-yes");
+  await orrery(page, "seek", 2);
+  await page.locator(".sheet canvas").waitFor();
+  assert.equal(await cluster(page).count(), 0);
+
+  await reloadedBy(page, () => page.goto(`${site.base}?algorithm=raft`));
+  assert.equal((await orrery(page, "scenario")).origin, "cold-start");
+  await press(page, "ArrowRight");
+  await page.waitForFunction(() => location.hash.startsWith("#s=") && !location.search.includes("algorithm"));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
 test("a lesson opens with its idea, which can be read again", async () => {
   const { page, context, faults } = await open(site, { view: null, width: 390, height: 844 });
-  await contents(page).locator("a[href='#lesson=paxos']").click();
+  await reloadedBy(page, () => page.getByRole("link", { name: "Take a lesson" }).click());
+  await page.locator("a[href$='#lesson=paxos']").click();
   const idea = page.locator(".idea-page");
   await idea.getByRole("heading", { name: "The problem" }).waitFor();
   assert.equal(new URL(page.url()).hash, "#lesson=paxos");

@@ -7,7 +7,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { launch, open, orrery, ready } from "./harness.mjs";
+import { OPENING, launch, open, orrery, ready } from "./harness.mjs";
 import { served } from "./served.mjs";
 
 const { ORRERY_INSTALLED: program, ORRERY_HOME: home } = process.env;
@@ -33,7 +33,7 @@ after(() => browser?.close());
 test("the installed command serves the page, and the first question can be answered", async (t) => {
   const { origin, stop } = await served(program, ["serve"], { cwd: home, env });
   t.after(stop);
-  const { page, faults } = await open({ browser, origin }, { view: null });
+  const { page, faults } = await open({ browser, origin }, { path: OPENING });
   await page.getByText(ask).first().waitFor();
   await page.getByRole("button", { name: answers.at(-1).text }).click();
   await page.getByText(consequence.split(".")[0]).first().waitFor();

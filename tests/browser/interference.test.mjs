@@ -110,7 +110,8 @@ test("a message, by pointer: from its row and from its menu", async () => {
   };
   assert.match(await fromMenu(/^Duplicate/), /is duplicated/);
   assert.match(await happens(page, () => verb("Delay")), /is delayed/);
-  assert.match(await fromMenu(/^Hold back/), /is held back/);
+  assert.match(await fromMenu(/^Delay/), /is delayed/);
+  assert.match(await fromMenu(/^Hold/), /is held back/);
   await page.locator("summary", { hasText: "Not possible now" }).click();
   await page.locator(".tray li.no", { hasText: /held/ }).getByRole("button").first().click();
   assert.match(await chosen(page, /^Release/), /is released/);

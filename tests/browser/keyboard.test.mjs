@@ -125,7 +125,7 @@ test("Tab reaches every control, and the focus can be seen on each", async () =>
   await context.close();
 });
 
-const PANELS = ["g", "a", "/", "y", "?"];
+const PANELS = ["a", "/", "y", "?"];
 
 test("a panel takes the focus, keeps it, closes with Escape and gives it back", async () => {
   const { page, context, faults } = await open(site);
@@ -152,7 +152,7 @@ test("a panel takes the focus, keeps it, closes with Escape and gives it back", 
 
 test("a panel opened by its button gives the focus back to it", async () => {
   const { page, context } = await open(site);
-  for (const name of ["Raft", "Share", "Search"]) {
+  for (const name of ["Share", "Search"]) {
     const opener = page.getByRole("button", { name, exact: true }).first();
     await opener.focus();
     await press(page, "Enter");
@@ -221,7 +221,7 @@ test("single letters can be switched off, and stay off at the next visit", async
   await page.getByRole("option", { name: /^Keyboard shortcuts/ }).first().click();
   await page.getByRole("checkbox", { name: "single-key shortcuts" }).click();
   await press(page, "Escape", "g");
-  await page.getByRole("dialog", { name: "Explore" }).waitFor();
+  await page.getByRole("heading", { name: "Raft scenarios" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -71,7 +71,7 @@ test("what lies in the browser's storage is not trusted", async () => {
   await press(page, "F7");
   assert.equal(await orrery(page, "event"), event + 1, "what fits is taken");
   await press(page, "g");
-  await page.getByRole("dialog", { name: "Explore" }).waitFor();
+  await page.getByRole("heading", { name: "Raft scenarios" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -106,11 +106,12 @@ test("an unusual command can be given a key", async () => {
 test("every mark is explained", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "Shift+Q");
-  const dialog = page.getByRole("dialog", { name: "All symbols" });
-  const entries = await dialog.locator("li").allTextContents();
+  const dialog = page.getByRole("dialog", { name: "Legend" });
+  await dialog.waitFor();
+  const entries = await dialog.locator("dd").allTextContents();
   assert.ok(entries.length >= 25 && new Set(entries).size === entries.length, `${entries.length} marks`);
-  const empty = await dialog.locator("li svg").evaluateAll((all) => all.filter((svg) => svg.getBBox().width < 3).length);
-  assert.equal(empty, 0, "each has its picture");
+  const drawn = await dialog.locator("dt > svg").evaluateAll((all) => all.filter((svg) => svg.getBBox().width >= 3).length);
+  assert.equal(drawn, entries.length, "each has its picture");
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();

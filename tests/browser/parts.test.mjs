@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { DIST, notice, open, orrery, painted, press, ready, start } from "./harness.mjs";
+import { OPENING, DIST, notice, open, orrery, painted, press, ready, start } from "./harness.mjs";
 
 const TOOLS = "**/tools-*.wasm.xz";
 const EVERYTHING = "**/everything-*.wasm";
@@ -26,11 +26,11 @@ test("the first question is answered before the tools have arrived, and what nee
       await held;
       await route.continue();
     });
-  const { page, faults } = await open(site, { view: null, wait: false, prepare });
+  const { page, faults } = await open(site, { path: OPENING, wait: false, prepare });
   await booted(page);
   await page.locator(".answer").last().click();
   await page.getByText("Recover A").waitFor();
-  await page.keyboard.press("g");
+  await page.keyboard.press("/");
   assert.equal(await search(page).count(), 0);
   release();
   await search(page).waitFor();
@@ -41,12 +41,12 @@ test("the first question is answered before the tools have arrived, and what nee
 test("tools that did not arrive are said, and asked for again", async () => {
   let broken = true;
   const prepare = (page) => page.route(TOOLS, (route) => (broken ? route.abort() : route.continue()));
-  const { page } = await open(site, { view: null, wait: false, prepare });
+  const { page } = await open(site, { path: OPENING, wait: false, prepare });
   await booted(page);
   await page.getByRole("alert").getByText(LATE).waitFor();
   assert.match(await page.evaluate(() => orrery.ready.catch((error) => error.message)), new RegExp(LATE));
   broken = false;
-  await page.keyboard.press("g");
+  await page.keyboard.press("/");
   await search(page).waitFor();
   await page.context().close();
 });
@@ -55,10 +55,10 @@ test("tools that arrived only in part are asked for again", async () => {
   let isCutOff = true;
   const cutOff = async (route) => route.fulfill({ body: (await (await route.fetch()).body()).subarray(0, 100_000) });
   const prepare = (page) => page.route(TOOLS, (route) => (isCutOff ? cutOff(route) : route.continue()));
-  const { page } = await open(site, { view: null, wait: false, prepare });
+  const { page } = await open(site, { path: OPENING, wait: false, prepare });
   await page.getByRole("alert").getByText(LATE).waitFor();
   isCutOff = false;
-  await page.keyboard.press("g");
+  await page.keyboard.press("/");
   await search(page).waitFor();
   await page.context().close();
 });
@@ -115,6 +115,16 @@ test("a link to any algorithm can be stepped through with that algorithm's files
     assert.ok((await orrery(page, "event")) > 0, algorithm);
     assert.deepEqual(await orrery(page, "events", 0, events.length - 1), events, algorithm);
   }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the home page runs and takes a move with Raft's files alone", async () => {
+  const { page, context, faults, release, algorithms } = await openEarly("/");
+  assert.deepEqual(algorithms, ["raft"]);
+  await page.getByRole("button", { name: /^Crash/ }).click();
+  await page.getByRole("button", { name: /^Restart/ }).waitFor();
+  release();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

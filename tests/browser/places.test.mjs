@@ -60,8 +60,8 @@ test("a place opens in a new tab, and Escape doesn't lead from there to a run th
 test("three Backs from Practice restore the playground, the guide, and the home page", async (t) => {
   const page = await visit(t, { reducedMotion: false });
   const home = await page.title();
-  await page.locator("a[href$='guides/raft/']").first().click();
-  await heading(page, "Raft");
+  await page.getByRole("link", { name: /^Paxos/ }).click();
+  await heading(page, "Paxos");
   const playground = page.locator("a[href*='page=playground']").last();
   await playground.scrollIntoViewIfNeeded();
   await playground.focus();
@@ -78,7 +78,7 @@ test("three Backs from Practice restore the playground, the guide, and the home 
   await page.getByRole("button", { name: /^Play/ }).first().waitFor();
   assert.equal(await orrery(page, "event"), event);
   await move(page, -1);
-  await heading(page, "Raft");
+  await heading(page, "Paxos");
   await until(async () => assert.equal(await page.evaluate(() => scrollY), top));
   await move(page, -1);
   await ready(page);

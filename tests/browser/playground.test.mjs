@@ -147,9 +147,9 @@ test("a request waits for PBFT's busy client, and then goes out by itself", () =
     assert.deepEqual((await chips(page))[0], "A crashed", "Undo takes back the request, which was the latest move");
   }));
 
-test("a guide, search, and Explore lead to a playground, and so does your own program", async () => {
+test("a guide, search, and the tabs lead to a playground, and so does your own program", async () => {
   const { page, context, faults } = await open(site, { path: "/guides/paxos/", wait: false, view: null });
-  const opens = (name) => page.locator(".title-line", { hasText: new RegExp(`${name}.* · Playground`) }).waitFor();
+  const opens = (name) => page.getByRole("navigation", { name }).locator("[aria-current]", { hasText: "Playground" }).waitFor();
   await page.getByRole("link", { name: "Open the playground" }).click();
   await opens("Paxos");
   await ready(page);
@@ -159,7 +159,7 @@ test("a guide, search, and Explore lead to a playground, and so does your own pr
   await opens("SWIM");
   await ready(page);
   await orrery(page, "show", "scenarios");
-  await page.locator(".shelves .is-free").click();
+  await page.locator(".under > .hub").getByRole("link", { name: "Playground" }).click();
   await opens("SWIM");
   await goTo(page, "Create", "Open the editor");
   await page.getByRole("button", { name: "Start with Greeting" }).click();
@@ -204,7 +204,7 @@ test("a presented scenario has a chip that heals it, and Undo", async () => {
 test("without a rule, a stale read pauses the run and is explained", async () => {
   const { page, context, faults } = await openPlayground(site, "raft");
   await page.getByText("Rules", { exact: true }).click();
-  await page.getByRole("checkbox", { name: /serves a read only/ }).uncheck();
+  await page.getByTitle(/serves a read only/).getByRole("checkbox").uncheck();
   await press(page, "Escape", "+", "+");
   const old = await runUntil(page, () => leaderOf(page));
   await elapse(page, 1);

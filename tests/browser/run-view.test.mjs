@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { OPENING, axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 import { firstQuestion, narrates, shippedStory } from "./texts.mjs";
 
 let site;
@@ -49,7 +49,7 @@ for (const [name, screen] of Object.entries(SCREENS)) {
   });
 
   test(`on ${name}, the answers are outside the picture, and a question's processes can be inspected but not changed`, async () => {
-    const { page, context, faults } = await open(site, { view: null, ...screen });
+    const { page, context, faults } = await open(site, { path: OPENING, ...screen });
     const [place, answers] = [await picture(page), await page.locator(".answers").boundingBox()];
     assert.ok(answers.y + answers.height <= place.y || answers.y >= place.y + place.height, JSON.stringify([place, answers]));
     const disc = await page.locator("#mark-process-1").boundingBox();
@@ -67,7 +67,7 @@ for (const [name, screen] of Object.entries(SCREENS)) {
 
 test("Tab reaches the discs and the labeled messages, Enter opens one, and Escape returns to it", async () => {
   const { page, context, faults } = await watch("raft", "cold-start", 1);
-  await page.locator(".title-line button").focus();
+  await page.locator(".hub a").last().focus();
   const reached = [];
   while (!reached.at(-1)?.startsWith("mark-message-") && reached.length < 20) {
     await press(page, "Tab");

@@ -63,10 +63,10 @@ test("a question is written with the keyboard, marked at once, and asked of whoe
   await other.context.close();
 });
 
-test("share gives a code for phones, and HTML that works inside another page", async () => {
+test("share gives no code for a local address, but HTML that works inside another page", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "y");
-  await dialog(page).getByRole("img", { name: "QR code of the link" }).waitFor();
+  assert.equal(await dialog(page).getByRole("img", { name: "QR code of the link" }).count(), 0);
   await dialog(page).getByText("Embed in another page").click();
   const html = await dialog(page).getByLabel("HTML to embed").inputValue();
   assert.match(html, /^<iframe src="http[^"]+\?embed=1&amp;view=watch#[^"]+" width="\d+" height="\d+"[^>]*><\/iframe>$/);

@@ -1,8 +1,10 @@
 // Photographs the published page at several sizes, light and dark, and for the manual: `cargo xtask screenshots`.
 
-import { mkdir } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import UPNG from "upng-js";
 import { open, painted, start } from "./harness.mjs";
+import { clickButton, elapse, openPlayground } from "./live.mjs";
 
 const FOLDER = process.argv[2];
 const SIZES = [
@@ -28,9 +30,36 @@ async function photograph(name, { page, context, faults }) {
   await context.close();
 }
 
+/** The buttons that are clicked in the README's moving picture, each with the seconds that follow. */
+const MOVES = [
+  [/^Write/, 4],
+  [/^Partition/, 2],
+  [/^Write/, 14],
+  [/^Heal/, 6],
+];
+
+/** Records Raft's playground as an animated PNG, at twice its speed. */
+async function filmPlayground(site) {
+  const [width, height, frames] = [1200, 620, []];
+  const { page, context } = await openPlayground(site, "raft", { width, height });
+  await elapse(page, 14);
+  for (const [button, seconds] of MOVES) {
+    await clickButton(page, button);
+    for (let frame = 0; frame < 5 * seconds; frame++) {
+      await elapse(page, 0.2);
+      frames.push(UPNG.toRGBA8(UPNG.decode(await page.screenshot()))[0]);
+    }
+  }
+  await context.close();
+  const delays = frames.map(() => 100);
+  await writeFile(join(FOLDER, "playground.png"), Buffer.from(UPNG.encode(frames, width, height, 64, delays)));
+}
+
 await mkdir(FOLDER, { recursive: true });
 const site = await start();
 try {
+  await filmPlayground(site);
+  await photograph("preview", await open(site, { width: 1200, height: 630, view: null }));
   for (const { name, height, path, scenario, event } of MANUAL) {
     const opened = await open(site, { height, path });
     await opened.page.evaluate((scenario) => globalThis.orrery.load({ algorithm: "raft", scenario }), scenario);

@@ -148,53 +148,29 @@ test("the card tells about the algorithm and lights the lines of this step", asy
   await context.close();
 });
 
-test("Explore opens scenarios of every chapter", async () => {
+test("the Scenarios tab opens scenarios and playgrounds of every chapter", async () => {
   const { page, context, faults } = await open(site);
-  const chapters = page.getByRole("navigation", { name: "Chapters" }).getByRole("button");
-  const runs = page.locator(".shelves .run");
-  let chapter = 1;
   await press(page, "g");
-  // Between all chapters, which stand first, and the three lists.
-  const last = (await chapters.count()) - 4;
-  await press(page, "Escape");
-  assert.ok(last >= 7, "there are too few chapters");
-  for (; chapter <= last; chapter++) {
-    await press(page, "g");
-    await chapters.nth(chapter).press("Enter");
-    await page.locator(".shelves .is-free").first().waitFor();
-    const shelves = await page.locator(".shelves section").evaluateAll((all) => all.map((shelf) => shelf.querySelectorAll(".run").length));
-    await press(page, "Escape", "Escape");
+  const chapters = await page.$$eval("optgroup", (groups) => groups.map((group) => [...group.children].map(({ value }) => value)));
+  assert.ok(chapters.length >= 7, "there are too few chapters");
+  const [scenario, playground] = [page.locator(".rows a").first(), page.getByRole("link", { name: "Playground", exact: true })];
+  for (const [chapter, ids] of chapters.entries()) {
     // Two of each chapter, with ORRERY_ALL=1 of each algorithm: that every scenario runs is shown by the test of the digests.
-    let first = 0;
-    const places = shelves.flatMap((length) => {
-      // The scenario to start with, and the playground.
-      const some = [first, first + 1];
-      first += length;
-      return some;
-    });
-    for (const place of process.env.ORRERY_ALL === "1" ? places : [places[0], places.at(-1)]) {
-      await press(page, "g");
-      await chapters.nth(chapter).press("Enter");
-      const card = runs.nth(place);
-      const free = (await card.getAttribute("class")).includes("is-free");
-      const title = await card.locator("> b").textContent();
-      // By key: the list may still move under a pointer while fonts arrive.
-      await card.press("Enter");
-      await page.getByRole("dialog").waitFor({ state: "detached" });
-      // A long run is opened in slices, and the page stays usable meanwhile.
-      await page.waitForFunction((title) => orrery.scenario().title === title, title);
+    const all = ids.flatMap((id) => [scenario, playground].map((link) => ({ id, link })));
+    for (const { id, link } of process.env.ORRERY_ALL === "1" ? all : [all[0], all.at(-1)]) {
+      await page.getByLabel("Algorithm", { exact: true }).selectOption(id);
+      await painted(page);
+      const title = await link.textContent();
+      await link.press("Enter");
+      await page.waitForFunction(([id, title]) => orrery.scenario().algorithm === id && orrery.scenario().title === title, [id, title]);
       assert.notEqual((await page.locator("main h1, main h2").first().textContent()).trim(), "");
       await press(page, "End", "ArrowDown", "ArrowLeft", "Home");
       assert.equal(await orrery(page, "event"), 0, title);
       // The heavy look only at some.
-      if (place === 0 && chapter % 2 === 1) assert.deepEqual(await axe(page), [], title);
+      if (link === scenario && chapter % 2 === 0) assert.deepEqual(await axe(page), [], title);
       assert.deepEqual(await faults(), [], title);
-      if (!free) {
-        // Explore is where it was left, and marks the run that is shown.
-        await press(page, "g");
-        assert.equal(await page.locator(".shelves .run[aria-current=true] > b").textContent(), title);
-        await press(page, "Escape", "Escape");
-      }
+      await press(page, "g");
+      assert.deepEqual(await page.locator(".rows a[aria-current]").allTextContents(), link === scenario ? [title] : []);
     }
   }
   await context.close();

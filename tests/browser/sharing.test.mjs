@@ -251,7 +251,7 @@ test("a title with markup in it is text", async () => {
   const document = await orrery(page, "scenario");
   document.title = '<img src=x onerror="globalThis.intruder = true"><b>bold</b>';
   await orrery(page, "load", JSON.stringify(document));
-  await press(page, "y", "Escape", "g");
+  await press(page, "y", "Escape", "/");
   assert.equal(await page.evaluate(() => globalThis.intruder), undefined);
   assert.equal(await page.locator("img").count(), 0);
   assert.match(await page.locator(".ask").textContent(), /<b>bold<\/b>/);

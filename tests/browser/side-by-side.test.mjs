@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, ready, start, until } from "./harness.mjs";
+import { axe, goTo, notice, open, orrery, overflow, press, ready, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -20,7 +20,7 @@ test("a built-in comparison is stepped through, broken, reloaded, repaired, and 
   await isOnStep(page, "2");
   await hasOutcomes(page, ["Waiting", "Waiting"]);
 
-  await click(page, "Break both");
+  await click(page, "What if…?");
   await page.getByLabel("Time in ms").fill("soon");
   await click(page, "Add fault");
   await page.getByText("Enter the time as a number").waitFor();
@@ -66,6 +66,31 @@ test("on a dark phone, search leads to a comparison of your own, and a damaged l
   await page.getByText("The comparison can’t be opened.").waitFor();
   await page.getByRole("link", { name: "Classic Paxos and Fast Paxos" }).click();
   await page.getByRole("region", { name: "Fast Paxos" }).getByText("35 ms", { exact: true }).waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a comparison has the common header and playback bar, and Close returns to where it was opened", async () => {
+  const { page, context, faults } = await open(site, { path: "/?algorithm=two-phase-commit&page=scenarios", view: null });
+  const first = page.getByRole("region", { name: "Comparisons" }).getByRole("link").first();
+  await first.click();
+  await page.getByRole("navigation", { name: "Cases" }).getByRole("link").last().click();
+  await click(page, "Go to the start");
+  await click(page, "Forward one step");
+  await isOnStep(page, "1");
+  await press(page, "F4");
+  assert.match(await notice(page), /can't include comparisons/);
+  await goTo(page, "Teach");
+  await page.waitForURL(/page=teach/);
+  await page.goBack();
+  await isOnStep(page, "1");
+  await click(page, "Close");
+  await first.waitFor();
+
+  await page.goto(`${site.base}guides/raft/`);
+  await page.locator("a[href*='compare=raft']").first().click();
+  await click(page, "Close");
+  await page.waitForURL(/guides\/raft\/$/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -206,7 +206,7 @@ test("the page says when a link or a QR code won't work on another device", asyn
     const panel = await page.getByRole("dialog").innerText();
     if (warning) assert.match(panel, warning);
     assert.equal(/won't open on another device/.test(panel), warning !== null, base);
-    assert.equal(/This QR code won't work on a phone/.test(panel), warning !== null, base);
+    assert.equal(/Scan this code/.test(panel), warning === null, base);
     await press(page, "Escape", "Shift+P", "y");
     assert.equal(/Phones can't open/.test(await page.locator(".room-code").innerText()), warning !== null, base);
   }

@@ -32,7 +32,7 @@ test("shows a sentence and a picture before the program is there", async () => {
   const page = await context.newPage();
   await page.goto(`${site.origin}/`);
   await page.getByRole("heading", { name: "Orrery" }).waitFor();
-  await page.locator("svg.boot-poster").waitFor();
+  await page.locator(".cluster svg").waitFor();
   assert.ok(await page.locator("noscript").isVisible());
   assert.match(await page.locator("noscript").innerHTML(), /needs JavaScript and WebAssembly/);
   await context.close();

@@ -1,4 +1,4 @@
-// Whoever types while Explore is open searches, and does nothing to the run behind it.
+// Whoever types while the search is open searches, and does nothing to the run behind it.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -9,20 +9,20 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 for (const view of ["simple", "tools"]) {
-  test(`a title typed into Explore is searched for (${view})`, async () => {
+  test(`a title typed into the search is searched for (${view})`, async () => {
     const { page, context, faults } = await open(site, { view });
     const before = await where(page);
     const search = page.getByRole("combobox", { name: "Search" });
-    await press(page, "g");
+    await press(page, "/");
     await page.keyboard.type("two leaders");
     assert.equal(await search.inputValue(), "two leaders");
-    // From a card, too.
+    // From the Close button, too.
     await search.fill("");
-    await press(page, "ArrowDown");
-    assert.ok(await page.evaluate(() => document.activeElement.matches(".run")));
+    await press(page, "Tab");
+    assert.ok(await page.evaluate(() => document.activeElement.matches("[aria-label=Close]")));
     await page.keyboard.type("x crash d");
     assert.equal(await search.inputValue(), "x crash d");
-    await press(page, "Escape", "Escape");
+    await press(page, "Escape");
     assert.deepEqual(await where(page), before);
     assert.deepEqual(await faults(), []);
     await context.close();

@@ -68,7 +68,7 @@ fn table_of_keys() -> String {
             text += &format!("| {} | {} |\n", keys.join(" "), command.name);
         }
         if group == "Faults and requests" {
-            text += "| `1` … `9` | Run the event with that number under “Next up” |\n";
+            text += "| `1` … `9` | Run the event with that number under “Choose what happens next” |\n";
         }
     }
     text += "\n## Commands without a key\n\nSearch for them by name (`/`).\n\n";

@@ -210,7 +210,7 @@ fn a_message_on_its_way_can_be_lost() {
     session.update(SelectionMessage::Select(Selection::Message(serial)));
     let touched = session.selection_menu().expect("it is on its way");
     let names: Vec<&str> = touched.groups[0].iter().map(|choice| choice.name.as_str()).collect();
-    assert_eq!(names, ["Deliver now", "Delay", "Drop", "Hold back", "Duplicate"]);
+    assert_eq!(names, ["Deliver now", "Delay", "Drop", "Hold", "Duplicate"]);
     // Once it has arrived nothing can be done to it.
     session.update(PlaybackMessage::Seek(20));
     assert_eq!(session.selection_menu(), None);

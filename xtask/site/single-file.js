@@ -89,8 +89,8 @@ export async function writeSingleFile(/** @type {string} */ folder, /** @type {{
     return bytes;
   };
   const [programScript, workerScript, texts] = ["program", "worker", "texts"].map((name) => meta(files, name));
-  // The archive has each text by itself.
-  [PAGE, texts, ...[...files.keys()].filter(isOnlyForLinks)].forEach(take);
+  // The archive has each text by itself, and a file has no link preview.
+  [PAGE, texts, "preview.png", ...[...files.keys()].filter(isOnlyForLinks)].forEach(take);
 
   const styles = namedBy(html, /<link rel="stylesheet" href="([^"]*)"/g).map(take).join("\n");
   const withFonts = styles.replace(/url\("?(fonts\/[^")]*)"?\)/g, (_, name) => `url(${dataUrl("font/woff2", take(name))})`);

@@ -129,6 +129,8 @@ fn first_files(dist: &Path) -> TaskResult<Vec<String>> {
     // The texts are fetched when the page is idle, and the workers' script when a search starts.
     let mut named = quoted(&read(dist, "index.html")?);
     named.retain(|name| !name.starts_with(TEXTS) && !name.starts_with("worker-"));
+    // Only other sites fetch the picture for a link's preview.
+    named.retain(|name| name != "preview.png");
     for style in named.clone().iter().filter(|name| name.ends_with(".css")) {
         // A font for a range of characters is loaded when one of them stands in the page; the page itself has none.
         let first = |rule: &&str| !rule.contains("unicode-range");

@@ -5,7 +5,6 @@
 //! tell what belongs to which part. The cut itself is [`wasm_split_cli_support`], `src/ui/parts.rs` says where it goes,
 //! and `xtask/site/parts.js` makes the published files from the pieces.
 
-mod contents;
 mod guides;
 mod texts;
 

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use orrery_gather::{Atlas, Program};
 
-use crate::{Done, contents, digest};
+use crate::{Done, digest};
 
 /// Texts by their path in the page's folder.
 pub type Texts = BTreeMap<String, String>;
@@ -43,7 +43,6 @@ pub fn write(source: &Path, page: &Path) -> Done<Texts> {
         serde_json::from_str(texts.get("explore/titles.json").ok_or("src/explore/shipped/titles.json is missing")?)?;
     titles.extend(atlas.algorithms().filter_map(|each| Some((each.id.clone(), titles_of(each.program.as_ref()?)))));
     texts.insert("explore/titles.json".to_owned(), serde_json::to_string(&titles)?);
-    texts.insert("explore/contents.html".to_owned(), contents::html(source, &atlas, &texts)?);
     // `static/link.js` shows a link's title early, and shouldn't download those of all algorithms for that.
     texts.extend(titles.into_iter().map(|(id, titles)| (format!("titles/{id}.json"), titles.to_string())));
     for (name, text) in &texts {

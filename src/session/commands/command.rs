@@ -158,7 +158,7 @@ fn run_commands() -> Vec<Command> {
         run_command("Change the processes, links, seed, and rules", &["s"], PanelMessage::Show(Panel::Setup)),
         run_command("Show this scenario's question", &["'"], QuestionMessage::Again),
         run_command("Go to the next question", &["\""], QuestionMessage::Next),
-        run_command("Learn: guided lessons", &["!"], PanelMessage::Show(Panel::Learn)),
+        run_command("Practice: guided lessons", &["!"], PanelMessage::Show(Panel::Learn)),
         run_command("Challenges: steer a run to a goal", &["F2"], ChallengeMessage::ShowList(true)),
         run_command("Run many seeds and compare the outcomes", &["d"], PanelMessage::Show(Panel::Sweep)),
         run_command("Find a bug (model checking)", &["Shift+w"], PanelMessage::Show(Panel::Check)),

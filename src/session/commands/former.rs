@@ -49,6 +49,7 @@ const FORMER_NAMES: &[(&str, &str)] = &[
     ("Make the process Byzantine", "Make the process byzantine"),
     ("Make the Byzantine process follow the algorithm again", "Let the byzantine process be honest again"),
     ("Split the network into groups", "Partition the processes into groups"),
+    ("Practice: guided lessons", "Learn: guided lessons"),
     ("Next step", "Next event"),
     ("Previous step", "Previous event"),
     ("Jump to the latest step", "Jump to the newest event"),

@@ -36,7 +36,7 @@ pub fn input_commands() -> Vec<InputCommand> {
         },
         InputCommand {
             name: "Export the key events as slides",
-            synonyms: &["PDF", "slide deck", "PowerPoint", "Keynote"],
+            synonyms: &["pdf", "slide deck", "powerpoint", "keynote"],
             input: PanelMessage::Show(Panel::Picture).into(),
         },
         InputCommand {
@@ -90,8 +90,13 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Go(Page::Teach.into()),
         },
         InputCommand {
-            name: "Submit or grade homework",
-            synonyms: &["submissions", "gradebook", "hand in homework"],
+            name: "Submit homework",
+            synonyms: &["hand in homework"],
+            input: Input::Go(Page::Practice.into()),
+        },
+        InputCommand {
+            name: "Grade homework",
+            synonyms: &["submissions", "gradebook"],
             input: Input::Go(Page::Teach.into()),
         },
         InputCommand {
@@ -135,7 +140,11 @@ fn side_by_side_commands() -> [InputCommand; 5] {
             SideBySideCommand::CompareWith,
         ),
         command("Show all side-by-side comparisons", &["built-in comparisons"], SideBySideCommand::ShowList),
-        command("Break both runs of a comparison", &["same fault in both"], SideBySideCommand::BreakBoth),
+        command(
+            "Add a fault to both runs of a comparison",
+            &["same fault in both", "break both runs of a comparison"],
+            SideBySideCommand::BreakBoth,
+        ),
         command("Undo the last fault in both runs", &[], SideBySideCommand::Undo),
         command("Copy a link to this comparison", &["share a comparison"], SideBySideCommand::CopyLink),
     ]

@@ -1,4 +1,4 @@
-//! The cards of Explore: runs by chapter, by algorithm or by what they show, each with its question and its picture.
+//! Runs by chapter, by algorithm, or by what they show. The search lists the last kind, and the rest is released API.
 
 use std::rc::Rc;
 
@@ -196,12 +196,10 @@ fn first_question<'a>(shown: &'a Shown, entry: &CatalogEntry, scenario: &'a Buil
     shown.view.questions.of_scenario(entry.card.id, scenario.id).next()
 }
 
-/// The algorithms whose runs Explore has on its cards, by id; none while it is closed.
-pub(in crate::session) fn algorithms_in_explore(shown: &Shown) -> Vec<String> {
+/// The algorithms whose questions the search quotes, by id; none while it is closed.
+pub(in crate::session) fn algorithms_in_search(shown: &Shown) -> Vec<String> {
     match shown.view.panel {
-        Panel::Explore | Panel::Search => {
-            chapters().flat_map(|chapter| chapter.algorithms).map(|id| (*id).to_owned()).collect()
-        }
+        Panel::Search => chapters().flat_map(|chapter| chapter.algorithms).map(|id| (*id).to_owned()).collect(),
         _ => Vec::new(),
     }
 }

@@ -1,4 +1,4 @@
-//! Search results of Explore, in groups, and the messages that open them.
+//! Search results, in groups, and the messages that open them.
 
 use crate::explore::{self, CommandNames, SearchHit, SearchTarget};
 use crate::history::counted;
@@ -6,6 +6,7 @@ use crate::question::QuestionRef;
 use crate::session::commands::former::former_names;
 use crate::session::commands::input_commands::input_commands;
 use crate::session::explore::page::Explore;
+use crate::session::message::route::{Page, Route};
 use crate::session::message::{
     ChallengeMessage, ExploreMessage, ExplorePage, Input, LessonMessage, Panel, PanelMessage, QuestionMessage,
     RunMessage, SessionMessage,
@@ -76,7 +77,7 @@ impl Explore {
                     Some(id) => LessonMessage::Open(id.to_owned()).into(),
                     None => ChallengeMessage::Open(challenge_index_of(number)).into(),
                 };
-                // Explore closes first, so that a command may open a panel.
+                // The search closes first, so that a command may open a panel.
                 let close = PanelMessage::Show(Panel::None).into();
                 vec![close, command.unwrap_or_else(lesson_or_challenge)]
             }
@@ -89,6 +90,9 @@ impl Explore {
         let command = match target {
             SearchTarget::Command(number @ FIRST_INPUT_COMMAND_NUMBER..FIRST_LAB_MOVE_NUMBER) => {
                 input_commands().into_iter().nth(usize::from(number - FIRST_INPUT_COMMAND_NUMBER))
+            }
+            SearchTarget::Algorithm(id) => {
+                return vec![Input::Go(Route { page: Page::Scenarios, algorithm: Some(id.to_owned()) })];
             }
             _ => None,
         };
@@ -150,7 +154,7 @@ impl Explore {
     }
 
     /// Text beside a result.
-    fn result_caption(&self, hit: &SearchHit, shown: &Shown) -> String {
+    pub(super) fn result_caption(&self, hit: &SearchHit, shown: &Shown) -> String {
         match hit.thing {
             SearchTarget::Scenario(algorithm, id) => {
                 let name = catalog::find(algorithm).map_or(algorithm, |entry| entry.card.name);

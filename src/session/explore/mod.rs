@@ -1,6 +1,7 @@
-//! Explore: the page on which a person finds a run, by the chapters of the course or by one search over everything.
+//! One search over everything, and the lists of scenarios.
 
 pub(in crate::session) mod cards;
 pub(in crate::session) mod found;
 pub(in crate::session) mod page;
+mod places;
 pub(in crate::session) mod results;

@@ -1,4 +1,4 @@
-//! Page and search of Explore.
+//! The state of the search, and the list that it shows while its field is empty.
 
 use std::cell::OnceCell;
 
@@ -15,7 +15,7 @@ use crate::sim::BuiltinScenario;
 /// Longest text of a search, in characters.
 const MAX_QUERY_CHARS: usize = 200;
 
-/// The state of Explore. It outlives the run, so that one comes back to where one was.
+/// The state of the search.
 pub struct Explore {
     pub page: ExplorePage,
     /// The page at which Explore was opened.
@@ -71,7 +71,7 @@ impl Explore {
     }
 
     /// The scenarios of an algorithm, in the order in which to see them.
-    pub(in crate::session) fn scenarios(&self, algorithm: &str) -> Option<(&'static CatalogEntry, &[BuiltinScenario])> {
+    pub(crate) fn scenarios(&self, algorithm: &str) -> Option<(&'static CatalogEntry, &[BuiltinScenario])> {
         self.all_scenarios()
             .iter()
             .find(|(entry, _)| entry.card.id == algorithm)
@@ -122,13 +122,10 @@ impl Explore {
         self.glossary.concepts().collect()
     }
 
-    /// Opens at the last page, or at the course if that was the list of commands.
+    /// Starts with an empty search.
     pub(in crate::session) fn open(&mut self) {
         self.query.clear();
-        if self.page == ExplorePage::Commands {
-            self.page = ExplorePage::Course;
-        }
-        self.entry_page = self.page;
+        (self.page, self.entry_page, self.chosen) = (ExplorePage::Course, ExplorePage::Course, 0);
     }
 
     /// Clears the search, or else returns to the entry page. Returns whether anything changed.
@@ -161,7 +158,7 @@ impl Explore {
     pub(in crate::session) fn update(&mut self, message: ExploreMessage, shown: &Shown) -> Response {
         match message {
             ExploreMessage::Show(page) => {
-                (self.page, self.query) = (page, String::new());
+                (self.page, self.query, self.chosen) = (page, String::new(), 0);
                 if !matches!(shown.view.panel, Panel::Explore | Panel::Search) {
                     self.entry_page = page;
                     return Response::with_changes([SessionChange::ShowPanel(Panel::Explore)]);

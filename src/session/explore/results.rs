@@ -1,20 +1,21 @@
 //! The list under the search field: pages of the guides and everything else that was found, in groups.
 
 use crate::catalog;
-use crate::explore::{Page, PageKind, SearchTarget};
+use crate::explore::{Page, PageKind, SearchHit, SearchTarget};
+use crate::session::commands;
 use crate::session::explore::found::MAX_RESULTS;
 use crate::session::explore::page::Explore;
+use crate::session::explore::places::{self, PLAYGROUND_WORDS};
+use crate::session::message::ExplorePage;
 use crate::session::shown::Shown;
 
 /// Most rows in a group of pages that don't come first.
 const MAX_TRAILING_PAGES: usize = 4;
 
-/// What people call a playground.
-const PLAYGROUND_WORDS: [&str; 5] = ["playground", "sandbox", "free run", "free play", "live demo"];
-
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Results {
     /// A sentence about the part of the query that Orrery doesn't cover, or that it takes for a typo.
+    /// Above the runs of a concept or a property, it says what they have in common.
     pub gap: Option<String>,
     pub groups: Vec<ResultGroup>,
 }
@@ -41,6 +42,8 @@ pub enum Destination {
     InApp(SearchTarget),
     /// The address of a page, relative to the app.
     Page(String),
+    /// Another list inside the search.
+    List(ExplorePage),
 }
 
 impl Results {
@@ -52,6 +55,66 @@ impl Results {
 impl Explore {
     /// The results for a query. The group with the best answer comes first.
     pub(crate) fn results(&self, query: &str, shown: &Shown) -> Results {
+        if query.trim().is_empty() {
+            return self.list(shown);
+        }
+        let (mut results, (rows, is_named)) = (self.content(query, shown), places::find(query, shown));
+        if !rows.is_empty() {
+            if results.gap.take().is_some() {
+                // The other results were guesses about a word that turns out to be known.
+                results.groups.clear();
+            }
+            let index = if is_named { 0 } else { results.groups.len() };
+            results.groups.insert(index, ResultGroup { title: "Places", rows, more: 0 });
+        }
+        results
+    }
+
+    /// What the search offers while its field is empty.
+    fn list(&self, shown: &Shown) -> Results {
+        let group = |title, rows| ResultGroup { title, rows, more: 0 };
+        let row = |thing, title: &'static str, about| ResultRow {
+            destination: Destination::InApp(thing),
+            title: title.to_owned(),
+            about: self.result_caption(&SearchHit { thing, title, about }, shown),
+        };
+        let list_row = |page, title: &str, about: &str| ResultRow {
+            destination: Destination::List(page),
+            title: title.to_owned(),
+            about: about.to_owned(),
+        };
+        let groups = match self.page {
+            ExplorePage::Commands => {
+                let rows =
+                    (0..).zip(commands()).map(|(number, command)| row(SearchTarget::Command(number), command.name, ""));
+                vec![group("Commands", rows.collect())]
+            }
+            ExplorePage::Concepts => {
+                let concepts = self.concepts().into_iter();
+                let rows = concepts.map(|concept| row(SearchTarget::Concept(concept), concept.name, concept.meaning));
+                vec![group("Concepts", rows.collect())]
+            }
+            ExplorePage::Concept(_) | ExplorePage::Property(_) => {
+                let Some(shelf) = self.shelves(shown).pop() else { return Results::default() };
+                let cards = shelf.cards.iter();
+                let rows = cards.filter_map(|card| {
+                    Some(row(SearchTarget::Scenario(card.algorithm, card.scenario?), card.title, ""))
+                });
+                let gap = Some(format!("{}: {}", shelf.title, shelf.about));
+                return Results { gap, groups: vec![group("Runs", rows.collect())] };
+            }
+            _ => {
+                let concepts =
+                    list_row(ExplorePage::Concepts, "All concepts", "Look up a term and the runs that show it.");
+                let commands = list_row(ExplorePage::Commands, "All commands", "See the commands and their shortcuts.");
+                vec![group("Places", places::all(shown)), group("Lists", vec![concepts, commands])]
+            }
+        };
+        Results { gap: None, groups }
+    }
+
+    /// The results other than places.
+    fn content(&self, query: &str, shown: &Shown) -> Results {
         if let Some(playgrounds) = self.playgrounds(query) {
             return Results { gap: None, groups: vec![playgrounds] };
         }

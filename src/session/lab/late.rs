@@ -268,7 +268,7 @@ fn choices_after_curve(
     too_late: Option<u32>,
 ) -> Vec<(String, SessionMessage)> {
     if question.is_solved() {
-        return vec![("Back to the run".to_owned(), TooLateMessage::Close.into())];
+        return vec![("Close".to_owned(), TooLateMessage::Close.into())];
     }
     let mut choices = Vec::new();
     if let Some(event) = too_late.filter(|event| *event != shown.playback.event) {

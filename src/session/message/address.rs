@@ -1,8 +1,8 @@
 //! Reads the parts of an address as messages: its fragment, and the part of the app that `?open=` names.
 
 use super::{
-    ChallengeMessage, DrawMessage, ExploreMessage, ExplorePage, LabMessage, LessonMessage, OpenMessage, Panel,
-    PanelMessage, QuestionMessage, RunMessage, SessionMessage, WriteMessage,
+    ChallengeMessage, DrawMessage, LabMessage, LessonMessage, OpenMessage, Panel, PanelMessage, QuestionMessage,
+    RunMessage, SessionMessage, WriteMessage,
 };
 use crate::lab;
 use crate::lesson::Attempt;
@@ -50,11 +50,20 @@ pub fn open_message(run: String) -> SessionMessage {
     }
 }
 
-/// The message that shows a part of the app, while a run of this algorithm is open.
-pub fn part_message(name: &str, algorithm: &'static str) -> Result<SessionMessage, &'static str> {
+/// The address of a part that is among the guides, while a run of this algorithm is open.
+#[cfg(target_arch = "wasm32")]
+pub fn part_address(name: &str, algorithm: &str) -> Option<String> {
+    match name {
+        "explore" => Some("guides/".to_owned()),
+        "about" => super::route::hub_tabs(algorithm).into_iter().next().map(|(_, guide)| guide),
+        _ => None,
+    }
+}
+
+/// The message that shows a part without leaving the app.
+pub fn part_message(name: &str) -> Result<SessionMessage, &'static str> {
     Ok(match name {
-        "explore" => PanelMessage::Show(Panel::Explore).into(),
-        "scenarios" => ExploreMessage::Show(ExplorePage::Algorithm(algorithm)).into(),
+        "explore" | "scenarios" => PanelMessage::Show(Panel::Explore).into(),
         "search" => PanelMessage::Show(Panel::Search).into(),
         "learn" => PanelMessage::Show(Panel::Learn).into(),
         "open" => PanelMessage::Show(Panel::Open).into(),

@@ -28,6 +28,10 @@ pub fn hub_tabs(algorithm_id: &str) -> Vec<(&'static str, String)> {
 pub enum Page {
     #[default]
     Run,
+    Home,
+    Scenarios,
+    /// An algorithm's pseudocode or program, with its assumptions and costs.
+    Code,
     Practice,
     /// The introduction of the open lesson.
     Idea,
@@ -43,7 +47,9 @@ pub enum Page {
 }
 
 /// The pages that `?page=` can name. The address of any other page is a fragment.
-const NAMED_PAGES: [(&str, Page); 7] = [
+const NAMED_PAGES: [(&str, Page); 9] = [
+    ("scenarios", Page::Scenarios),
+    ("code", Page::Code),
     ("practice", Page::Practice),
     ("summary", Page::Summary),
     ("teach", Page::Teach),
@@ -60,8 +66,9 @@ impl Page {
     /// The released panel that is open while this page is shown.
     pub fn panel(self) -> Panel {
         match self {
-            Page::Run => Panel::None,
+            Page::Run | Page::Home => Panel::None,
             Page::Practice | Page::Idea | Page::Summary | Page::Teach | Page::Lecture | Page::Grades => Panel::Learn,
+            Page::Scenarios | Page::Code => Panel::Explore,
             Page::Lab => Panel::Lab,
             Page::Create => Panel::Open,
             Page::Draw => Panel::Draw,
@@ -71,7 +78,8 @@ impl Page {
     /// The name of the place that it belongs to. A run can belong to any of them.
     pub fn place(self) -> Option<&'static str> {
         match self {
-            Page::Run => None,
+            Page::Run | Page::Home => None,
+            Page::Scenarios | Page::Code => Some("Algorithms"),
             Page::Practice | Page::Idea | Page::Summary | Page::Lab => Some("Practice"),
             Page::Teach | Page::Lecture | Page::Grades => Some("Teach"),
             Page::Create | Page::Draw => Some("Create"),
@@ -116,9 +124,34 @@ impl Route {
     }
 }
 
+/// The parameters that ask for something other than the home page. `static/boot.js` has the same list.
+const AWAY_FROM_HOME: [&str; 11] =
+    ["algorithm", "charts", "compare", "embed", "open", "page", "picture", "present", "tool", "view", "vote"];
+
+/// Whether this query leads to the home page. The search opens over it, and other sites add parameters of their own.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub fn is_home_query(query: &str) -> bool {
+    let pairs = query.trim_start_matches('?').split('&').filter(|pair| *pair != "open=search");
+    pairs.filter_map(|pair| pair.split('=').next()).all(|name| !AWAY_FROM_HOME.contains(&name))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_tab_of_a_hub_is_empty() {
+        let questions = crate::question::Questions::shipped();
+        for entry in crate::catalog::ALL {
+            let (id, scenarios) = (entry.card.id, (entry.scenarios)());
+            assert_eq!(hub_tabs(id).len(), 5, "{id}");
+            let has_question = scenarios.iter().any(|scenario| questions.of_scenario(id, scenario.id).count() > 0);
+            assert!(has_question, "{id} needs a scenario with a question");
+            let is_program = orrery_atlas::internal::listed_program(id).is_some();
+            assert!(is_program || !entry.card.pseudocode.is_empty(), "{id} needs pseudocode");
+        }
+        assert_eq!(hub_tabs("program"), []);
+    }
 
     #[test]
     fn a_route_is_read_back_from_its_query() {

@@ -129,7 +129,7 @@ pub enum Panel {
     None,
     /// Runs by chapter, and one search over everything.
     Explore,
-    /// Explore, with the search ready for typing.
+    /// The search, which lies over any page.
     Search,
     /// Every fork, with what can be done with it.
     Forks,

@@ -3,7 +3,7 @@
 use crate::catalog;
 use crate::lesson::{ALL_LESSON_IDS, CHALLENGES_FILE_ID, Lesson};
 use crate::question::QuestionRef;
-use crate::session::explore::cards::algorithms_in_explore;
+use crate::session::explore::cards::algorithms_in_search;
 use crate::session::message::Panel;
 use crate::session::session::Session;
 
@@ -81,7 +81,7 @@ impl Session {
         let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.clone());
         let shown = self.run.shipped.as_ref().map(|_| self.run.entry.card.id.to_owned());
         let of_lecture = self.workspace.lectures.open.iter().flat_map(|open| open.lecture.algorithms());
-        let others = algorithms_in_explore(self)
+        let others = algorithms_in_search(self)
             .into_iter()
             .chain(self.workspace.learning.algorithms_of_lessons(self))
             .chain(of_lecture)
@@ -112,7 +112,7 @@ impl Session {
             || self.waiting.pending_beat.is_some()
             || !learning.submissions.rows.is_empty();
         // The search knows challenges by their goals.
-        let is_searching = matches!(self.view.panel, Panel::Explore | Panel::Search);
+        let is_searching = self.view.panel == Panel::Search;
         let lacks_challenges = (needs_lessons || is_searching) && self.workspace.challenges.list().is_empty();
         let lessons = ALL_LESSON_IDS.iter().copied().filter(|id| needs_lessons && learning.lessons().get(id).is_none());
         let wanted = lessons.chain(lacks_challenges.then_some(CHALLENGES_FILE_ID));

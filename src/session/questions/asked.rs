@@ -111,7 +111,7 @@ pub(in crate::session) fn update_question(stage: &mut Stage<'_>, message: Questi
         QuestionMessage::Next => match next_question(stage) {
             Some(next) => go_to_question(stage, next),
             None if stage.run.shipped.is_some() && stage.questions.exercise.questions.is_empty() => show_summary(stage),
-            None => stage.notify("That was the last question here. You can find more in Explore.".to_owned()),
+            None => stage.notify("That was the last question here. You can find more under Practice.".to_owned()),
         },
         QuestionMessage::ShowSummary => show_summary(stage),
         QuestionMessage::Leave => stage.questions.active = None,
@@ -239,7 +239,7 @@ fn ask_first_question(stage: &mut Stage<'_>) {
     let question = stage.view.questions.of_scenario(id, scenario).next().cloned();
     match question {
         Some(question) => ask_question(stage, Rc::new(question), 0),
-        None => stage.refuse("This run has no question. You can find scenarios with questions in Explore.".to_owned()),
+        None => stage.refuse("This run has no question. You can find questions under Practice.".to_owned()),
     }
 }
 

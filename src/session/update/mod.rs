@@ -3,6 +3,7 @@
 //! Only this folder and `tools.rs` know all features. The features never call back.
 
 mod files;
+mod home;
 mod kinds;
 mod limits;
 mod panels;

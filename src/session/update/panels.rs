@@ -21,11 +21,17 @@ impl Session {
             (Panel::Learn, Page::Summary) if learning.finished_lesson.is_none() => Page::Practice,
             (Panel::Learn, Page::Lecture) if lectures.selected.is_none() => Page::Teach,
             (Panel::Learn, Page::Grades) if learning.submissions.rows.is_empty() => Page::Teach,
-            (_, page) if page != Page::Run && page.panel() == panel => return self.last_route.clone(),
+            (_, page) if panel != Panel::None && page.panel() == panel => return self.last_route.clone(),
+            (Panel::Explore, _) => {
+                let plan = self.recording().plan();
+                let is_built_in = plan.program.is_none() && plan.recorded.is_none();
+                return Route { page: Page::Scenarios, algorithm: is_built_in.then(|| self.card().id.to_owned()) };
+            }
             (Panel::Learn, _) => Page::Practice,
             (Panel::Open, _) => Page::Create,
             (Panel::Draw, _) => Page::Draw,
             (Panel::Lab, _) => Page::Lab,
+            _ if self.is_home() => Page::Home,
             _ => Page::Run,
         };
         page.into()
@@ -35,8 +41,10 @@ impl Session {
         self.workspace.learning.idea = None;
         // The network may be back, so the lists get another chance to load.
         self.waiting.failed_lesson_files.clear();
+        self.workspace.lectures.has_load_failed = false;
         match route.page {
-            Page::Draw => self.update(DrawMessage::Show),
+            Page::Home => self.go_home(),
+            Page::Draw if self.workspace.drawing.text.is_empty() => self.update(DrawMessage::Show),
             page => self.update(PanelMessage::Show(page.panel())),
         }
         self.last_route = route;
@@ -64,7 +72,7 @@ impl Session {
         if stop_opening(stage) {
             return;
         }
-        // Explore first goes back a page; `Panel::Search` closes at once.
+        // A program that browses the shelves first goes back a page.
         if stage.view.panel == Panel::Explore && features.explore.go_back() {
             return;
         }
@@ -76,6 +84,7 @@ impl Session {
         } else if stage.view.panel != Panel::None {
             stage.view.panel = if stage.view.panel == Panel::Search { page.panel() } else { Panel::None };
             stage.view.keymap.awaits = None;
+            features.explore.open();
         } else if stage.selection.split.open || stage.drawer.is_some() && !stage.selection.group.is_empty() {
             end_split(stage);
         } else if stage.view.looks.moving {

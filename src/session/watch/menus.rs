@@ -215,7 +215,7 @@ fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
         .map(|micros| fault("Delay", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
     let faults = [
         fault("Drop", GlyphKind::Lost, "x", Fault::Drop { message }),
-        fault("Hold back", GlyphKind::IconHold, "h", Fault::Hold { message }),
+        fault("Hold", GlyphKind::IconHold, "h", Fault::Hold { message }),
         fault("Release", GlyphKind::IconRelease, "r", Fault::Release { message }),
         fault("Duplicate", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
     ];

@@ -11,7 +11,7 @@ use yew::Callback;
 use super::arguments::{self, CallOptions};
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
-use crate::session::address::part_message;
+use crate::session::address::{part_address, part_message};
 use crate::session::outside;
 use crate::session::page::figure::NETWORK_SHARE;
 use crate::session::{
@@ -99,6 +99,7 @@ fn open(text: String) -> Result<(), JsValue> {
 /// Changes the session synchronously, then tells the page to redraw.
 pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     with_session(|session, on_change| {
+        session.borrow_mut().under_home = None;
         let result = match STAYS_CALM.get() {
             true => mutate(&mut session.borrow_mut()),
             false => session.borrow_mut().without_narration(mutate),
@@ -143,8 +144,14 @@ impl Orrery {
     /// Opens a part of the app by its name, as the links in the guides do. The view stays as it is.
     pub fn show(&self, name: &str) -> Result<(), JsValue> {
         let algorithm = with_session(|session, _| Ok(session.borrow().run.entry.card.id))?;
-        let message = part_message(name, algorithm).map_err(js_error)?;
+        if let Some(address) = part_address(name, algorithm).filter(|_| !browser::is_embedded()) {
+            return browser::follow_link(&address).ok_or_else(|| js_error("the browser didn't open the guides"));
+        }
+        let message = part_message(name).map_err(js_error)?;
         with_session(|session, on_change| {
+            if name != "search" {
+                session.borrow_mut().under_home = None;
+            }
             session.borrow_mut().update(message);
             on_change.emit(());
             Ok(())

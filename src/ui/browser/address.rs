@@ -10,7 +10,7 @@ use crate::question::QuestionRef;
 use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
 pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
-use crate::session::route::{Page, Route};
+use crate::session::route::{Page, Route, is_home_query};
 use crate::session::{Input, Picture, PlayMessage, RunMessage, Session, Tool};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
@@ -59,7 +59,24 @@ pub fn named_algorithm() -> Option<String> {
 
 /// The page that the query names. It counts only if the address names no run.
 pub fn named_route() -> Option<Route> {
+    if names_home() {
+        return Some(Page::Home.into());
+    }
     Route::read(&browser::query()).filter(|_| browser::run_in_address().is_empty() && !browser::is_embedded())
+}
+
+/// Whether the address asks for nothing but the site itself.
+pub fn names_home() -> bool {
+    is_home_query(&browser::query()) && browser::run_in_address().is_empty() && !browser::is_presenting()
+}
+
+/// The message that leads to one of the app's own addresses without loading the page again, if there is one.
+pub fn input_for(address: &str) -> Option<Input> {
+    match address.strip_prefix("?algorithm=").and_then(|rest| rest.strip_suffix("&page=playground")) {
+        Some(algorithm) => Some(Input::Play(PlayMessage::Open(Some(algorithm.to_owned())))),
+        None if address.starts_with('#') => Some(open_message(address.to_owned()).into()),
+        None => Route::read(address).map(Input::Go),
+    }
 }
 
 /// Whether the address has `page=playground`.
@@ -178,7 +195,7 @@ impl Address {
             Page::Run if is_new_run && is_unnamed && !session.run.left.is_empty() => {
                 write_entry(HistoryEntry::Current, &browser::address_with(&session.run.left), None);
             }
-            Page::Run if !is_new_run => {
+            Page::Run if !is_new_run && !browser::has_own_page() => {
                 if is_unnamed {
                     self.write_if_loaded(session, HistoryEntry::Current);
                 }
@@ -267,6 +284,8 @@ impl Address {
     /// The address of a page that isn't named by its run.
     fn page_address(&self, session: &Session) -> Option<String> {
         let fragment = match self.route.page {
+            Page::Home if is_home_query(&browser::query()) => return Some(browser::path() + &browser::query()),
+            Page::Home => return Some(browser::path()),
             Page::Lab => Some(session.workspace.labs.link.clone()),
             Page::Draw => session.workspace.drawing.worksheet_link(),
             _ => None,

@@ -24,11 +24,11 @@ pub type Terms = Vec<(Range<usize>, &'static str)>;
 pub fn heading(shown: &Shown, heading: &Heading, extra: Html, dispatch: &Callback<Input>) -> Html {
     let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
     let title = html! {
-        <>
+        <p class="title-line">
             <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button>
             <span>{ heading.title.iter().map(|part| format!(" · {part}")).collect::<String>() }</span>
             { extra }
-        </>
+        </p>
     };
     heading_under(title, shown, heading, dispatch)
 }
@@ -39,7 +39,7 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
     let terms = tools.map(|tools| (tools.glossary_terms)(shown, &heading.detail, dispatch)).unwrap_or_default();
     html! {
         <div id={HEADING_ID} class="ask">
-            <p class="title-line">{ title }</p>
+            { title }
             <h1>
                 if let Some(is_correct) = heading.verdict {
                     <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }

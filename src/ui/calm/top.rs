@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use super::first_question_message;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::{PLACES, Page, Route};
@@ -30,6 +29,7 @@ struct Header {
 impl Header {
     fn new(shown: &Shown, route: Route) -> Header {
         let of_run = match shown.recording().plan() {
+            _ if route.page == Page::Home => "",
             _ if shown.is_in_lesson() || shown.is_in_challenge() => "Practice",
             plan if plan.program.is_some() || plan.recorded.is_some() => "Create",
             _ => "Algorithms",
@@ -53,6 +53,17 @@ pub fn header(shown: &Shown, route: &Route, actions: Html, dispatch: &Callback<I
     draw(&Header::new(shown, route.clone()), actions, html! {}, dispatch)
 }
 
+/// The header of charts or a comparison, which ends with the button that closes them.
+pub fn closable_header(
+    shown: &Shown,
+    actions: Html,
+    on_close: Callback<MouseEvent>,
+    dispatch: &Callback<Input>,
+) -> Html {
+    let close = html! { <button type="button" class="boxed" onclick={on_close}>{ icon(GlyphKind::IconClose) }{ "Close" }</button> };
+    draw(&Header::new(shown, Page::Run.into()), actions, close, dispatch)
+}
+
 /// On a phone, the places and `actions` move into a menu, and `last` stays beside it.
 fn draw(header: &Header, actions: Html, last: Html, dispatch: &Callback<Input>) -> Html {
     let search = on_click_send(dispatch, PanelMessage::Show(Panel::Search));
@@ -60,7 +71,7 @@ fn draw(header: &Header, actions: Html, last: Html, dispatch: &Callback<Input>) 
     let actions = html! { <>{ actions }{ next_theme_button(header.theme, dispatch) }</> };
     html! {
         <header class="top">
-            <a class="brand" href={browser::path()} title="Go to the home page" onclick={on_follow_send(dispatch, first_question_message())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</a>
+            <a class="brand" href={browser::path()} title="Go to the home page" onclick={on_follow_send(dispatch, Input::Go(Page::Home.into()))}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</a>
             <nav class="places" aria-label="Main navigation">{ places.clone() }</nav>
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
                 { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ header.search_key.clone() }</kbd>

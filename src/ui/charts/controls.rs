@@ -13,6 +13,7 @@ use crate::charts::viewer::{ChartMessage, Viewer};
 use crate::model::Time;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::ui::browser::browser;
+use crate::ui::own_page::Playback;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 
@@ -183,20 +184,15 @@ pub fn step_button(frame: &Frame<'_>, label: &'static str, count: i64, is_at_lim
 
 pub fn foot(frame: &Frame<'_>, viewer: &Viewer) -> Html {
     let (now, end, step) = (viewer.now(), viewer.end(), viewer.step_length());
-    let (glyph, label) = match viewer.is_playing {
-        true => (GlyphKind::IconPause, "Pause"),
-        false => (GlyphKind::IconPlay, if now >= end { "Play from the start" } else { "Play" }),
-    };
+    let playback = Playback { is_playing: viewer.is_playing, is_at_start: now == Time::ZERO, is_at_end: now >= end };
+    let messages =
+        [ChartMessage::Seek(Time::ZERO), ChartMessage::Step(-1), ChartMessage::TogglePlay, ChartMessage::Step(1)];
     let oninput = frame.send.reform(move |event: InputEvent| {
         Message::Chart(ChartMessage::Seek(Time(step.saturating_mul(browser::field_number(&event).unwrap_or(0)))))
     });
     html! {
         <>
-            <div class="measures-playback">
-                { step_button(frame, "Earlier", -1, now == Time::ZERO) }
-                <button type="button" class="boxed" aria-label={label} title={label} onclick={frame.on_click(ChartMessage::TogglePlay)}>{ icon(glyph) }</button>
-                { step_button(frame, "Later", 1, now >= end) }
-            </div>
+            { playback.buttons(messages.map(|message| frame.on_click(message))) }
             <div id={TIMELINE_ID} class="measures-timeline">
                 <input type="range" aria-label="Timeline" aria-valuetext={format!("{} of {}", duration_text(now.0), duration_text(end.0))}
                     max={end.0.div_ceil(step).to_string()} value={now.0.div_ceil(step).to_string()} {oninput} />

@@ -8,22 +8,21 @@ use yew::html::Scope;
 use super::{Charts, Message};
 use crate::charts::viewer::ChartMessage;
 use crate::session::Panel;
-use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::own_page;
+use crate::ui::own_page::{self, Props};
 
 /// More steps than any timeline or sweep has.
 const ALL_STEPS: i64 = 100_000;
 
-pub fn listeners(link: &Scope<Charts>, session: &SharedSession) -> Vec<EventListener> {
-    let session = session.clone();
+pub fn listeners(link: &Scope<Charts>, props: &Props) -> Vec<EventListener> {
+    let props = props.clone();
     let messages: [fn() -> Message; 2] = [|| Message::Navigated, || Message::Repaint];
-    own_page::listeners(link, messages, move |event, link| handle_key(event, link, &session))
+    own_page::listeners(link, messages, move |event, link| handle_key(event, link, &props))
 }
 
-fn handle_key(event: &KeyboardEvent, link: &Scope<Charts>, session: &SharedSession) {
+fn handle_key(event: &KeyboardEvent, link: &Scope<Charts>, props: &Props) {
     let (is_shown, key) = (link.get_component().is_some_and(|host| host.page.is_some()), event.key());
-    if !is_shown || key == "/" || session.borrow().view.panel != Panel::None {
+    if !is_shown || key == "/" || props.session.borrow().view.panel != Panel::None {
         return;
     }
     event.stop_propagation();
@@ -31,6 +30,9 @@ fn handle_key(event: &KeyboardEvent, link: &Scope<Charts>, session: &SharedSessi
     // The arrow keys scroll a table.
     let is_table = target.as_ref().is_some_and(|target| target.matches(".measures-tables").unwrap_or(false));
     if is_table || browser::consumes_key(target, &key) || event.alt_key() || event.ctrl_key() || event.meta_key() {
+        return;
+    }
+    if own_page::pass_on_key(event, props) {
         return;
     }
     let steps = if event.shift_key() { 10 } else { 1 };

@@ -50,7 +50,10 @@ pub fn has_measures(shown: &Shown) -> bool {
 pub enum Message {
     /// The browser has gone to another entry of its history.
     Navigated,
+    /// The session has something else to show.
     Leave,
+    /// Goes back to where the user was.
+    Close,
     Command(ChartsCommand),
     /// The session has opened a scenario that is meant to be seen as charts.
     ShowScenario,
@@ -79,6 +82,8 @@ pub struct Charts {
     session_state: SessionState,
     /// The last run of the session that was checked for whether it opens as charts.
     checked_run: Option<(u32, String)>,
+    /// Whether the user came here from the run that the session still has open.
+    is_over_run: bool,
     is_page_new: bool,
     rendered_at: f64,
     work_timer: Option<Timeout>,
@@ -98,12 +103,13 @@ impl Component for Charts {
             pictures: Pictures::new(),
             session_state: session_state(&ctx.props().session.borrow()),
             checked_run: None,
+            is_over_run: false,
             is_page_new: false,
             rendered_at: 0.0,
             work_timer: None,
             tick_timer: None,
             write_timer: None,
-            _listeners: input::listeners(ctx.link(), &ctx.props().session),
+            _listeners: input::listeners(ctx.link(), ctx.props()),
         };
         host.open_address(ctx);
         host.follow_session(ctx);
@@ -120,6 +126,7 @@ impl Component for Charts {
         match message {
             Message::Navigated => self.open_address(ctx),
             Message::Leave => self.leave(ctx),
+            Message::Close => self.close(ctx),
             Message::Command(command) => self.run_command(ctx, command),
             // The charts take the scenario's place in the history, so that Back leads to where the user came from.
             Message::ShowScenario => self.open_session_run(ctx, View::Time, HistoryEntry::Current),
@@ -166,7 +173,7 @@ impl Component for Charts {
                 // Yew 0.22 finds an empty component by the node after it, and panics if the same render removes that node.
                 <span hidden=true></span>
                 if let Some(page) = &self.page {
-                    <div class="measures" inert={session.view.panel != Panel::None}>{
+                    <div class="own-page measures" inert={session.view.panel != Panel::None}>{
                         match page {
                             Ok(viewer) => page::charts(&frame, viewer),
                             Err(error) => page::failure(&frame, error),
@@ -247,6 +254,9 @@ impl Charts {
     fn open_session_run(&mut self, ctx: &Context<Self>, view: View, entry: HistoryEntry) {
         let session = ctx.props().session.borrow();
         let state = ChartState::of_fork(session.document(), session.recording(), view);
+        // A built-in scenario that opens as charts was never on screen as a run, but a program's editor was.
+        let was_seen = entry == HistoryEntry::New || session.recording().plan().program.is_some();
+        self.is_over_run = was_seen && own_page::is_at_run(&session);
         drop(session);
         self.open(ctx, state, entry);
     }
@@ -262,6 +272,18 @@ impl Charts {
         }
     }
 
+    fn close(&mut self, ctx: &Context<Self>) {
+        self.write_address();
+        if self.is_over_run {
+            self.leave(ctx);
+        } else if !location::go_back() {
+            match self.viewer().and_then(|viewer| viewer.document_of(0)) {
+                Some(run) => watch(ctx, &run),
+                None => _ = browser::follow_link("guides/"),
+            }
+        }
+    }
+
     fn leave(&mut self, ctx: &Context<Self>) {
         if browser::query_parameter("charts").is_some() {
             self.write_address();
@@ -273,6 +295,7 @@ impl Charts {
 
     fn show(&mut self, ctx: &Context<Self>, page: Option<Result<Viewer, ChartError>>) {
         (self.is_page_new, self.tick_timer, self.write_timer) = (page.is_some(), None, None);
+        self.is_over_run &= page.is_some();
         self.page = page;
         self.work(ctx, FIRST_SLICE_MS);
         if self.page.is_some() {

@@ -1,4 +1,4 @@
-//! The elements of the charts' page: its top bar, its heading, and the views of one run and of two.
+//! The elements of the charts' page: its heading, and the views of one run and of two.
 
 use orrery_core::internal::{Amount, MeasuredRun, duration_text};
 use orrery_scene::internal::{Split, sentence_case};
@@ -13,10 +13,10 @@ use crate::charts::totals::{Total, totals};
 use crate::charts::viewer::{ChartMessage, Results, Viewer};
 use crate::charts::words::{self, Heading};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ChartsCommand, Input, Panel, PanelMessage, Shown};
+use crate::session::{ChartsCommand, Input, Shown};
 use crate::ui::browser::browser;
-use crate::ui::widgets::buttons::{on_click_send, theme_button};
-use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::own_page;
+use crate::ui::widgets::icon::icon;
 
 /// What every part of the page needs.
 pub struct Frame<'a> {
@@ -58,7 +58,7 @@ impl Frame<'_> {
 pub fn failure(frame: &Frame<'_>, error: &ChartError) -> Html {
     html! {
         <>
-            { top_bar(frame, None) }
+            { header(frame, false) }
             <main class="measures-heading">
                 <h1 id={HEADING_ID} tabindex="-1">{ "The charts can’t be opened." }</h1>
                 <p role="alert">{ error.to_string() }</p>
@@ -73,7 +73,7 @@ pub fn charts(frame: &Frame<'_>, viewer: &Viewer) -> Html {
     let spoken = if viewer.is_playing || viewer.is_working() { String::new() } else { headline.clone() };
     html! {
         <>
-            { top_bar(frame, Some(viewer)) }
+            { header(frame, true) }
             <main>
                 <div class="measures-heading">
                     { context_line(frame, viewer) }
@@ -93,32 +93,24 @@ pub fn charts(frame: &Frame<'_>, viewer: &Viewer) -> Html {
                         View::Sweep => sweep::stage(frame, viewer),
                     } }
                 </div>
-                <div class="measures-foot">{ if view == View::Sweep { sweep::foot(frame, viewer) } else { controls::foot(frame, viewer) } }</div>
+                <div class="foot measures-foot">{ if view == View::Sweep { sweep::foot(frame, viewer) } else { controls::foot(frame, viewer) } }</div>
                 <p class="unseen" role="status">{ spoken }</p>
             </main>
         </>
     }
 }
 
-fn top_bar(frame: &Frame<'_>, viewer: Option<&Viewer>) -> Html {
+fn header(frame: &Frame<'_>, has_link: bool) -> Html {
+    let on_copy = has_link.then(|| frame.send.reform(|_| Message::Command(ChartsCommand::CopyLink)));
+    own_page::header(frame.shown, on_copy, frame.send.reform(|_| Message::Close), frame.dispatch)
+}
+
+fn view_switch(frame: &Frame<'_>, viewer: &Viewer) -> Html {
     let tab = |view: View| {
-        let is_current = viewer.is_some_and(|viewer| viewer.state.view == view);
-        html! { <button type="button" aria-current={is_current.then_some("page")} onclick={frame.on_click(ChartMessage::Show(view))}>{ view.label() }</button> }
+        let current = (viewer.state.view == view).then_some("page");
+        html! { <button type="button" aria-current={current} onclick={frame.on_click(ChartMessage::Show(view))}>{ view.label() }</button> }
     };
-    html! {
-        <header class="measures-top">
-            <span class="measures-brand">{ sized_icon(GlyphKind::IconOrrery, 20, "") }<span>{ "Orrery" }</span></span>
-            if viewer.is_some() { <nav aria-label="Charts">{ for View::ALL.map(tab) }</nav> }
-            <div class="measures-actions">
-                <button type="button" aria-label="Search" title="Search" onclick={on_click_send(frame.dispatch, PanelMessage::Show(Panel::Search))}>{ icon(GlyphKind::IconSearch) }</button>
-                { theme_button(frame.shown, frame.dispatch) }
-                if viewer.is_some() {
-                    <button type="button" onclick={frame.send.reform(|_| Message::Command(ChartsCommand::CopyLink))}>{ icon(GlyphKind::IconShare) }{ "Copy link" }</button>
-                }
-                <button type="button" class="boxed" onclick={frame.send.reform(|_| Message::Leave)}>{ icon(GlyphKind::IconClose) }{ "Close" }</button>
-            </div>
-        </header>
-    }
+    html! { <nav class="own-switch" aria-label="Charts">{ for View::ALL.map(tab) }</nav> }
 }
 
 /// The program's name, and its scenarios to choose from.
@@ -149,6 +141,7 @@ fn context_line(frame: &Frame<'_>, viewer: &Viewer) -> Html {
             } else {
                 <span>{ &title }</span>
             }
+            { view_switch(frame, viewer) }
         </div>
     }
 }

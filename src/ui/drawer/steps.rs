@@ -72,10 +72,15 @@ fn matches(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>) -> H
 /// Each row has an event, its sentence, and whether it is a key event.
 fn list(shown: &Shown, rows: Vec<(u32, String, bool)>, dispatch: &Callback<Input>) -> Html {
     let current = shown.playback.event;
+    // Several exchanges can start at the same event.
+    let key = |index: usize, event: u32| {
+        let earlier = rows[..index].iter().filter(|row| row.0 == event).count();
+        format!("{event}-{earlier}")
+    };
     html! {
         <ol class="events" aria-label="Steps">
-            for (event, sentence, is_key) in rows {
-                <li key={event}>
+            for (index, (event, sentence, is_key)) in rows.iter().cloned().enumerate() {
+                <li key={key(index, event)}>
                     <button type="button" class={classes!(is_key.then_some("is-interesting"), (event > current).then_some("is-future"))}
                         aria-current={(event == current).then_some("step")} onclick={on_click_send(dispatch, PlaybackMessage::Seek(event))}>
                         <span class="number">{ event }</span><span>{ with_names(shown, &sentence) }</span>

@@ -35,11 +35,6 @@ fn view_box(figure: &Figure) -> String {
     format!("0 0 {} {}", figure.width, figure.height)
 }
 
-/// The figure on a card.
-pub fn thumbnail(figure: &Figure, dispatch: &Callback<Input>) -> Html {
-    html! { <svg class="lab-figure" viewBox={view_box(figure)} aria-hidden="true">{ shapes(figure, dispatch) }</svg> }
-}
-
 /// The figure on the page.
 pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
     let onpointermove = {

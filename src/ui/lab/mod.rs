@@ -1,6 +1,4 @@
-//! Laboratories: their cards in Explore, and the page of the one that is open.
-//!
-//! One component shows both, because both wait for the same texts and styles.
+//! The page of the open lab, which waits for its texts and styles.
 
 mod figure;
 mod page;
@@ -12,9 +10,8 @@ use yew::prelude::*;
 
 use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
-use super::widgets::buttons::on_click_send;
-use crate::lab::{Badges, Lab, LabKind, LabTexts, TOO_LATE_BADGE};
-use crate::session::{Input, LabMessage, TooLateMessage};
+use crate::lab::LabTexts;
+use crate::session::Input;
 
 thread_local! {
     /// The laboratories' texts, once they and the styles have arrived.
@@ -24,14 +21,9 @@ thread_local! {
 /// Windows in which figures are drawn for a phone, as in `lab.css`.
 const NARROW_WINDOW_QUERY: &str = "(max-width: 600px)";
 
-/// Cards of all laboratories.
-pub fn cards(badges: Badges, dispatch: &Callback<Input>) -> Html {
-    html! { <Laboratories session={None::<SharedSession>} {badges} dispatch={dispatch.clone()} /> }
-}
-
 /// The open laboratory.
 pub fn page(session: &SharedSession, dispatch: &Callback<Input>) -> Html {
-    html! { <Laboratories session={Some(session.clone())} dispatch={dispatch.clone()} /> }
+    html! { <Laboratories session={session.clone()} dispatch={dispatch.clone()} /> }
 }
 
 struct Laboratories {
@@ -42,18 +34,14 @@ struct Laboratories {
 
 #[derive(Properties)]
 struct Props {
-    /// Without a session it shows the cards.
-    session: Option<SharedSession>,
-    /// The badges that the cards show.
-    #[prop_or_default]
-    badges: Badges,
+    session: SharedSession,
     dispatch: Callback<Input>,
 }
 
 /// The session changes behind its shared pointer, so it never counts as equal.
 impl PartialEq for Props {
-    fn eq(&self, other: &Props) -> bool {
-        self.session.is_none() && other.session.is_none() && self.badges == other.badges
+    fn eq(&self, _: &Props) -> bool {
+        false
     }
 }
 
@@ -96,49 +84,17 @@ impl Component for Laboratories {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { session, badges, dispatch } = ctx.props();
-        match (LAB_TEXTS.get(), session) {
-            (Some(lab_texts), Some(session)) => page::page(&session.borrow(), lab_texts, &self.drag, dispatch),
-            (Some(lab_texts), None) => card_list(lab_texts, *badges, dispatch),
-            (None, _) if self.has_failed => {
+        let Props { session, dispatch } = ctx.props();
+        match LAB_TEXTS.get() {
+            Some(lab_texts) => page::page(&session.borrow(), lab_texts, &self.drag, dispatch),
+            None if self.has_failed => {
                 html! { <p role="status">{ "The labs couldn't be loaded. Check your connection and try again." }</p> }
             }
-            (None, _) => html! { <p>{ "Loading …" }</p> },
+            None => html! { <p>{ "Loading …" }</p> },
         }
     }
 }
 
 fn understood_badge(lab_texts: &LabTexts, is_understood: bool) -> Html {
     html! { if is_understood { <span class="l-yes">{ lab_texts.get("understood") }</span> } }
-}
-
-/// Cards of all laboratories, each with its first figure.
-fn card_list(lab_texts: &LabTexts, badges: Badges, dispatch: &Callback<Input>) -> Html {
-    let card = |id: &str, picture: Html, open_message: LabMessage, is_understood: bool| {
-        let text = |index| lab_texts.nth(id, index);
-        html! {
-            <li><button type="button" id={(id == LabKind::Consistency.id()).then_some("panel-first")} class="boxed stop" onclick={on_click_send(dispatch, open_message)}>
-                { picture }
-                <b>{ text(0) }</b><span>{ text(1) }</span><small>{ text(2) }</small>
-                { understood_badge(lab_texts, is_understood) }
-            </button></li>
-        }
-    };
-    let lab_cards = LabKind::ALL.map(|kind| {
-        let picture = figure::thumbnail(&Lab::new(kind).screen(lab_texts, 0, false).figure, dispatch);
-        card(kind.id(), picture, LabMessage::Show(kind), kind.is_completed(badges))
-    });
-    let rising_curve = html! {
-        <svg class="lab-figure" viewBox="0 0 220 100" aria-hidden="true">
-            <path class="l-due" d="M10 50H210" /><path class="l-flow" d="M10 85H60C110 85 100 15 150 15H210" />
-        </svg>
-    };
-    let too_late_card =
-        card("late", rising_curve, LabMessage::TooLate(TooLateMessage::OpenExample), badges & TOO_LATE_BADGE != 0);
-    html! {
-        <section class="lab-cards" aria-label="Labs">
-            <div class="shelf-head"><h2>{ "Labs" }</h2><p>{ lab_texts.get("about") }</p></div>
-            <ul>{ for lab_cards }{ too_late_card }</ul>
-        </section>
-    }
 }

@@ -6,7 +6,7 @@ use crate::explore::name_and_purpose;
 use crate::session::lesson::idea::guides_of_lesson;
 use crate::session::{Input, Panel, PanelMessage, Session};
 use crate::ui::browser::browser;
-use crate::ui::explore::NeedsGuides;
+use crate::ui::search::NeedsGuides;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The id of the part that scrolls, which takes the focus so that the arrow keys work.

@@ -11,10 +11,9 @@ use crate::session::{
     DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, MAX_FIELD_CHARS, Session,
     SpeakerMessage, note_sections,
 };
-use crate::ui::app::{App, AppMessage};
+use crate::ui::app::App;
 use crate::ui::browser::browser;
-use crate::ui::panels::share;
-use crate::ui::places::heading;
+use crate::ui::places::{heading, missing_list, on_click_copy};
 use crate::ui::single_file::{self, Opens};
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
@@ -26,6 +25,7 @@ pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             <ul class="rows lectures">{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
+            if shipped.is_empty() { { missing_list(session, "lectures") } }
             <p class="lesson-doors">
                 <button type="button" class="boxed" title={format!("Its first step is the run “{}”", session.run.title)}
                     onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Build your own lecture" }</button>
@@ -94,7 +94,9 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
             <p class="lesson-doors">
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Go(Page::Teach.into()))}>{ icon(GlyphKind::IconBack) }{ "All lectures" }</button>
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
-                if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
+                if let Some(fragment) = &view.link {
+                    <button type="button" class="boxed" title="The link includes your notes" onclick={on_click_copy(link, fragment)}>{ icon(GlyphKind::IconCopy) }{ "Copy the link" }</button>
+                }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
                 { single_file::save_button("Save as a web page", &file_name(&lecture.title), opens, dispatch) }
                 if let Some(index) = own_index {
@@ -178,11 +180,6 @@ fn text_field(label: &'static str, value: &str, field: LectureField, dispatch: &
         _ => TextKind::Line,
     };
     html! { <TextField {label} value={value.to_owned()} {on_text} limit={MAX_FIELD_CHARS} {kind} /> }
-}
-
-fn copy_link_button(link: &Scope<App>, address: String) -> Html {
-    let copy = link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()));
-    html! { <button type="button" class="boxed" title="The link includes your notes" onclick={copy}>{ icon(GlyphKind::IconCopy) }{ "Copy the link" }</button> }
 }
 
 /// A title as the name of a file: letters and digits, joined by hyphens.

@@ -15,9 +15,10 @@ use crate::session::{
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
+use crate::ui::calm;
+use crate::ui::search::needs_no_run;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
-use crate::ui::{calm, explore};
 
 impl App {
     /// Message that a key sends here and now, unless the key is not meant for the page.
@@ -46,10 +47,6 @@ impl App {
             return None;
         }
         let is_character = !has_command_key && key.chars().count() == 1;
-        if is_character && key != " " && session.view.panel == Panel::Explore && explore::focus_search() {
-            // The browser writes it into the field that has the focus now.
-            return None;
-        }
         // Letters typed before the search has opened go to its field.
         let open_search = Input::from(PanelMessage::Show(Panel::Search));
         if is_character && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
@@ -69,8 +66,14 @@ impl App {
             // Escape only leads to a run that the user has come from.
             let has_run = self.address.has_left_run() || page == Page::Idea || session.view.presenting.is_some();
             let message = arena::key(&session, &key, event.shift_key()).filter(|_| !has_command_key)?;
-            let opens_search = open_search.released() == Some(&message) && self.uses_single_keys;
-            return (opens_search || key == "Escape" && has_run).then_some(message);
+            // Labs and the drawing editor have keys of their own.
+            let works_here = match &message {
+                SessionMessage::Panel(PanelMessage::Show(Panel::Search)) => true,
+                SessionMessage::Panel(PanelMessage::Show(Panel::Keys)) => page == Page::Home,
+                other => !matches!(page, Page::Lab | Page::Draw) && needs_no_run(&other.clone().into()),
+            };
+            let is_enabled = self.uses_single_keys || !is_character;
+            return (works_here && is_enabled || key == "Escape" && has_run).then_some(message);
         }
         if session.view.panel.is_modal() && key != "Escape" {
             return None;
@@ -91,7 +94,7 @@ impl App {
 }
 
 /// The key of a command, if it has one.
-pub fn key_cap(shown: &Shown, command: &Command) -> Html {
+fn key_cap(shown: &Shown, command: &Command) -> Html {
     match shown.view.keymap.keys(command).first() {
         Some(key) => html! { <kbd class="kbd">{ key_name(key) }</kbd> },
         None => html! {},

@@ -1,5 +1,6 @@
 //! Panels that open over the run.
 
+pub mod about;
 pub mod check;
 pub mod exercise;
 pub mod fault_picker;

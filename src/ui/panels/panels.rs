@@ -3,16 +3,14 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::{check, exercise, history, keys, record, share, states, sweep};
+use super::{about, check, exercise, history, keys, record, share, states, sweep};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::interfere::fault_form::{fault_form_groups, target_field};
-use crate::session::setup::algorithm::rules;
-use crate::session::write::change::has_program;
-use crate::session::{Input, Panel, PanelMessage, Session, Shown, WriteMessage};
+use crate::session::{Input, Panel, PanelMessage, Session, Shown};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::canvas::export;
-use crate::ui::drawer::{self, code, settings};
-use crate::ui::explore;
+use crate::ui::drawer;
+use crate::ui::search;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
@@ -33,16 +31,16 @@ pub fn panel(
         Panel::Forks | Panel::Setup | Panel::Events | Panel::Why => return html! {},
         // These are results.
         Panel::States | Panel::Check | Panel::History | Panel::Sweep => return html! {},
-        Panel::Explore | Panel::Search => {
-            return html! { <explore::Explore session={shared.clone()} dispatch={dispatch.clone()} /> };
+        Panel::Search => {
+            return html! { <search::Search session={shared.clone()} dispatch={dispatch.clone()} /> };
         }
         // These are pages.
-        Panel::Draw | Panel::Lab | Panel::Open | Panel::Learn => return html! {},
+        Panel::Explore | Panel::Draw | Panel::Lab | Panel::Open | Panel::Learn => return html! {},
         Panel::Card if recorded.is_some() => {
             ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, dispatch)))
         }
         Panel::Interfere => ("More faults", fault_forms(visible, dispatch)),
-        Panel::Card => ("About this algorithm", algorithm_card(session, dispatch)),
+        Panel::Card => ("About this algorithm", about::panel(session, dispatch)),
         Panel::Keys => ("Keyboard shortcuts", keys::panel(session, link, uses_single_keys, shows_all_keys)),
         Panel::Exercise => ("Write a question", exercise::panel(session, dispatch)),
         Panel::Share => ("Share or save this run", share::panel(session, shared, link)),
@@ -107,63 +105,6 @@ fn slides_section(link: &Scope<App>) -> Html {
             <div class="verbs"><button type="button" class="boxed" onclick={link.callback(|_| AppMessage::PrintSlides)}>{ "Save the slides as a PDF" }</button></div>
         </div>
     }
-}
-
-fn algorithm_card(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let shown = session.visible();
-    let card = shown.card();
-    let list =
-        |items: &[&str]| html! { <ul class="plain">for item in items.iter() { <li>{ item.to_string() }</li> }</ul> };
-    html! {
-        <div class="card">
-            <div class="card-main">
-                <h3 class="card-name">{ card.name.to_owned() }</h3>
-                <div class="card-purpose">{ explore::text_with_terms(shown, dispatch, card.purpose) }</div>
-                { explore::idea_section(session, dispatch) }
-                <dl class="facts">
-                    { assumption_term("timing", card.timing.label(), card.timing.meaning()) }
-                    { assumption_term("failures", card.failures.label(), card.failures.meaning()) }
-                    { assumption_term("links", card.links.label(), card.links.meaning()) }
-                </dl>
-                { explore::text_with_terms(shown, dispatch, card.assumes) }
-                { settings::unmet_assumptions(shown) }
-                <h4>{ "Pseudocode, based on the paper" }</h4>
-                { code::listing(shown) }
-                { edit_program_button(card.id, dispatch) }
-            </div>
-            <div class="card-side">
-                <h4>{ "Costs" }</h4>
-                <table class="state"><tbody>
-                    for (measure, cost) in card.costs.iter() { <tr><th scope="row">{ measure.to_string() }</th><td>{ cost.to_string() }</td></tr> }
-                </tbody></table>
-                <h4>{ "Roles" }</h4>
-                <table class="state"><tbody>
-                    for (role, duty) in card.roles.iter() { <tr><th scope="row">{ role.to_string() }</th><td class="words">{ duty.to_string() }</td></tr> }
-                </tbody></table>
-                <h4>{ "Rules" }</h4>
-                <div class="fields">{ settings::rule_switches(shown, &rules(shown), dispatch) }</div>
-                <h4>{ "Simplifications" }</h4>
-                { list(card.simplified) }
-                <h4>{ "Sources" }</h4>
-                { list(card.sources) }
-            </div>
-        </div>
-    }
-}
-
-/// Button that opens the same algorithm as an editable program, where there is one.
-fn edit_program_button(algorithm: &str, dispatch: &Callback<Input>) -> Html {
-    if !has_program(algorithm) {
-        return html! {};
-    }
-    html! {
-        <p><button type="button" class="boxed" onclick={on_click_send(dispatch, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
-    }
-}
-
-/// One assumption of the algorithm: a technical term that opens into its meaning.
-fn assumption_term(name: &'static str, term: &'static str, meaning: &'static str) -> Html {
-    html! { <div><dt>{ name }</dt><dd><details><summary>{ term }</summary><p>{ meaning }</p></details></dd></div> }
 }
 
 /// Panel of the fault forms, for faults that need numbers.

@@ -48,7 +48,8 @@ pub fn panel(session: &Session, shared: &SharedSession, link: &Scope<App>) -> Ht
                     <span>{ "Include the changes that you undid" }</span></label>
             }
             if !fragment.is_empty() {
-                { qr_section(session, &address, link) }
+                // A phone couldn't open a link that only works on this computer.
+                if reach::link_warning().is_none() { { qr_section(session, &address, link) } }
                 <details>
                     <summary>{ "Embed in another page" }</summary>
                     { copy_field(link, "HTML to embed", "Copy the HTML", &iframe_html(session), false) }
@@ -123,10 +124,8 @@ fn copy_field(link: &Scope<App>, label: &'static str, button_label: &'static str
 
 /// The QR code of the run or, if its link is too long, that of its unchanged scenario.
 fn qr_section(shown: &Shown, address: &str, link: &Scope<App>) -> Html {
-    let warning = reach::link_warning()
-        .map(|_| "This QR code won't work on a phone because its link only opens on this computer.");
     if let Some(code) = qr_for_text(address) {
-        let caption = warning.unwrap_or("Scan this code with a phone. While you're presenting, press Y to enlarge it.");
+        let caption = "Scan this code with a phone. While you're presenting, press Y to enlarge it.";
         return html! { <figure class="share-code">{ code }<figcaption>{ caption }</figcaption></figure> };
     }
     let short_url = scenario_url(shown);
@@ -134,7 +133,7 @@ fn qr_section(shown: &Shown, address: &str, link: &Scope<App>) -> Html {
     match short_url.and_then(|short_url| Some((qr_for_text(&short_url)?, short_url))) {
         Some((code, short_url)) => html! {
             <figure class="share-code">{ code }
-                <figcaption>{ format!("{too_long_note} This one opens the scenario without your changes. {}", warning.unwrap_or_default()) }</figcaption>
+                <figcaption>{ format!("{too_long_note} This one opens the scenario without your changes.") }</figcaption>
                 <button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(short_url.clone()))}>
                     { icon(GlyphKind::IconCopy) }{ "Copy the scenario's link" }
                 </button>

@@ -1,5 +1,6 @@
 //! The pages that take the place of the run, and the parts that they share.
 
+mod algorithm;
 mod create;
 mod practice;
 mod teach;
@@ -9,11 +10,12 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::app::{App, AppMessage};
+use super::browser::browser;
 use super::calm::{HEADING_ID, header};
 use super::learn::{self, gradebook, lectures, summary};
 use super::widgets::icon::icon;
-use super::{draw, lab};
-use crate::explore::name_and_purpose;
+use super::{draw, hub, lab};
+use crate::explore::{chapters, name_and_purpose};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::route::{Page, Route};
 use crate::session::{Input, Session};
@@ -22,7 +24,8 @@ use crate::session::{Input, Session};
 pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let session = &*app.session.borrow();
     let contents = match route.page {
-        Page::Run => html! {},
+        Page::Run | Page::Home => html! {},
+        Page::Scenarios | Page::Code => algorithm::page(session, route, dispatch),
         Page::Practice => practice::page(session, route.algorithm.as_deref(), link, dispatch),
         Page::Idea => learn::idea_page(session, dispatch).unwrap_or_default(),
         Page::Summary => summary::page(session, link, dispatch),
@@ -36,6 +39,7 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
     html! {
         <>
             { header(session, route, html! {}, dispatch) }
+            if let Some(tabs) = hub::above_page(route, dispatch) { { tabs } }
             // The key keeps one page from reusing the fields of another.
             <main key={route.page as usize} class="page">{ contents }</main>
         </>
@@ -46,11 +50,13 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
 pub fn title(session: &Session, route: &Route) -> Option<String> {
     let workspace = &session.workspace;
     let own = match route.page {
-        Page::Run | Page::Practice | Page::Teach | Page::Create => None,
+        Page::Run | Page::Home | Page::Practice | Page::Teach | Page::Create => None,
         Page::Idea => workspace.learning.shown_idea(session).map(|(lesson, _)| lesson.title.clone()),
         Page::Summary => workspace.learning.lesson_end().map(|end| format!("Results: {}", end.title)),
         Page::Lab => workspace.labs.open.as_ref().map(|lab| lab.kind.title().to_owned()),
         Page::Lecture => workspace.lectures.selected_lecture(&workspace.learning).map(|lecture| lecture.title),
+        Page::Scenarios => Some("Scenarios".to_owned()),
+        Page::Code => Some("Code".to_owned()),
         Page::Grades => Some("Grades".to_owned()),
         Page::Draw => Some("Draw".to_owned()),
     };
@@ -70,15 +76,43 @@ pub fn heading(title: &str, remark: &str, aside: Html) -> Html {
     }
 }
 
+/// The list that shows the same page for another algorithm.
+fn algorithm_choice(page: Page, chosen: Option<&str>, dispatch: &Callback<Input>) -> Html {
+    let onchange = dispatch.reform(move |event: Event| {
+        let algorithm = Some(browser::field_text(&event)).filter(|id| !id.is_empty());
+        Input::Go(Route { page, algorithm })
+    });
+    html! {
+        <select aria-label="Algorithm" data-now={chosen.unwrap_or_default().to_owned()} {onchange}>
+            <option value="">{ if page == Page::Practice { "All algorithms" } else { "Choose an algorithm" } }</option>
+            for chapter in chapters() {
+                <optgroup label={chapter.title}>
+                    for id in chapter.algorithms { <option value={*id}>{ name_and_purpose(id).map_or(*id, |(name, _)| name) }</option> }
+                </optgroup>
+            }
+        </select>
+    }
+}
+
+/// A list under its heading, unless it is empty.
+fn column(title: &'static str, rows: Vec<Html>) -> Html {
+    html! { if !rows.is_empty() { <section aria-label={title}><h2>{ title }</h2><ul class="rows">{ for rows }</ul></section> } }
+}
+
 /// A row of a list: its link, and a short fact at the right.
 pub fn row(link: Html, fact: impl Into<Html>) -> Html {
     html! { <li>{ link }<span class="row-fact">{ fact.into() }</span></li> }
 }
 
+/// A click handler that copies the link with this fragment.
+pub fn on_click_copy(link: &Scope<App>, fragment: &str) -> Callback<MouseEvent> {
+    let address = super::panels::share::base_url() + fragment;
+    link.callback(move |_| AppMessage::CopyToClipboard(address.clone()))
+}
+
 /// A button that sends a link to the clipboard. `subject` tells it apart from others with the same label.
 fn copy_button(link: &Scope<App>, label: &'static str, subject: &str, fragment: &str) -> Html {
-    let address = super::panels::share::base_url() + fragment;
-    let onclick = link.callback(move |_: MouseEvent| AppMessage::CopyToClipboard(address.clone()));
+    let onclick = on_click_copy(link, fragment);
     html! { <button type="button" aria-label={format!("{label}: {subject}")} {onclick}>{ icon(GlyphKind::IconCopy) }{ label }</button> }
 }
 
@@ -95,8 +129,8 @@ fn file_button(label: &'static str, multiple: bool, on_chosen: Callback<Vec<File
 }
 
 /// What to say in place of a list whose files haven't arrived.
-fn missing_list(session: &Session, things: &str) -> Html {
-    let text = match session.wanted_lessons().is_empty() {
+pub fn missing_list(session: &Session, things: &str) -> Html {
+    let text = match session.wanted_lessons().is_empty() && !session.workspace.lectures.wants_lectures(session) {
         true => format!("The {things} couldn't be loaded. Check your connection and try again."),
         false => format!("Loading the {things} …"),
     };

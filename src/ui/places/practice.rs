@@ -3,17 +3,18 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::{copy_button, heading, missing_list, row};
-use crate::explore::{chapters, name_and_purpose};
+use super::{algorithm_choice, column, copy_button, heading, missing_list, row};
+use crate::explore::name_and_purpose;
+use crate::history::counted;
 use crate::lab::{Lab, LabKind, TOO_LATE_BADGE, TOO_LATE_LINK};
 use crate::lesson::{Attempt, Grade, Lesson};
 use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::scores::Score;
-use crate::session::route::{Page, Route};
+use crate::session::route::Page;
 use crate::session::{ChallengeMessage, Input, LabMessage, LessonMessage, QuestionMessage, Session};
 use crate::ui::app::App;
-use crate::ui::browser::{address, browser};
+use crate::ui::browser::address;
 use crate::ui::challenge::act_count_text;
 use crate::ui::learn::summary::name_field;
 use crate::ui::widgets::buttons::{app_link, on_click_send};
@@ -29,7 +30,7 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
     let has_progress = learning.homework_and_lessons().any(|lesson| learning.has_started(lesson));
     html! {
         <>
-            { heading("Practice", "Your progress is saved in this browser.", filter(algorithm, dispatch)) }
+            { heading("Practice", "Your progress is saved in this browser.", algorithm_choice(Page::Practice, algorithm, dispatch)) }
             { next_lesson(session, &lessons, dispatch) }
             { missed_questions(&lessons, dispatch) }
             <div class="cols">
@@ -56,28 +57,6 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
 fn runs(lesson: &Lesson, algorithm: &str) -> bool {
     let mut setups = lesson.beats.iter().filter_map(|beat| beat.run.as_ref());
     setups.any(|setup| setup.algorithm == algorithm) || lesson.question_algorithms().any(|id| id == algorithm)
-}
-
-fn filter(chosen: Option<&str>, dispatch: &Callback<Input>) -> Html {
-    let onchange = dispatch.reform(|event: Event| {
-        let algorithm = Some(browser::field_text(&event)).filter(|id| !id.is_empty());
-        Input::Go(Route { page: Page::Practice, algorithm })
-    });
-    html! {
-        <select aria-label="Algorithm" data-now={chosen.unwrap_or_default().to_owned()} {onchange}>
-            <option value="">{ "All algorithms" }</option>
-            for chapter in chapters() {
-                <optgroup label={chapter.title}>
-                    for id in chapter.algorithms { <option value={*id}>{ name_and_purpose(id).map_or(*id, |(name, _)| name) }</option> }
-                </optgroup>
-            }
-        </select>
-    }
-}
-
-/// A list under its heading, unless it is empty.
-fn column(title: &'static str, rows: Vec<Html>) -> Html {
-    html! { if !rows.is_empty() { <section aria-label={title}><h2>{ title }</h2><ul class="rows">{ for rows }</ul></section> } }
 }
 
 /// The lesson to go on with: the open one, or else one that was started, or else the first that wasn't.
@@ -123,7 +102,7 @@ fn missed_questions(lessons: &[Scored<'_>], dispatch: &Callback<Input>) -> Html 
     html! {
         if !rows.is_empty() {
             <details class="missed">
-                <summary>{ format!("Review {} missed question{}", rows.len(), if rows.len() == 1 { "" } else { "s" }) }</summary>
+                <summary>{ format!("Review {}", counted(rows.len(), "missed question", "missed questions")) }</summary>
                 <ul class="handed">{ for rows }</ul>
             </details>
         }
@@ -217,7 +196,7 @@ fn question_rows(session: &Session, algorithm: &str, dispatch: &Callback<Input>)
             QuestionMessage::Open(first),
             scenario.title.to_owned(),
         );
-        (count > 0).then(|| row(link, format!("{count} question{}", if count == 1 { "" } else { "s" })))
+        (count > 0).then(|| row(link, counted(count, "question", "questions")))
     });
     rows.collect()
 }

@@ -37,7 +37,10 @@ pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
                 } else {
                     { fault_button(session, PlayButton::PartitionOrHeal, dispatch) }
                     { fault_button(session, PlayButton::CrashOrRestart, dispatch) }
-                    { request_buttons(session, dispatch) }
+                    <div class="play-request">
+                        { request_button(session, dispatch) }
+                        if !session.recording().algorithm().offers().is_empty() { { request_menu(session, dispatch) } }
+                    </div>
                 }
             </div>
             <div class="foot-time">{ playback_controls(session, dispatch) }</div>
@@ -50,17 +53,21 @@ pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
 fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let button =
         |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
-    let (glyph, label) =
-        if shown.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
             <button type="button" class="go play-again" aria-label="Start again" title="Start again, without your moves"
                 onclick={on_click_send(dispatch, Input::Play(PlayMessage::StartAgain))}>{ sized_icon(GlyphKind::IconStart, 18, "") }</button>
             { button(PlaybackMessage::Step(-1), "go", "Back one step", shown.playback.event == 0, GlyphKind::IconPrev) }
-            { button(PlaybackMessage::TogglePlay, "go boxed", label, false, glyph) }
+            { play_button(shown, dispatch) }
             { button(PlaybackMessage::Step(1), "go", "Forward one step", false, GlyphKind::IconNext) }
         </>
     }
+}
+
+pub fn play_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let (glyph, label) =
+        if shown.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
+    playback_button(dispatch, PlaybackMessage::TogglePlay, "go boxed", label, false, glyph)
 }
 
 fn speed_slider(shown: &Shown, dispatch: &Callback<Input>) -> Html {
@@ -73,7 +80,7 @@ fn press(pressed: PlayButton, dispatch: &Callback<Input>) -> Callback<MouseEvent
     on_click_send(dispatch, Input::Play(PlayMessage::Press(pressed)))
 }
 
-fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Input>) -> Html {
+pub fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Input>) -> Html {
     let Some(choice) = button(shown, pressed) else { return html! {} };
     // The style sheet makes room for the longest label, so that the buttons stay where they are.
     let names = ProcessId::all(shown.recording().plan().processes).map(|process| process.to_string());
@@ -88,11 +95,10 @@ fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Input>) 
     }
 }
 
-/// The main request with its menu. Once the run has reached its result, "Start again" comes before it.
-fn request_buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+/// The main request. Once the run has reached its result, "Start again" takes its place.
+pub fn request_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let request = button(shown, PlayButton::MainRequest).filter(|_| !is_full(shown));
     let start_again = on_click_send(dispatch, Input::Play(PlayMessage::StartAgain));
-    let has_requests = !shown.recording().algorithm().offers().is_empty();
     let (send, is_waiting) =
         (press(PlayButton::MainRequest, dispatch), shown.live.as_ref().is_some_and(|live| live.awaits_request));
     let (label, title, onclick) = match request {
@@ -101,14 +107,7 @@ fn request_buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         None if is_waiting => ("Waiting to send…".to_owned(), Some("Click to take the request back."), send),
         None => ("Send a request".to_owned(), Some("It goes out as soon as a process accepts it."), send),
     };
-    html! {
-        <div class="play-request">
-            <button type="button" class="wide primary" {title} {onclick}>
-                <span>{ with_names(shown, &label) }</span>
-            </button>
-            if has_requests { { request_menu(shown, dispatch) } }
-        </div>
-    }
+    html! { <button type="button" class="wide primary" {title} {onclick}><span>{ with_names(shown, &label) }</span></button> }
 }
 
 fn request_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {

@@ -5,13 +5,14 @@ mod frame;
 mod scrubber;
 mod settings;
 
+pub use foot::{fault_button, play_button, request_button};
 pub use frame::{LiveFrames, advance};
 
 use yew::prelude::*;
 
 use super::browser::sheets;
-use super::calm::{self, WatchParts};
-use super::watch;
+use super::calm::WatchParts;
+use super::{hub, watch};
 use crate::embedded::embedded_text;
 use crate::session::page::heading::Heading;
 use crate::session::watch::chips::{chips as fault_chips, setting_chips, view_chips};
@@ -23,7 +24,7 @@ pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchP
     let text = Heading { title: vec![session.run.title.clone()], verdict: None, headline, detail };
     let chips = [view_chips(session, session.picture()), fault_chips(session), setting_chips(session)].concat();
     WatchParts {
-        heading: calm::heading(session, &text, html! {}, dispatch),
+        heading: hub::run_heading(session, &text, html! {}, dispatch),
         beside: Some(settings::settings(session, dispatch)),
         overlay: watch::chip_bar(session, &chips, html! {}, dispatch),
         footer: foot::footer(session, dispatch),

@@ -1,4 +1,4 @@
-//! The dialogs "Compare with…" and "Break both".
+//! The dialogs "Compare with…" and "Add a fault to both runs".
 
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub fn dialog(dialog: &Dialog, node: &NodeRef, send: &Callback<Message>) -> Html
         Dialog::CompareWith(Err(reason)) => ("Compare with…", html! {}, Some(reason.clone()), None),
         Dialog::BreakBoth(form, error) => {
             let fields = fault_fields(form, &send.reform(Message::EditFault));
-            ("Break both runs", fields, error.as_ref().map(ToString::to_string), Some("Add fault"))
+            ("Add a fault to both runs", fields, error.as_ref().map(ToString::to_string), Some("Add fault"))
         }
     };
     let onsubmit = send.reform(|event: SubmitEvent| {

@@ -43,7 +43,10 @@ pub enum Message {
     Navigated,
     /// Follows a link that begins with `?compare=`.
     Follow(String),
+    /// The session has something else to show.
     Leave,
+    /// Goes back to where the user was.
+    Close,
     Command(SideBySideCommand),
     Viewer(ViewerMessage),
     /// A click on a diagram, at this distance from its left edge.
@@ -85,6 +88,8 @@ pub struct SideBySide {
     session_state: SessionState,
     /// The element that had the focus before the dialog opened.
     opener: Option<HtmlElement>,
+    /// Whether the user came here from the run that the session still has open.
+    is_over_run: bool,
     is_page_new: bool,
     tick_timer: Option<Timeout>,
     write_timer: Option<Timeout>,
@@ -104,10 +109,11 @@ impl Component for SideBySide {
             pictures: Pictures::new(),
             session_state: session_state(&ctx.props().session.borrow()),
             opener: None,
+            is_over_run: false,
             is_page_new: false,
             tick_timer: None,
             write_timer: None,
-            _listeners: input::listeners(ctx.link(), &ctx.props().session),
+            _listeners: input::listeners(ctx.link(), ctx.props()),
         };
         host.open_address(ctx);
         host.follow_session(ctx);
@@ -128,6 +134,7 @@ impl Component for SideBySide {
                 self.go_to(ctx, page_at(id, fragment), &address);
             }
             Message::Leave => self.leave(ctx),
+            Message::Close => self.close(ctx),
             Message::Command(command) => self.run_command(ctx, command),
             Message::Viewer(message) => {
                 if let Err(error) = self.update_viewer(ctx, message) {
@@ -180,7 +187,7 @@ impl Component for SideBySide {
                 // Yew 0.22 finds an empty component by the node after it, and panics if the same render removes that node.
                 <span hidden=true></span>
                 if let Some(page) = &self.page {
-                    <div class="sbs" inert={session.view.panel != Panel::None}>{
+                    <div class="own-page sbs" inert={session.view.panel != Panel::None}>{
                         match page {
                             Page::Comparison(viewer) => page::comparison(&frame, viewer, &self.pictures),
                             Page::List(error) => page::list(&frame, error.as_ref()),
@@ -196,7 +203,7 @@ impl Component for SideBySide {
         own_page::mark_shown("data-side-by-side", self.page.is_some());
         self.paint(ctx);
         if self.page.is_some() {
-            browser::set_title(Some(self.viewer().map_or("Side by side", |viewer| &viewer.comparison.title)));
+            browser::set_title(Some(self.viewer().map_or("Comparisons", |viewer| &viewer.comparison.title)));
         }
         if let Some(dialog) = self.dialog_node.cast::<HtmlDialogElement>().filter(|_| self.dialog.is_some()) {
             // This fails only if the dialog is no longer on the page.
@@ -262,9 +269,19 @@ impl SideBySide {
 
     /// Shows a page under a new entry of the browser's history.
     fn go_to(&mut self, ctx: &Context<Self>, page: Page, address: &str) {
+        self.is_over_run |= own_page::is_at_run(&ctx.props().session.borrow());
         self.write_address();
         location::write(HistoryEntry::New, address);
         self.show(ctx, Some(page));
+    }
+
+    fn close(&mut self, ctx: &Context<Self>) {
+        self.write_address();
+        if self.is_over_run {
+            self.leave(ctx);
+        } else if !location::go_back() {
+            browser::follow_link("guides/");
+        }
     }
 
     fn leave(&mut self, ctx: &Context<Self>) {
@@ -278,6 +295,7 @@ impl SideBySide {
 
     fn show(&mut self, ctx: &Context<Self>, page: Option<Page>) {
         (self.is_page_new, self.dialog, self.tick_timer, self.write_timer) = (page.is_some(), None, None, None);
+        self.is_over_run &= page.is_some();
         self.page = page;
         if self.page.is_some() {
             // This also pauses the run underneath.

@@ -6,15 +6,15 @@ use yew::prelude::*;
 use super::picture::{Pictures, STAGE_ID};
 use super::{HEADING_ID, Message};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, Panel, PanelMessage, Shown, SideBySideCommand};
+use crate::session::{Input, Shown, SideBySideCommand};
 use crate::side_by_side::builtin::{self, Builtin};
 use crate::side_by_side::error::ComparisonError;
 use crate::side_by_side::link::LIST_ID;
 use crate::side_by_side::report::{Report, Status};
 use crate::side_by_side::viewer::{Viewer, ViewerMessage};
 use crate::ui::browser::browser;
-use crate::ui::widgets::buttons::{on_click_send, theme_button};
-use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::own_page::{self, Playback};
+use crate::ui::widgets::icon::icon;
 
 /// Up to this many notes are shown without a click.
 const MAX_OPEN_NOTES: usize = 2;
@@ -39,13 +39,16 @@ impl Frame<'_> {
 pub fn list(frame: &Frame<'_>, error: Option<&ComparisonError>) -> Html {
     html! {
         <>
-            { top_bar(frame, "Side by side", html! {}, false) }
-            <main class="sbs-reading">
+            { header(frame, false) }
+            <main class="page">
+                <div class="page-head">
+                    <h1 id={HEADING_ID} tabindex="-1">{ "Comparisons" }</h1>
+                    <p>{ "Each comparison shows two runs with the same faults on a shared timeline. To make your own, open any run and choose “Compare with…”." }</p>
+                </div>
                 if let Some(error) = error {
                     <p class="sbs-error" role="alert"><b>{ "The comparison can’t be opened. " }</b>{ error.to_string() }</p>
                 }
-                <p class="sbs-wide">{ "Each comparison shows two runs with the same faults on a shared timeline. To make your own, open any run and choose “Compare with…”." }</p>
-                <div class="sbs-wide">{ links(builtin::all().iter()) }</div>
+                { links(builtin::all().iter()) }
             </main>
         </>
     }
@@ -65,7 +68,7 @@ pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Ht
     let title = comparison.title.split(": ").next().filter(|_| !cases.is_empty()).unwrap_or(&comparison.title);
     let switch = html! {
         if !cases.is_empty() {
-            <nav class="sbs-cases" aria-label="Cases">
+            <nav class="own-switch" aria-label="Cases">
                 for case in cases {
                     <a href={format!("?compare={}", case.id)} aria-current={(case.title == comparison.title).then_some("page")}>{ &case.case }</a>
                 }
@@ -79,9 +82,10 @@ pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Ht
     let on_seek = frame.send.reform(|event: MouseEvent| Message::ClickAt(event.offset_x() as f32));
     html! {
         <>
-            { top_bar(frame, title, switch, true) }
+            { header(frame, true) }
             <main>
                 <div id={STAGE_ID} class="sbs-stage">
+                    <div class="sbs-title"><h1 id={HEADING_ID} tabindex="-1">{ title.to_owned() }</h1>{ switch }</div>
                     { introduction(frame, viewer) }
                     <div class="sbs-ruler"><canvas ref={pictures.canvases.nodes[2].clone()} aria-hidden="true" onclick={on_seek.clone()} /></div>
                     for side in 0..2 { { run(frame, viewer, (side, &reports[side]), (&pictures.canvases.nodes[side], &on_seek)) } }
@@ -95,22 +99,9 @@ pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Ht
     }
 }
 
-fn top_bar(frame: &Frame<'_>, title: &str, switch: Html, has_link: bool) -> Html {
-    html! {
-        <header class="sbs-top">
-            <span class="sbs-brand">{ sized_icon(GlyphKind::IconOrrery, 20, "") }<span>{ "Orrery" }</span></span>
-            <h1 id={HEADING_ID} tabindex="-1">{ title.to_owned() }</h1>
-            { switch }
-            <div class="sbs-actions">
-                <button type="button" aria-label="Search" title="Search" onclick={on_click_send(frame.dispatch, PanelMessage::Show(Panel::Search))}>{ icon(GlyphKind::IconSearch) }</button>
-                { theme_button(frame.shown, frame.dispatch) }
-                if has_link {
-                    <button type="button" onclick={frame.on_command(SideBySideCommand::CopyLink)}>{ icon(GlyphKind::IconShare) }{ "Copy link" }</button>
-                }
-                <button type="button" class="boxed" onclick={frame.send.reform(|_| Message::Leave)}>{ icon(GlyphKind::IconClose) }{ "Close" }</button>
-            </div>
-        </header>
-    }
+fn header(frame: &Frame<'_>, has_link: bool) -> Html {
+    let on_copy = has_link.then(|| frame.on_command(SideBySideCommand::CopyLink));
+    own_page::header(frame.shown, on_copy, frame.send.reform(|_| Message::Close), frame.dispatch)
 }
 
 /// The summary, or the faults that have made it obsolete, and whatever didn't happen in both runs.
@@ -182,32 +173,21 @@ fn run(
 
 fn controls(frame: &Frame<'_>, viewer: &Viewer) -> Html {
     let (index, last) = (viewer.index, viewer.last_index());
-    let (glyph, label) = match viewer.is_playing {
-        true => (GlyphKind::IconPause, "Pause"),
-        false if viewer.is_at_end() => (GlyphKind::IconPlay, "Replay"),
-        false => (GlyphKind::IconPlay, "Play"),
-    };
-    // A disabled button would lose the focus at the end of the run.
-    let step = |label: &'static str, glyph: GlyphKind, count: isize, is_at_limit: bool| {
-        html! {
-            <button type="button" class="boxed" aria-label={label} title={label} aria-disabled={is_at_limit.to_string()} onclick={frame.on_click(ViewerMessage::Step(count))}>{ icon(glyph) }</button>
-        }
-    };
+    let playback = Playback { is_playing: viewer.is_playing, is_at_start: index == 0, is_at_end: viewer.is_at_end() };
+    let messages = [ViewerMessage::Seek(0), ViewerMessage::Step(-1), ViewerMessage::TogglePlay, ViewerMessage::Step(1)];
     let oninput = frame.send.reform(move |event: InputEvent| {
         Message::Viewer(ViewerMessage::Seek(browser::field_number(&event).unwrap_or(index)))
     });
     let position = format!("Step {index} of {last}");
     html! {
-        <div class="sbs-controls">
-            <button type="button" class="primary" onclick={frame.on_click(ViewerMessage::TogglePlay)}>{ icon(glyph) }{ label }</button>
-            { step("Previous step", GlyphKind::IconPrev, -1, index == 0) }
-            { step("Next step", GlyphKind::IconNext, 1, index == last) }
+        <div class="foot sbs-controls">
+            { playback.buttons(messages.map(|message| frame.on_click(message))) }
             <span class="sbs-position" aria-hidden="true">{ position.clone() }</span>
-            <input type="range" aria-label="Timeline" aria-valuetext={format!("{position}, at {}", viewer.step().at)} max={last.to_string()} value={index.to_string()} {oninput} />
+            <input type="range" class="slider" aria-label="Timeline" aria-valuetext={format!("{position}, at {}", viewer.step().at)} max={last.to_string()} value={index.to_string()} {oninput} />
             if viewer.comparison.can_run_longer {
-                <button type="button" onclick={frame.on_click(ViewerMessage::RunLonger)}>{ "Run longer" }</button>
+                <button type="button" class="wide" onclick={frame.on_click(ViewerMessage::RunLonger)}>{ "Run longer" }</button>
             }
-            <button type="button" class="boxed" onclick={frame.on_command(SideBySideCommand::BreakBoth)}>{ icon(GlyphKind::Bolt) }{ "Break both" }</button>
+            <button type="button" class="wide boxed" onclick={frame.on_command(SideBySideCommand::BreakBoth)}>{ "What if…?" }</button>
         </div>
     }
 }

@@ -27,7 +27,8 @@ impl Pictures {
     pub fn paint(&mut self, viewer: &Viewer, theme: Theme) {
         self.canvases.prepare(theme);
         let lanes = viewer.comparison.sides.iter().map(|side| side.process_names().len()).max().unwrap_or(1);
-        browser::set_style(STAGE_ID, &[("--lanes", lanes.min(9).to_string())]);
+        let played = viewer.index as f64 / viewer.last_index().max(1) as f64;
+        browser::set_style(STAGE_ID, &[("--lanes", lanes.min(9).to_string()), ("--at", played.to_string())]);
         let Some(size) = self.canvases.size(0).filter(|(_, height)| *height > 0.0) else { return };
         let screen = if browser::matches_media(LARGE_WINDOW_QUERY) { Screen::Room } else { Screen::Laptop };
         let StackedPicture { ruler, runs: [first, second], tables_start, ticks } =

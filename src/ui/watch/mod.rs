@@ -27,7 +27,8 @@ use crate::session::{
     BranchMessage, Input, LabMessage, MenuChoice, PlaybackMessage, SelectionMessage, Session, Shown, SummaryView,
     WatchView,
 };
-use crate::ui::calm::{self, WatchParts};
+use crate::ui::calm::WatchParts;
+use crate::ui::hub;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
@@ -40,7 +41,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
 pub fn run_parts(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> WatchParts {
     let text = Heading::of_run(session, view);
     WatchParts {
-        heading: calm::heading(session, &text, title_extras(session, view, dispatch), dispatch),
+        heading: hub::run_heading(session, &text, title_extras(session, view, dispatch), dispatch),
         beside: parameters::parameters(session, dispatch),
         overlay: overlay(session, view, dispatch),
         footer: foot::footer(session, view, dispatch),

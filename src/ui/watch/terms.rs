@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::session::{Input, Shown};
 use crate::ui::calm::Terms;
-use crate::ui::explore::fetch_glossary;
+use crate::ui::search::fetch_glossary;
 
 thread_local! {
     /// Whether the glossary was requested. A failed request is not repeated: sentences work without it.

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::icon::icon;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Theme;
-use crate::session::{Input, QuickActionView, SessionMessage, Shown, ViewMessage};
+use crate::session::{Input, QuickActionView, SessionMessage, ViewMessage};
 
 /// A button that sends `message`. `label` is its tooltip and its accessible name.
 pub fn button(
@@ -48,10 +48,6 @@ pub fn segments(label: &'static str, choices: Vec<(String, bool, Input)>, dispat
 }
 
 /// Button that switches to the next theme.
-pub fn theme_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    next_theme_button(shown.view.looks.theme, dispatch)
-}
-
 pub fn next_theme_button(theme: Theme, dispatch: &Callback<Input>) -> Html {
     let (glyph, name) = match theme {
         Theme::Light => (GlyphKind::IconSun, "Light theme; switch to dark"),
@@ -76,9 +72,14 @@ pub fn app_link(dispatch: &Callback<Input>, address: String, message: impl Into<
 pub fn on_follow_send(dispatch: &Callback<Input>, message: impl Into<Input>) -> Callback<MouseEvent> {
     let send = on_click_send(dispatch, message);
     Callback::from(move |event: MouseEvent| {
-        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+        if is_plain_click(&event) {
             event.prevent_default();
             send.emit(event);
         }
     })
+}
+
+/// Whether a click on a link asks for neither a new tab nor a new window.
+pub fn is_plain_click(event: &MouseEvent) -> bool {
+    !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key())
 }

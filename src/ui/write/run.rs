@@ -52,10 +52,10 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
 fn title_line(shown: &Shown, write_heading: &WriteHeading, dispatch: &Callback<Input>) -> Html {
     let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
     html! {
-        <>
+        <p class="title-line">
             if write_heading.shows_algorithm { <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button> }
             { write_heading.context_line.clone() }
-        </>
+        </p>
     }
 }
 

@@ -6,12 +6,13 @@ use std::path::Path;
 use std::time::UNIX_EPOCH;
 
 /// The files and folders that the guides are made from.
-const SOURCES: [&str; 8] = [
+const SOURCES: [&str; 9] = [
     "Cargo.lock",
     "crates",
     "examples/programs",
     "src",
     "static/guides",
+    "static/header.css",
     "static/icon.svg",
     "static/theme.js",
     "static/tokens.css",

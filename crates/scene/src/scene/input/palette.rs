@@ -46,6 +46,25 @@ impl<'a> Palette<'a> {
         [first, second]
     }
 
+    /// The colors of two whole runs, which may be of different algorithms. Kinds with the same name have the same color.
+    pub fn of_compared(runs: [&'a Recording; 2]) -> [Palette<'a>; 2] {
+        let [first, mut second] = runs.map(Palette::of_run);
+        let hue_in_first = |kind: &MessageKind<&str>| {
+            let index = runs[0].algorithm().kinds().iter().position(|other| other.name == kind.name)?;
+            first.kinds[index].hue
+        };
+        let shared: Vec<Option<Hue>> = runs[1].algorithm().kinds().iter().map(hue_in_first).collect();
+        // The second run's other kinds take the colors that are left, beginning with those that the first doesn't use.
+        let mut free: Vec<Hue> = HUES.into_iter().filter(|hue| !shared.contains(&Some(*hue))).collect();
+        free.sort_by_key(|hue| (*hue == Hue::Slate, first.kinds.iter().any(|style| style.hue == Some(*hue))));
+        let mut free = free.into_iter();
+        for (style, shared) in second.kinds.iter_mut().zip(shared) {
+            let is_colored = style.hue.is_some_and(|hue| hue != Hue::Slate);
+            style.hue = shared.or_else(|| if is_colored { free.next() } else { None }).or(style.hue);
+        }
+        [first, second]
+    }
+
     fn up_to(recording: &'a Recording, event: u32, fork: Option<(&'a Recording, u32)>) -> Palette<'a> {
         let algorithm = recording.algorithm();
         let style = |(index, kind): (usize, &MessageKind<&str>)| {

@@ -156,7 +156,7 @@ impl Geometry {
         let plan = match screen {
             Screen::Card => TablePlan::default(),
             Screen::Phone => geometry.divide_vertically(&planner),
-            Screen::Laptop | Screen::Room => geometry.divide_horizontally(input, outline, &planner, has_shape),
+            Screen::Laptop | Screen::Room => geometry.divide_horizontally(input, outline, options, &planner, has_shape),
         };
         (geometry, plan)
     }
@@ -165,6 +165,7 @@ impl Geometry {
         &mut self,
         input: &SceneInput<'_>,
         outline: &Outline,
+        options: &RunOptions,
         planner: &Planner<'_>,
         has_shape: bool,
     ) -> TablePlan {
@@ -177,7 +178,7 @@ impl Geometry {
             .samples
             .live_width
             .filter(|_| planner.is_live)
-            .map(|width| (width * sizes.scale).min(MAX_LIVE_SHARE * self.width));
+            .map(|width| (width * sizes.scale).min(options.table_share.unwrap_or(MAX_LIVE_SHARE) * self.width));
         let plan = planner.beside(fixed.unwrap_or(room));
         self.now = (self.width - side - fixed.unwrap_or(plan.extent.min(room)) - overhang).round();
         self.table = Rect::new(self.now, 0.0, self.width - side - self.now, bottom);

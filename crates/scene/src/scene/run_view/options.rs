@@ -74,7 +74,9 @@ pub struct RunOptions {
     pub clock: Option<LiveClock>,
     /// Whether the picture takes the room of the state table.
     pub hides_table: bool,
-    /// Whether it takes the room of the legend.
+    /// The share of the width that a live table may take, if it should be narrower than usual.
+    pub table_share: Option<f32>,
+    /// Whether the picture takes the room of the legend.
     pub hides_legend: bool,
     /// Whether the picture leaves the page. Nobody can click it there, so it keeps every lane that fits, and its legend
     /// has no link to the rest.

@@ -105,7 +105,7 @@ pub(super) fn stacked_inputs(
     let mut inputs = [0, 1].map(|run| SceneInput::at(runs[run].recording, last_drawn(run), &FontTable));
     inputs.iter_mut().for_each(arrange);
     let are_forks = palettes.is_some();
-    let palettes = palettes.unwrap_or_else(|| inputs.each_ref().map(Palette::of));
+    let palettes = palettes.unwrap_or_else(|| Palette::of_compared(runs.map(|run| run.recording)));
     let lane_count = runs.iter().map(|run| run.recording.plan().processes).max().unwrap_or(1);
     let pitch_with_legend = (height - sizes.header - sizes.legend) / f32::from(lane_count);
     let has_legend = !is_compact && pitch_with_legend >= MIN_PITCH_WITH_LEGEND * sizes.scale;

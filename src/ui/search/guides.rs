@@ -1,8 +1,8 @@
-//! Links to the guides in Explore and About, and the download of the files that describe them.
+//! The link to the guide in About, and the download of the files that describe the guides.
 
 use yew::prelude::*;
 
-use crate::explore::{self, GuideFiles, Guides, Page, PageKind};
+use crate::explore::{self, GuideFiles};
 use crate::session::{Input, Session};
 use crate::ui::browser::texts;
 
@@ -56,27 +56,4 @@ pub fn idea_section(session: &Session, dispatch: &Callback<Input>) -> Html {
             }
         </section>
     }
-}
-
-/// A link to the overview of the chapter with this title.
-pub fn overview_link(guides: &Guides, chapter: &str) -> Html {
-    let links = guides.about(PageKind::Overview, chapter).map(|page| {
-        html! {
-            <a class="overview" href={page.address.clone()}>
-                <b>{ format!("Overview: {}", page.title) }</b>{ " " }<span>{ page.summary.clone() }</span>
-            </a>
-        }
-    });
-    links.collect()
-}
-
-/// Links to an algorithm's guides and comparisons.
-pub fn algorithm_links(guides: &Guides, algorithm: &str) -> Html {
-    let link = |page: &Page| {
-        let kind = if page.kind == PageKind::Guide { "Guide" } else { "Compare" };
-        html! { <li><a href={page.address.clone()}><b>{ kind }</b>{ " " }{ page.title.clone() }</a></li> }
-    };
-    let pages = guides.about(PageKind::Guide, algorithm).chain(guides.about(PageKind::Comparison, algorithm));
-    let links: Vec<Html> = pages.map(link).collect();
-    html! { if !links.is_empty() { <ul class="shelf-links">{ for links }</ul> } }
 }

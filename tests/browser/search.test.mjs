@@ -1,8 +1,8 @@
-// Explore: whoever knows half a name, or none, finds a run; by search or by chapter, with the keyboard alone, on any screen.
+// The search finds runs, concepts, commands, and places from any page, with the keyboard alone, on any screen.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, start, until } from "./harness.mjs";
+import { axe, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -51,9 +51,8 @@ test("the arrows choose among all answers, and a concept leads to its runs", asy
   const concept = page.getByRole("group", { name: "Concepts" }).getByRole("option").first();
   while ((await concept.getAttribute("aria-selected")) !== "true") await press(page, "ArrowDown");
   await press(page, "Enter");
-  await page.getByRole("heading", { name: "Quorum" }).waitFor();
-  await press(page, "ArrowDown");
-  assert.ok(await page.evaluate(() => document.activeElement.matches(".run")), "the arrow leads from the search to the cards");
+  await page.getByRole("dialog").getByText(/^Quorum: /).last().waitFor();
+  assert.equal(await page.getByRole("group", { name: "Runs" }).getByRole("option", { selected: true }).count(), 1);
   await press(page, "Enter");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.notEqual(await origin(page), "two-crowns");
@@ -61,59 +60,74 @@ test("the arrows choose among all answers, and a concept leads to its runs", asy
   await context.close();
 });
 
-test("with the arrows from card to card, back to the search, and out", async () => {
+test("features and places are found by their common names", async () => {
   const { page, context, faults } = await open(site);
-  await press(page, "g", "ArrowDown");
-  const focused = () => page.evaluate(() => document.activeElement.querySelector(":scope > b")?.textContent ?? document.activeElement.tagName);
-  const first = await focused();
-  await press(page, "ArrowRight");
-  const second = await focused();
-  assert.notEqual(second, first);
-  await press(page, "ArrowDown", "ArrowUp");
-  assert.equal(await focused(), second);
-  await press(page, "ArrowLeft");
-  assert.equal(await focused(), first);
-  await press(page, "ArrowUp");
-  assert.equal(await focused(), "INPUT");
-  await press(page, "ArrowDown", "/");
-  assert.equal(await focused(), "INPUT");
-  await press(page, "Escape");
-  assert.equal(await page.getByRole("dialog").count(), 0);
+  const places = { quiz: "Practice", grading: "Teach", practice: "Practice", "saved work": "Create", homework: "Practice" };
+  const go = async (typed) => {
+    await searching(page);
+    await search(page).fill(typed);
+    await painted(page);
+    assert.equal(await page.locator(".found-gap").count(), 0, typed);
+    await press(page, "Enter");
+  };
+  for (const [typed, name] of Object.entries(places)) {
+    await go(typed);
+    await page.getByRole("heading", { name, level: 1 }).waitFor();
+  }
+  await page.goBack();
+  await page.getByRole("heading", { name: "Create", level: 1 }).waitFor();
+  await go("sandbox");
+  await page.getByRole("navigation", { name: "Raft" }).locator("[aria-current]", { hasText: "Playground" }).waitFor();
+  await go("editor");
+  await page.getByRole("button", { name: "Start with Greeting" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("pictures are drawn for the cards in sight, and for others when they come into sight", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "g");
-  const drawn = () => page.locator(".thumbnail > svg").count();
-  const all = await page.locator(".thumbnail").count();
-  await page.locator(".thumbnail > svg").first().waitFor();
-  await page.waitForFunction(() => {
-    const seen = [...document.querySelectorAll(".thumbnail")].filter((one) => {
-      const { top, bottom } = one.getBoundingClientRect();
-      return bottom > 0 && top < innerHeight;
-    });
-    return seen.every((one) => one.firstElementChild);
-  });
-  assert.ok((await drawn()) < all, "cards out of sight were drawn too");
-  await page.locator(".run").last().scrollIntoViewIfNeeded();
-  await page.locator(".thumbnail").last().locator("> svg").waitFor();
+test("the search lies over a page, which stays after Close and after a command that needs no run", async () => {
+  const { page, context, faults } = await open(site, { path: "/?page=teach", view: null });
+  const teach = page.getByRole("heading", { name: "Teach", level: 1 });
+  await searching(page);
+  assert.ok((await page.getByRole("dialog", { name: "Search" }).boundingBox()).width < 800);
+  await page.getByRole("button", { name: "Close" }).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await searching(page);
+  await search(page).fill("theme");
+  await page.getByRole("group", { name: "Commands" }).getByRole("option").first().click();
+  await page.locator("html[data-theme=dark]").waitFor();
+  assert.ok(await teach.isVisible());
+  await searching(page);
+  await search(page).fill("raft lesson");
+  await page.getByRole("group", { name: "Lessons" }).getByRole("option").first().click();
+  await page.waitForURL(/#lesson=raft/);
+  await page.goBack();
+  await teach.waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("with the drawer closed, a card leads to its question", async () => {
+test("closing a search that a guide opened returns to that guide", async () => {
+  const { page, context, faults } = await open(site, { path: "/guides/raft/", view: null, wait: false });
+  await page.getByRole("link", { name: "Search", exact: true }).click();
+  await search(page).waitFor();
+  await ready(page);
+  await page.keyboard.press("Escape");
+  await page.waitForURL(/guides\/raft\/$/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("with the drawer closed, a run that was found opens at its question", async () => {
   const { page, context, faults } = await open(site, { view: "simple" });
-  await press(page, "g");
-  await page.getByRole("navigation", { name: "Chapters" }).getByRole("button", { name: "Consensus" }).press("Enter");
-  const card = page.locator(".run", { hasText: "?" }).first();
-  const asks = await card.locator("> span:not(.thumbnail)").textContent();
-  await card.press("Enter");
+  await searching(page);
+  await search(page).fill("two leaders");
+  const row = page.getByRole("group", { name: "Runs" }).getByRole("option").first();
+  const asks = await row.locator("span").textContent();
+  await row.click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await until(async () => {
     const question = await page.locator("h1").textContent();
-    assert.ok(asks.endsWith(question), `the card asks “${asks}”, the run “${question}”`);
+    assert.ok(asks.endsWith(question), `the result asks “${asks}”, the run “${question}”`);
   });
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -132,11 +146,11 @@ test("a term of the field explains itself where it stands", async () => {
 
 test("what nobody knows is said to be unknown, and the chapters are still there", async () => {
   const { page, context, faults } = await open(site);
-  await press(page, "g");
+  await searching(page);
   await page.keyboard.type("xyzzyplugh");
   await page.getByText("Orrery doesn't cover “xyzzyplugh.”").waitFor();
-  await press(page, "Enter", "Escape");
-  assert.ok(await page.getByRole("dialog", { name: "Explore" }).isVisible());
+  await press(page, "Enter");
+  assert.ok(await page.getByRole("dialog", { name: "Search" }).getByRole("link", { name: "browse the algorithms" }).isVisible());
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -160,21 +174,19 @@ const SCREENS = [
 ];
 
 for (const { name, ...screen } of SCREENS) {
-  test(`Explore can be used by everybody: ${name}`, async () => {
+  test(`the search can be used by everybody: ${name}`, async () => {
     const { page, context, faults } = await open(site, screen);
-    await press(page, "g");
-    await page.locator(".thumbnail > svg").first().waitFor();
+    await searching(page);
     const wider = () => page.$eval("[role=dialog]", (dialog) => dialog.scrollWidth - dialog.clientWidth);
-    for (const step of ["cards", "search", "concepts"]) {
+    for (const step of ["places", "search", "concepts"]) {
       if (step === "search") {
-        await searching(page);
         await page.keyboard.type("two leaders");
         await chosen(page).waitFor();
       }
       if (step === "concepts") {
-        await press(page, "Escape");
-        await page.getByRole("navigation", { name: "Chapters" }).getByRole("button", { name: "Concepts" }).press("Enter");
-        await page.getByRole("heading", { name: "Concepts" }).waitFor();
+        await search(page).fill("");
+        await page.getByRole("option", { name: "All concepts" }).click();
+        await page.getByRole("group", { name: "Concepts" }).waitFor();
       }
       assert.deepEqual(await axe(page), [], step);
       assert.ok((await overflow(page)) <= 0 && (await wider()) <= 0, `${step}: scrolls sideways`);

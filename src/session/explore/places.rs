@@ -1,0 +1,99 @@
+//! The places and features that the search finds, under the names that people know them by.
+
+use crate::session::explore::results::{Destination, ResultRow};
+use crate::session::message::address::WRITE_FRAGMENT;
+use crate::session::message::route::hub_tabs;
+use crate::session::shown::Shown;
+
+/// What people call a playground.
+pub(super) const PLAYGROUND_WORDS: [&str; 5] = ["playground", "sandbox", "free run", "free play", "live demo"];
+
+/// A shorter query begins too many names.
+const MIN_PREFIX_LENGTH: usize = 3;
+
+struct Place {
+    title: &'static str,
+    about: &'static str,
+    address: &'static str,
+    /// In lowercase.
+    names: &'static [&'static str],
+}
+
+const PLACES: [Place; 7] = [
+    Place {
+        title: "Algorithms",
+        about: "Browse the guides by chapter.",
+        address: "guides/",
+        names: &["algorithms", "explore", "catalog", "chapters"],
+    },
+    Place {
+        title: "Practice",
+        about: "Work through lessons, challenges, labs, and your homework.",
+        address: "?page=practice",
+        names: &["practice", "quiz", "quizzes", "exercises", "lessons", "labs", "homework", "my progress"],
+    },
+    Place {
+        title: "Teach",
+        about: "Give a lecture, assign homework, and grade submissions.",
+        address: "?page=teach",
+        names: &["teach", "teaching", "teacher", "lectures", "homework", "grade", "grades", "grading"],
+    },
+    Place {
+        title: "Create",
+        about: "Open a file or a log, and find your saved work.",
+        address: "?page=create",
+        names: &["create", "saved work", "my work", "upload"],
+    },
+    Place {
+        title: "Editor",
+        about: "Write your own algorithm and check it for bugs.",
+        address: WRITE_FRAGMENT,
+        names: &["editor", "code editor", "program editor", "programming"],
+    },
+    Place {
+        title: "Draw",
+        about: "Sketch a diagram or a worksheet.",
+        address: "?page=draw",
+        names: &["draw", "drawing", "sketch", "worksheet"],
+    },
+    Place {
+        title: "Comparisons",
+        about: "Watch two runs side by side.",
+        address: "?compare=all",
+        names: &["comparisons"],
+    },
+];
+
+/// The places that have a name which fits, and the pages of the open algorithm.
+fn rows_where(shown: &Shown, fits: impl Fn(&str) -> bool) -> Vec<ResultRow> {
+    let row = |title: String, about: &str, address: String| ResultRow {
+        destination: Destination::Page(address),
+        title,
+        about: about.to_owned(),
+    };
+    let card = shown.run.entry.card;
+    let (id, name) = if hub_tabs(card.id).is_empty() { ("raft", "Raft") } else { (card.id, card.name) };
+    let tabs = [
+        ("playground", "Send requests and inject faults while it runs.", &PLAYGROUND_WORDS[..]),
+        ("scenarios", "Step through its built-in runs.", &["scenarios", "examples"]),
+    ];
+    let tabs = tabs.into_iter().filter(|(.., names)| names.iter().copied().any(&fits));
+    let tabs =
+        tabs.map(|(page, about, _)| row(format!("{name} {page}"), about, format!("?algorithm={id}&page={page}")));
+    let places = PLACES.iter().filter(|place| place.names.iter().copied().any(&fits));
+    places.map(|place| row(place.title.to_owned(), place.about, place.address.to_owned())).chain(tabs).collect()
+}
+
+pub(super) fn all(shown: &Shown) -> Vec<ResultRow> {
+    rows_where(shown, |_| true)
+}
+
+/// The places that a query begins to name, and whether it is a whole name.
+pub(super) fn find(query: &str, shown: &Shown) -> (Vec<ResultRow>, bool) {
+    let query = query.trim().to_ascii_lowercase();
+    let named = rows_where(shown, |name| name == query);
+    match named.is_empty() {
+        true => (rows_where(shown, |name| query.len() >= MIN_PREFIX_LENGTH && name.starts_with(&query)), false),
+        false => (named, true),
+    }
+}

@@ -1,0 +1,64 @@
+//! The tabs of an algorithm's hub, on its pages and in the heading of its runs.
+
+use yew::prelude::*;
+
+use super::browser::{address, browser};
+use super::calm;
+use super::widgets::buttons::on_follow_send;
+use super::widgets::cached::cached;
+use super::widgets::menu;
+use crate::explore::name_and_purpose;
+use crate::session::page::heading::Heading;
+use crate::session::route::{Route, hub_tabs};
+use crate::session::{Input, Shown};
+
+/// A link for each tab. `current` gives the value of `aria-current` for a tab's address.
+fn links(algorithm: &str, current: &dyn Fn(&str) -> Option<&'static str>, dispatch: &Callback<Input>) -> Html {
+    let link = |(name, href): (&'static str, String)| {
+        let (current, onclick) =
+            (current(&href), address::input_for(&href).map(|input| on_follow_send(dispatch, input)));
+        html! { <a aria-current={current} {href} {onclick}>{ name }</a> }
+    };
+    hub_tabs(algorithm).into_iter().map(link).collect()
+}
+
+fn row(name: &'static str, links: Html) -> Html {
+    html! { <nav class="hub" aria-label={name}><b>{ name }</b>{ links }</nav> }
+}
+
+/// The tabs above a page that is about one algorithm.
+pub fn above_page(route: &Route, dispatch: &Callback<Input>) -> Option<Html> {
+    let algorithm = route.algorithm.as_deref().filter(|id| !hub_tabs(id).is_empty())?;
+    let current = |address: &str| (route.query().as_deref() == Some(address)).then_some("page");
+    Some(row(name_and_purpose(algorithm)?.0, links(algorithm, &current, dispatch)))
+}
+
+/// The heading of a scenario or a playground. The tabs share the title's line, so they take no height from the picture.
+pub fn run_heading(shown: &Shown, text: &Heading, extra: Html, dispatch: &Callback<Input>) -> Html {
+    let (card, is_live) = (shown.run.entry.card, shown.is_live());
+    let is_guided = shown.is_in_lesson() || shown.is_in_challenge() || shown.view.presenting.is_some();
+    if is_guided || browser::is_embedded() || hub_tabs(card.id).is_empty() {
+        return calm::heading(shown, text, extra, dispatch);
+    }
+    let tabs = cached((card.id, card.name, is_live), dispatch, |&(id, name, is_live), dispatch| {
+        let (page, value) = if is_live { ("page=playground", "page") } else { ("page=scenarios", "true") };
+        let links = links(id, &|address| address.ends_with(page).then_some(value), dispatch);
+        // The style sheet shows the menu where the row has no room.
+        html! {
+            <>
+                { row(name, links.clone()) }
+                <details class="foot-menu hub-menu" onkeydown={menu::close_on_escape}>
+                    <summary class="has-menu">{ name }</summary>
+                    <nav class="menu-list" aria-label={name} onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ links }</nav>
+                </details>
+            </>
+        }
+    });
+    let title = html! {
+        <div class={classes!("hub-line", is_live.then_some("is-live"))}>
+            { tabs }
+            <p class="title-line"><span>{ text.title.join(" · ") }</span>{ extra }</p>
+        </div>
+    };
+    calm::heading_under(title, shown, text, dispatch)
+}

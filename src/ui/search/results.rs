@@ -1,0 +1,153 @@
+//! The field of the search, and its results.
+
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use crate::explore::SearchTarget;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::{
+    Destination, ExploreMessage, Input, LabMessage, Panel, PanelMessage, ResultRow, Session, SessionMessage,
+    ViewMessage, WriteMessage,
+};
+use crate::ui::app::SharedSession;
+use crate::ui::browser::{address, browser};
+use crate::ui::widgets::buttons::is_plain_click;
+use crate::ui::widgets::icon::{icon, sized_icon};
+
+/// The page focuses the element with this id when a panel opens.
+pub const FIELD_ID: &str = "panel-field";
+/// Id of the chosen result's element.
+const CHOSEN_RESULT_ID: &str = "chosen-found";
+
+pub fn field_and_list(
+    session: &Session,
+    shared: &SharedSession,
+    on_close: Callback<MouseEvent>,
+    dispatch: &Callback<Input>,
+) -> Html {
+    let query = session.workspace.explore.query.clone();
+    let results = session.workspace.explore.results(&query, session);
+    let input = dispatch.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
+    let (key_dispatch, key_session) = (dispatch.clone(), shared.clone());
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let input = browser::field_text(&event);
+        match event.key().as_str() {
+            "ArrowDown" => key_dispatch.emit(ExploreMessage::Choose(1).into()),
+            "ArrowUp" => key_dispatch.emit(ExploreMessage::Choose(-1).into()),
+            "Enter" => {
+                let chosen = key_session.borrow().workspace.explore.destination(&input, &key_session.borrow());
+                chosen.iter().for_each(|chosen| open(chosen, &key_session, &key_dispatch));
+            }
+            _ => return,
+        }
+        // Enter would also press the button that has the focus in what opens.
+        event.prevent_default();
+    });
+    let result_count: usize = results.groups.iter().map(|group| group.rows.len() + group.more).sum();
+    let gap = results.gap.unwrap_or_default();
+    let status = if result_count > 0 { format!("{gap} Results: {result_count}") } else { String::new() };
+    let mut positions = 0..;
+    let groups = results.groups.into_iter().map(|group| {
+        let is_chosen = |position| position == session.workspace.explore.chosen;
+        let rows = group.rows.into_iter().zip(&mut positions);
+        let rows: Vec<Html> = rows.map(|(row, position)| result_row(row, is_chosen(position), shared, dispatch)).collect();
+        html! {
+            <div role="group" aria-label={group.title}>
+                <p aria-hidden="true">{ group.title }if group.more > 0 { <small>{ format!("{} more not shown", group.more) }</small> }</p>
+                { for rows }
+            </div>
+        }
+    });
+    html! {
+        <>
+            <div class="find">
+                { sized_icon(GlyphKind::IconSearch, 20, "") }
+                <input id={FIELD_ID} type="text" role="combobox" aria-label="Search" placeholder="Search for an algorithm, a term, or a feature"
+                    aria-expanded="true" aria-controls="found" aria-autocomplete="list"
+                    aria-activedescendant={(result_count > 0).then_some(CHOSEN_RESULT_ID)}
+                    value={query.clone()} oninput={input} {onkeydown} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />
+                <button type="button" aria-label="Close" title="Close (Escape)" onclick={on_close}>{ icon(GlyphKind::IconClose) }</button>
+            </div>
+            <p class="unseen" role="status">{ status }</p>
+            if result_count == 0 {
+                <p class="found-gap" id="found" role="status">
+                    { format!("{gap} Try a different search term, or ") }<a href="guides/">{ "browse the algorithms" }</a>{ "." }
+                </p>
+            } else {
+                if !gap.is_empty() { <p class="found-gap">{ gap }</p> }
+                <div class="found" id="found" role="listbox" aria-label="Search results">{ for groups }</div>
+            }
+        </>
+    }
+}
+
+fn result_row(result: ResultRow, is_chosen: bool, shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
+    let ResultRow { destination, title, about } = result;
+    let glyph = match destination {
+        Destination::InApp(SearchTarget::Algorithm(_)) => GlyphKind::IconOrrery,
+        Destination::InApp(SearchTarget::Scenario(..)) => GlyphKind::IconPlay,
+        Destination::InApp(SearchTarget::Concept(_)) => GlyphKind::IconHelp,
+        Destination::InApp(SearchTarget::Property(_)) => GlyphKind::LampOk,
+        Destination::InApp(SearchTarget::Command(_)) => GlyphKind::IconTurn,
+        Destination::Page(_) | Destination::List(_) => GlyphKind::IconList,
+    };
+    let is_key = matches!(destination, Destination::InApp(SearchTarget::Command(_))) && !about.is_empty();
+    let href = if let Destination::Page(address) = &destination { Some(address.clone()) } else { None };
+    let (shared, dispatch) = (shared.clone(), dispatch.clone());
+    let onclick = move |event: MouseEvent| {
+        if is_plain_click(&event) {
+            event.prevent_default();
+            open(&destination, &shared, &dispatch);
+        }
+    };
+    html! {
+        <a role="option" id={is_chosen.then_some(CHOSEN_RESULT_ID)} aria-selected={is_chosen.to_string()} {href} tabindex="-1" {onclick}>
+            { icon(glyph) }<b>{ title }</b>
+            if is_key { <kbd class="kbd">{ about }</kbd> } else { <span>{ about }</span> }
+        </a>
+    }
+}
+
+fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<Input>) {
+    let mut inputs = match destination {
+        Destination::InApp(target) => shared.borrow().workspace.explore.inputs_to_open(*target, &shared.borrow()),
+        Destination::List(page) => vec![ExploreMessage::Show(*page).into()],
+        Destination::Page(page) => match address::input_for(page) {
+            Some(input) => vec![PanelMessage::Close.into(), input],
+            None => return browser::follow_link(page).unwrap_or_default(),
+        },
+    };
+    if let [first, command] = &mut inputs[..]
+        && *first == PanelMessage::Show(Panel::None).into()
+    {
+        match needs_no_run(command) {
+            true => *first = PanelMessage::Close.into(),
+            false => shared.borrow_mut().under_home = None,
+        }
+    }
+    inputs.into_iter().for_each(|input| dispatch.emit(input));
+}
+
+/// Whether a command works from any page, so that the run under that page can stay hidden.
+pub fn needs_no_run(command: &Input) -> bool {
+    use SessionMessage::{Challenge, Draw, Lesson, Read, View};
+    match command {
+        Input::Go(_) | Input::Work(_) | Input::Released(Lesson(_) | Challenge(_) | Draw(_) | Read(_)) => true,
+        Input::Released(SessionMessage::Lab(message)) => !matches!(message, LabMessage::TooLate(_)),
+        Input::Released(SessionMessage::Panel(message)) => {
+            matches!(message, PanelMessage::Show(Panel::Learn | Panel::Open))
+        }
+        Input::Released(SessionMessage::Write(message)) => *message == WriteMessage::Show,
+        Input::Released(View(message)) => matches!(message, ViewMessage::NextTheme),
+        _ => false,
+    }
+}
+
+/// Scrolls the chosen result into view.
+pub fn scroll_to_chosen() {
+    if let Some(chosen) = browser::element(CHOSEN_RESULT_ID) {
+        let nearest = browser::js_object(&[("block", "nearest".into())]);
+        // Without it the list can still be scrolled.
+        let _ = browser::call_method(chosen.unchecked_ref(), "scrollIntoView", &[&nearest]);
+    }
+}
