@@ -23,7 +23,7 @@ globalThis.orreryFigures = (() => {
       }
       picture.querySelectorAll(".labels").forEach((labels, position) => labels.classList.toggle("later", position > index));
     }
-    figure.querySelector("[data-do=previous]")?.setAttribute("aria-disabled", String(index === 0));
+    for (const button of figure.querySelectorAll("[data-do=start], [data-do=previous]")) button.setAttribute("aria-disabled", String(index === 0));
     figure.querySelector("[data-do=next]")?.setAttribute("aria-disabled", String(index === steps.length - 1));
     const spoken = Object.assign(document.createElement("span"), { className: "unseen", textContent: `. ${textOf(steps[index])}` });
     figure.querySelector("output")?.replaceChildren(`Step ${index + 1} of ${steps.length}`, spoken);
@@ -39,7 +39,7 @@ globalThis.orreryFigures = (() => {
   function setPlaying(/** @type {Element} */ figure, /** @type {boolean} */ isPlaying) {
     clearTimeout(timers.get(figure));
     figure.classList.toggle("playing", isPlaying);
-    figure.querySelector("[data-do=play] span")?.replaceChildren(isPlaying ? "Pause" : "Play");
+    for (const name of ["aria-label", "title"]) figure.querySelector("[data-do=play]")?.setAttribute(name, isPlaying ? "Pause" : "Play");
   }
 
   function playFrom(/** @type {Element} */ figure, /** @type {number} */ index) {
@@ -60,6 +60,7 @@ globalThis.orreryFigures = (() => {
     const [step, marker] = [target.closest(".steps > li"), target.closest(".marker")];
     if (action === "play" && figure.classList.contains("playing")) setPlaying(figure, false);
     else if (action === "play") playFrom(figure, (current + 1) % stepsOf(figure).length);
+    else if (action === "start") goTo(figure, 0);
     else if (action) goTo(figure, current + (action === "next" ? 1 : -1));
     else if (step) goTo(figure, stepsOf(figure).indexOf(step));
     else if (marker) goTo(figure, Number(marker.textContent) - 1);
@@ -93,7 +94,7 @@ globalThis.orreryFigures = (() => {
       figure.addEventListener("keydown", (event) => pressKey(figure, event));
     }
     page.addEventListener("click", (event) => {
-      for (const menu of page.querySelectorAll(".menu[open]")) {
+      for (const menu of page.querySelectorAll(".menu[open], .top-menu[open]")) {
         if (!event.composedPath().includes(menu)) menu.removeAttribute("open");
       }
     });

@@ -7,8 +7,10 @@ globalThis.orreryGuidePage = (() => {
   /** How long a guide is open before it is stored for offline use, in ms. */
   const IDLE_MS = 3000;
 
+  const THEMES = ["light", "dark", "projector"];
+
   function changeTheme() {
-    root.dataset.theme = root.dataset.theme === "dark" ? "light" : "dark";
+    root.dataset.theme = THEMES[(THEMES.indexOf(root.dataset.theme ?? "") + 1) % THEMES.length];
     try {
       localStorage.setItem("orrery.theme", root.dataset.theme);
     } catch {
@@ -16,11 +18,18 @@ globalThis.orreryGuidePage = (() => {
     }
   }
 
+  function closeMenu(/** @type {HTMLElement} */ page) {
+    const menu = page.querySelector(".top-menu[open]");
+    menu?.removeAttribute("open");
+    menu?.querySelector("summary")?.focus();
+  }
+
   function setUpHeader(/** @type {HTMLElement} */ page) {
-    page.querySelector("[data-do=print]")?.addEventListener("click", () => print());
-    page.querySelector("[data-do=theme]")?.addEventListener("click", changeTheme);
+    page.querySelectorAll("[data-do=theme]").forEach((button) => button.addEventListener("click", changeTheme));
+    page.querySelector(".menu-list")?.addEventListener("click", () => closeMenu(page));
     addEventListener("keydown", (event) => {
-      const search = page.querySelector("a.search");
+      if (event.key === "Escape") closeMenu(page);
+      const search = page.querySelector(".top-search");
       if (event.key !== "/" || event.ctrlKey || event.metaKey || !(search instanceof HTMLElement)) return;
       event.preventDefault();
       search.click();

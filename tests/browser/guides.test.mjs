@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, backTo, launch, notice, onDisk, open, orrery, overflow, ready, serve, until } from "./harness.mjs";
+import { axe, backTo, command, goTo, jsonLines, launch, notice, onDisk, open, orrery, overflow, ready, serve, until } from "./harness.mjs";
 
 let site;
 before(async () => {
@@ -35,16 +35,21 @@ test("a reader steps through a figure, breaks its run, and comes back to the sam
   await page.clock.install();
   await button(figure, "Play").click();
   assert.deepEqual(await shownStep(figure), [1, 1]);
+  await button(figure, "Pause").waitFor();
   await page.clock.runFor(60_000);
   assert.deepEqual(await shownStep(figure), [4, 4]);
-  await button(figure, "Previous step").press("Enter");
+  await button(figure, "Back one step").press("Enter");
   assert.deepEqual(await shownStep(figure), [3, 3]);
   await page.keyboard.press("ArrowLeft");
+  assert.deepEqual(await shownStep(figure), [2, 2]);
+  await button(figure, "Go to the start").click();
+  assert.deepEqual(await shownStep(figure), [1, 1]);
+  await button(figure, "Forward one step").click();
   assert.deepEqual(await shownStep(figure), [2, 2]);
   await figure.locator(".steps p").first().click();
   assert.deepEqual(await shownStep(figure), [1, 1]);
 
-  await figure.getByText("Break it").click();
+  await figure.getByText("What if…?").click();
   assert.equal(await figure.getByRole("link", { name: /Watch it go wrong/ }).count(), 1);
   const top = await page.evaluate(() => scrollY);
   await figure.getByRole("link", { name: /Crash a process/ }).click();
@@ -90,6 +95,8 @@ test("without scripts, every guide and overview shows all of its sections, pictu
         all("main section > h2").length < 5 && "sections are missing",
         !all("main section > *, .steps p, .measured").every(isShown) && "some text is hidden",
         !all("main figure").every((figure) => all(".picture svg", figure).some(isShown)) && "a figure has no picture",
+        document.querySelector("[property='og:title']")?.content !== all("h1")[0].textContent && "the link preview has another title",
+        new URL(document.querySelector("[property='og:image']")?.content, location.href).pathname !== "/preview.png" && "the link preview has no picture",
         all("button").some(isShown) && "a button that needs a script is shown",
         document.documentElement.scrollWidth > innerWidth && "the page scrolls sideways",
       ].filter(Boolean);
@@ -124,7 +131,8 @@ test("a section of the route is checked off by hand, by its lab, or by finishing
 test("the single file shows a guide's opening and whole guides, and Back works", async () => {
   const { page, context, faults } = await open(onDisk(site.browser), { path: "?open=search", view: "simple" });
   await until(async () => assert.equal(await page.evaluate(() => document.activeElement.tagName), "INPUT"));
-  await page.keyboard.press("Escape");
+  await page.goto(new URL("?page=practice", page.url()).href);
+  await ready(page);
   await page.evaluate(() => {
     const opening = document.createElement("orrery-guide-opening");
     opening.setAttribute("guide", "paxos");
@@ -157,4 +165,109 @@ test("the single file shows a guide's opening and whole guides, and Back works",
   assert.deepEqual(await shownStep(figure), [3, 3]);
   assert.deepEqual(await faults(), []);
   await context.close();
+});
+
+/** Opens a page as a reader would, and checks at the end of the test that nothing went wrong in it. */
+async function visit(t, path, options = {}) {
+  const { page, context, faults } = await open(site, { path, wait: false, view: null, ...options });
+  t.after(async () => {
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+  return page;
+}
+
+/** The place, the text, and the icon of each visible control in the header. */
+async function headerLooks(page) {
+  await page.evaluate(() => document.fonts.ready);
+  return page.getByRole("banner").locator(":is(a, button, summary):visible").evaluateAll((controls) =>
+    controls.map((control) => {
+      const { x, y, width, height } = control.getBoundingClientRect();
+      const paths = [...control.querySelectorAll("path")].filter((path) => path.getBoundingClientRect().width > 0);
+      // The current place is bold, which moves the others a little.
+      const box = control.matches(".place") ? [y, height] : [x, y, width, height];
+      return { text: control.innerText, box: box.map(Math.round), icon: paths.map((path) => path.getAttribute("d")) };
+    }),
+  );
+}
+
+for (const width of [1366, 390]) {
+  test(`at ${width} px, the header looks the same in a guide and in the app`, async (t) => {
+    const page = await visit(t, "/guides/raft/", { width });
+    const inGuide = await headerLooks(page);
+    await goTo(page, "Teach");
+    assert.deepEqual(await headerLooks(page), inGuide);
+  });
+}
+
+test("on a phone, a guide's menu changes the theme and closes, and its tabs fit in one row", async (t) => {
+  const page = await visit(t, "/guides/raft/", { width: 390, height: 844 });
+  const [menu, teach] = [page.getByLabel("Menu", { exact: true }), page.getByRole("link", { name: "Teach" })];
+  for (const theme of ["dark", "projector", "light"]) {
+    await menu.click();
+    await page.getByRole("button", { name: `switch to ${theme}` }).click();
+    assert.equal(await page.locator("html").getAttribute("data-theme"), theme);
+  }
+  await menu.press("Enter");
+  await teach.press("Escape");
+  assert.equal(await teach.count(), 0);
+  const tops = await page.locator(".hub > a").evaluateAll((tabs) => tabs.map((tab) => tab.offsetTop));
+  assert.deepEqual(tops, Array(5).fill(tops[0]));
+  assert.deepEqual(await axe(page), []);
+});
+
+test("a guide is its algorithm's hub, with tabs, a network, and a first scenario, lesson, and challenge", async (t) => {
+  const page = await visit(t, "/guides/raft/", { height: 657 });
+  const [tabs, card] = [page.getByRole("navigation", { name: "Raft" }), page.locator(".card")];
+  assert.deepEqual(await tabs.getByRole("link").allTextContents(), ["Guide", "Playground", "Scenarios", "Practice", "Code", "Consensus"]);
+  assert.equal(await tabs.locator("[aria-current=page]").textContent(), "Guide");
+  await card.getByRole("img", { name: /network of \d processes/ }).waitFor();
+  const last = await card.getByRole("listitem").last().boundingBox();
+  assert.ok(last.y + last.height <= 657, "all three ways to start are on the first screen");
+  for (const [name, text] of [
+    [/^Watch Two leaders at once 1 of \d+ scenarios/, "Two leaders at once"],
+    [/^Take Raft.* 30-minute lesson/, "a log that everyone follows"],
+    [/^Try Create two leaders/, "Create two leaders at the same time."],
+  ]) {
+    await card.getByRole("link", { name }).click();
+    await ready(page);
+    await page.getByText(text).first().waitFor();
+    await backTo(page, (url) => url.pathname === "/guides/raft/");
+  }
+  await page.goto(`${site.origin}/guides/vector-clock/`);
+  await card.getByRole("link", { name: /^Take Clocks and happened-before/ }).waitFor();
+  await page.goto(`${site.origin}/guides/fast-paxos/`);
+  await page.locator(".hub").getByRole("link", { name: "Guide" }).click();
+  await page.waitForURL(/guides\/paxos\/$/);
+});
+
+test("Algorithms lists every algorithm, where to start, the book's route, and the comparisons", async (t) => {
+  const page = await visit(t, "/guides/", { height: 657 });
+  assert.deepEqual(await axe(page), []);
+  const introduction = await page.locator("main > header").innerText();
+  assert.match(introduction, /start with Raft, Paxos, vector clocks, or Dynamo/);
+  assert.match(await page.getByRole("link", { name: /Database Internals/ }).getAttribute("href"), /guides\/route\/$/);
+  const links = await page.locator(".chapters ul a").evaluateAll((links) =>
+    links.map((link) => ({ path: link.pathname, isInView: link.getBoundingClientRect().bottom < innerHeight })),
+  );
+  assert.ok(links.filter((link) => link.isInView).length >= 30, "the first screen shows many algorithms");
+  await page.getByRole("link", { name: "Classic Paxos and Fast Paxos" }).click();
+  await page.waitForURL(/compare=classic-and-fast-paxos/);
+  const ids = jsonLines(command()("list", "--json")).map((algorithm) => algorithm.id);
+  assert.deepEqual(ids.filter((id) => !links.some((link) => link.path === `/guides/${id}/`)), []);
+  assert.match(introduction, new RegExp(`these ${ids.length} algorithms`));
+});
+
+test("linearizability has a page that is listed, comes first in the search, and leads to its lab", async (t) => {
+  const page = await visit(t, "/guides/");
+  await page.getByRole("link", { name: "Linearizability", exact: true }).waitFor();
+  await page.keyboard.press("/");
+  await page.getByRole("combobox", { name: "Search" }).fill("linearizability");
+  await until(async () => assert.match(await page.getByRole("option").first().innerText(), /behave like a single copy/));
+  await page.keyboard.press("Enter");
+  await page.getByRole("heading", { name: "Linearizability", level: 1 }).waitFor();
+  assert.deepEqual(await axe(page), []);
+  await page.getByRole("link", { name: "Open the lab" }).click();
+  await ready(page);
+  await page.getByText("What may a read return?").first().waitFor();
 });

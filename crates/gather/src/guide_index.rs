@@ -1,4 +1,4 @@
-//! Reads the guides and the chapter overviews for the home page, Explore, and search.
+//! Reads the guides, the chapter overviews, and the pages about concepts for search.
 //!
 //! Any of them may be missing. `src/explore/guides.rs` reads the index that [`Atlas::guide_index`] writes.
 
@@ -30,11 +30,11 @@ const SHARED_SECTIONS: [&str; 12] = [
 
 /// What a guide or an overview says about itself, in plain text.
 #[derive(Debug, Default)]
-pub struct Outline {
+struct Outline {
     /// The address of its page, relative to the app.
-    pub address: String,
-    pub title: String,
-    pub summary: String,
+    address: String,
+    title: String,
+    summary: String,
     /// The id in the front matter, which only the guide of a variant has.
     id: Option<String>,
     /// The first paragraph under "The idea".
@@ -53,12 +53,8 @@ struct Entry {
 
 impl Algorithm {
     /// The algorithm's guide, followed by those of its variants.
-    pub fn guide_outlines(&self) -> Result<Vec<Outline>, Error> {
-        let paths = fs::read_dir(&self.folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-        let mut files: Vec<PathBuf> = paths.map_err(|error| Error::new(&self.folder, error))?;
-        let is_variant = |name: &str| name.starts_with("guide-") && name.ends_with(".md");
-        files.retain(|file| file.file_name().and_then(|name| name.to_str()).is_some_and(is_variant));
-        files.sort();
+    fn guide_outlines(&self) -> Result<Vec<Outline>, Error> {
+        let mut files = markdown_files(&self.folder, "guide-")?;
         files.insert(0, self.folder.join("guide.md"));
         let mut outlines = Vec::new();
         for file in &files {
@@ -72,11 +68,29 @@ impl Algorithm {
 
 impl Chapter {
     /// The chapter's overview in the project in the folder `top`.
-    pub fn overview_outline(&self, top: &Path) -> Result<Option<Outline>, Error> {
+    fn overview_outline(&self, top: &Path) -> Result<Option<Outline>, Error> {
         let slug = slug(&self.title);
         let text = read(&top.join(OVERVIEWS).join(format!("{slug}.md")))?;
         Ok(text.map(|text| Outline { address: format!("guides/chapters/{slug}/"), ..Outline::of(&text) }))
     }
+
+    /// The id and the file of each of the chapter's pages about a concept, such as linearizability.
+    pub fn concepts(&self, top: &Path) -> Result<Vec<(String, PathBuf)>, Error> {
+        let folder = top.join(OVERVIEWS).join(slug(&self.title));
+        let files = if folder.is_dir() { markdown_files(&folder, "")? } else { Vec::new() };
+        let id = |file: &Path| file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        Ok(files.into_iter().map(|file| (id(&file), file)).collect())
+    }
+}
+
+/// The Markdown files in a folder whose names start with `prefix`, sorted by name.
+fn markdown_files(folder: &Path, prefix: &str) -> Result<Vec<PathBuf>, Error> {
+    let paths = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut files: Vec<PathBuf> = paths.map_err(|error| Error::new(folder, error))?;
+    let is_wanted = |name: &str| name.starts_with(prefix) && name.ends_with(".md") && !name.starts_with('.');
+    files.retain(|file| file.file_name().and_then(|name| name.to_str()).is_some_and(is_wanted));
+    files.sort();
+    Ok(files)
 }
 
 impl Atlas {
@@ -86,6 +100,10 @@ impl Atlas {
         let mut index = String::new();
         for chapter in &self.chapters {
             index.extend(chapter.overview_outline(top)?.map(|outline| outline.rows("overview", &chapter.title)));
+            for (id, file) in chapter.concepts(top)? {
+                let outline = Outline::of(&read(&file)?.unwrap_or_default());
+                index += &Outline { address: format!("guides/{id}/"), ..outline }.rows("guide", &chapter.title);
+            }
             for algorithm in &chapter.algorithms {
                 index.extend(algorithm.guide_outlines()?.iter().map(|outline| outline.rows("guide", &algorithm.id)));
             }

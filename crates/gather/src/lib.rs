@@ -17,7 +17,6 @@ use std::{fmt, fs, io};
 
 pub use claims::split_claims;
 pub use former_text::FormerText;
-pub use guide_index::Outline;
 pub use listing::{Algorithm, Atlas, Chapter};
 pub use program::Program;
 

@@ -10,7 +10,9 @@ use orrery::model::strip_bom;
 use orrery::question::Questions;
 use orrery_gather::{Algorithm, Atlas};
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
+use crate::practice::{self, Challenge, Lesson};
 use crate::text::{Summary, summarize};
 use crate::{Done, from_folders};
 
@@ -21,13 +23,14 @@ const COMPARISONS: &str = "src/explore/shipped/comparisons.json";
 const EVERYDAY_TERMS: [&str; 8] =
     ["availability", "blocking", "exactly once", "majority", "message loss", "replication", "term", "timeout"];
 
-/// A guide or an overview.
+/// The guide to an algorithm or to a concept, or the overview of a chapter.
 #[derive(Clone)]
 pub struct Page {
     /// The guide's id, or the chapter's slug.
     pub id: String,
-    /// The algorithm that a guide is about. An overview has none.
+    /// The algorithm that a guide is about. A concept or an overview has none.
     pub algorithm: Option<String>,
+    pub is_overview: bool,
     /// The chapter's position in [`Library::chapters`].
     pub chapter: usize,
     /// The file, from the top of the project.
@@ -45,12 +48,12 @@ impl Page {
 
     /// The page's address, relative to the app.
     pub fn address(&self) -> String {
-        format!("guides/{}{}/", if self.algorithm.is_some() { "" } else { "chapters/" }, self.id)
+        format!("guides/{}{}/", if self.is_overview { "chapters/" } else { "" }, self.id)
     }
 
     /// The way from the page to the app.
     pub fn root(&self) -> &'static str {
-        if self.algorithm.is_some() { "../../" } else { "../../../" }
+        if self.is_overview { "../../../" } else { "../../" }
     }
 }
 
@@ -66,19 +69,15 @@ pub struct Comparison {
     pub algorithms: Vec<String>,
 }
 
-#[derive(Deserialize)]
-struct Challenge {
-    id: String,
-}
-
 pub struct Library {
     /// The top of the project.
     pub top: PathBuf,
     pub chapters: Vec<Chapter>,
-    /// In reading order: each overview is followed by the guides of its chapter.
+    /// In reading order: each overview is followed by the concepts and the guides of its chapter.
     pub pages: Vec<Page>,
     pub comparisons: Vec<Comparison>,
-    pub challenges: Vec<String>,
+    pub lessons: Vec<Lesson>,
+    pub challenges: Vec<Challenge>,
     pub questions: Questions,
     /// The glossary's terms, in lowercase.
     pub terms: Vec<String>,
@@ -91,7 +90,14 @@ impl Library {
         let (mut chapters, mut pages) = (Vec::new(), Vec::new());
         for (index, chapter) in atlas.chapters.iter().enumerate() {
             let (title, slug) = (chapter.title.clone(), slug(&chapter.title));
-            pages.push(read_page(top, &top.join(OVERVIEWS).join(format!("{slug}.md")), (&slug, &title), None, index)?);
+            let overview = top.join(OVERVIEWS).join(format!("{slug}.md"));
+            pages.push(Page { is_overview: true, ..read_page(top, &overview, (&slug, &title), None, index)? });
+            for (id, file) in chapter.concepts(top)? {
+                if catalog::find(&id).is_some() {
+                    return Err(format!("{} has the id of an algorithm; rename the file", file.display()).into());
+                }
+                pages.push(read_page(top, &file, (&id, &id), None, index)?);
+            }
             for algorithm in &chapter.algorithms {
                 let name = catalog::find(&algorithm.id).map_or(algorithm.id.as_str(), |entry| entry.card.name);
                 for (id, file) in guide_files(algorithm)? {
@@ -104,22 +110,21 @@ impl Library {
         for (algorithm, text) in atlas.questions()? {
             questions.add(&algorithm, &text).map_err(|error| format!("the questions of {algorithm}: {error}"))?;
         }
-        let challenges: Vec<Challenge> = serde_json::from_str(&atlas.challenges()?)?;
-        let comparisons = read_text(&top.join(COMPARISONS))?.ok_or_else(|| format!("{COMPARISONS} is missing"))?;
         let terms = Glossary::shipped().concepts().map(|concept| concept.name.to_lowercase());
         Ok(Library {
             top: top.to_owned(),
             chapters,
             pages,
-            comparisons: serde_json::from_str(&comparisons).map_err(|error| format!("{COMPARISONS}: {error}"))?,
-            challenges: challenges.into_iter().map(|challenge| challenge.id).collect(),
+            comparisons: read_json(top, COMPARISONS)?,
+            lessons: practice::lessons(top)?,
+            challenges: serde_json::from_str(&atlas.challenges()?)?,
             questions,
             terms: terms.filter(|term| !EVERYDAY_TERMS.contains(&term.as_str())).collect(),
         })
     }
 
     /// The page that defines a term for the reader of `from`, with the definition's anchor. The page itself comes
-    /// first, then the overviews, and then the guides of the same chapter.
+    /// first, then the concepts, the overviews, and then the guides of the same chapter.
     pub fn definition<'a>(&'a self, term: &str, from: &'a Page) -> Option<(&'a Page, String)> {
         let wanted = term_anchor(term);
         let defines = |page: &'a Page| {
@@ -127,7 +132,8 @@ impl Library {
             Some((page, anchors.find(|own| *own == wanted || own.strip_suffix('s') == Some(&wanted))?))
         };
         let elsewhere = self.pages.iter().filter(|page| page.file != from.file).filter_map(defines);
-        defines(from).or(elsewhere.min_by_key(|(page, _)| (page.algorithm.is_some(), page.chapter != from.chapter)))
+        defines(from).or(elsewhere
+            .min_by_key(|(page, _)| (page.algorithm.is_some(), page.is_overview, page.chapter != from.chapter)))
     }
 }
 
@@ -149,7 +155,14 @@ fn read_page(top: &Path, file: &Path, (id, name): (&str, &str), algorithm: Optio
     let text = read_text(file)?;
     let summary = summarize(text.as_deref().unwrap_or_default(), name);
     let file = file.strip_prefix(top).unwrap_or(file).to_owned();
-    Ok(Page { id: id.to_owned(), algorithm: algorithm.map(str::to_owned), chapter, file, text, summary })
+    let algorithm = algorithm.map(str::to_owned);
+    Ok(Page { id: id.to_owned(), algorithm, is_overview: false, chapter, file, text, summary })
+}
+
+/// Reads a JSON file by its path from the top of the project.
+pub fn read_json<T: DeserializeOwned>(top: &Path, path: &str) -> Done<T> {
+    let text = read_text(&top.join(path))?.ok_or_else(|| format!("{path} is missing"))?;
+    Ok(serde_json::from_str(&text).map_err(|error| format!("{path}: {error}"))?)
 }
 
 /// A file's text with plain line ends, or `None` if there is no such file.

@@ -55,10 +55,10 @@ pub fn resolve(library: &Library, link: &str) -> Result<Target, String> {
             questions::check(library, name)?;
             target(format!("#question={name}"), "Question")
         }
-        "challenge" if library.challenges.iter().any(|id| id == name) => {
-            target(format!("#challenge={name}"), "Challenge")
-        }
-        "challenge" => Err(unknown("challenge", name, &library.challenges)),
+        "challenge" => match library.challenges.iter().find(|challenge| challenge.id == name) {
+            Some(challenge) => target(format!("#challenge={name}"), challenge.task.ask.trim_end_matches('.')),
+            None => Err(unknown("challenge", name, library.challenges.iter().map(|challenge| &challenge.id))),
+        },
         "lab" => match format!("{LAB_LINK_PREFIX}{name}") {
             address if address == TOO_LATE_LINK => target(address, "When was it too late?"),
             address if Lab::from_link(&address).is_some() => {
@@ -78,6 +78,13 @@ pub fn resolve(library: &Library, link: &str) -> Result<Target, String> {
     }
 }
 
+/// A scenario at its first event. A `run:` link opens at the event that the scenario suggests instead.
+pub fn scenario_start(algorithm: &str, id: &str) -> Result<Target, String> {
+    let (mut document, _) = runs::scenario(algorithm, id)?;
+    document.view.event = 0;
+    Ok(Target { address: runs::address(&document)?, title: document.title })
+}
+
 pub fn lab_kind(id: &str) -> Option<LabKind> {
     LabKind::ALL.into_iter().find(|kind| kind.id() == id)
 }
@@ -88,7 +95,7 @@ pub fn split_scenario(name: &str) -> Result<(&str, &str), String> {
 
 fn page(library: &Library, kind: &str, name: &str) -> Result<Target, String> {
     let (id, anchor) = name.split_once('#').map_or((name, None), |(id, anchor)| (id, Some(anchor)));
-    let of_kind = || library.pages.iter().filter(|page| page.algorithm.is_some() == (kind == "guide"));
+    let of_kind = || library.pages.iter().filter(|page| page.is_overview == (kind == "chapter"));
     let page = of_kind().find(|page| page.id == id).ok_or_else(|| unknown(kind, id, of_kind().map(|page| &page.id)))?;
     let Some(anchor) = anchor else { return Ok(Target { address: page.address(), title: page.summary.title.clone() }) };
     let anchors = &page.summary.anchors;

@@ -27,6 +27,7 @@ fn page(text: Option<String>) -> Page {
     Page {
         id: "raft".into(),
         algorithm: Some("raft".into()),
+        is_overview: false,
         chapter: 0,
         file: PathBuf::from("example.md"),
         text,

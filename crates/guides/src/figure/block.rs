@@ -26,7 +26,7 @@ pub struct FigureBlock<'a> {
     pub caption: Field<'a>,
     pub hidden_messages: Set<u32>,
     pub lanes: LaneOrder,
-    /// The scenario that "Break it" offers.
+    /// The scenario that "What if…?" offers.
     pub broken: Option<Field<'a>>,
     /// Whether the figure has one table for each step instead of a diagram.
     pub shows_only_state: bool,

@@ -2,6 +2,7 @@
 
 use orrery::paint::svg::escape;
 use orrery::scene::draw::display_list::{DisplayList, Text};
+use orrery::scene::draw::glyph::GlyphKind;
 use orrery::scene::draw::path::pt;
 use orrery::scene::draw::text::{Font, FontWeight};
 use orrery::scene::draw::theme::Tone;
@@ -11,9 +12,9 @@ use orrery_scene::internal::{Split, SweepChart, SweepCurve, TimeCharts, time_pic
 use super::html::{NARROW, WIDE};
 use super::{legibility, svg};
 use crate::fields::{Field, Fields};
+use crate::icon::icon;
 use crate::measured::Setup;
 use crate::mistake::unknown;
-use crate::pages::icon;
 use crate::text::Writer;
 
 const KEYS: [&str; 7] = ["run", "caption", "measures", "split", "versus", "sweep", "curves"];
@@ -54,7 +55,7 @@ pub fn chart(writer: &mut Writer<'_>, text: &str, line: usize, number: usize) ->
          </figure>\n",
         writer.page.root(),
         escape(&address),
-        icon("expand"),
+        icon(GlyphKind::IconPresent),
     ))
 }
 

@@ -3,16 +3,17 @@
 use orrery::paint::svg::escape;
 use orrery::paint::svg_number;
 use orrery::scene::draw::display_list::DisplayList;
+use orrery::scene::draw::glyph::GlyphKind;
 use orrery::scene::draw::path::pt;
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::input::scene_input::SceneInput;
 use orrery_scene::internal::{Figure, FigurePictures, StatePanel, StateTable, message_name, state_legend, state_panel};
 
 use super::block::FigureBlock;
-use super::card::{describe, row_height};
+use super::table::{describe, row_height};
 use super::{legibility, svg};
+use crate::icon::icon;
 use crate::links;
-use crate::pages::icon;
 use crate::text::Writer;
 
 /// The width of a figure in a window of 1366 px, and on a phone of 390 px.
@@ -57,21 +58,25 @@ pub fn figure(writer: &mut Writer<'_>, text: &str, line: usize, number: usize) -
          <div class=\"bar\">{controls}<div class=\"actions\">{}\
          <a class=\"button\" data-opens=\"\" href=\"{root}{address}\">{}Open full screen</a></div></div></figure>\n",
         break_menu(writer, &block, address),
-        icon("expand"),
+        icon(GlyphKind::IconPresent),
     ))
 }
 
+/// The playback buttons, with the icons, the order, and the labels of `src/ui/calm/foot.rs`.
 fn step_controls(count: usize) -> String {
-    format!(
-        "<div class=\"controls\"><button class=\"button dark\" data-do=\"play\">{}{}<span>Play</span></button>\
-         <button class=\"button\" data-do=\"previous\" aria-label=\"Previous step\">{}</button>\
-         <button class=\"button\" data-do=\"next\" aria-label=\"Next step\" aria-disabled=\"true\">{}</button>\
-         <output>Step {count} of {count}</output></div>",
-        icon("play"),
-        icon("pause"),
-        icon("left"),
-        icon("right"),
-    )
+    let button = |action: &str, label: &str, icons: String| {
+        let disabled = if action == "next" { " aria-disabled=\"true\"" } else { "" };
+        format!(
+            "<button class=\"button\" data-do=\"{action}\" aria-label=\"{label}\" title=\"{label}\"{disabled}>{icons}</button>"
+        )
+    };
+    let buttons = [
+        button("start", "Go to the start", icon(GlyphKind::IconStart)),
+        button("previous", "Back one step", icon(GlyphKind::IconPrev)),
+        button("play", "Play", icon(GlyphKind::IconPlay) + &icon(GlyphKind::IconPause)),
+        button("next", "Forward one step", icon(GlyphKind::IconNext)),
+    ];
+    format!("<div class=\"controls\">{}<output>Step {count} of {count}</output></div>", buttons.concat())
 }
 
 fn break_menu(writer: &mut Writer<'_>, block: &FigureBlock<'_>, address: &str) -> String {
@@ -84,10 +89,10 @@ fn break_menu(writer: &mut Writer<'_>, block: &FigureBlock<'_>, address: &str) -
         format!("<a href=\"{}\"><small>Watch it go wrong</small>{}</a>", target.href(root), escape(&target.title))
     });
     format!(
-        "<details class=\"menu\"><summary class=\"button\">{}Break it</summary><div>\
+        "<details class=\"menu\"><summary class=\"button\">{}What if…?</summary><div>\
          <a data-opens=\"break\" href=\"{root}{}\"><small>Change this run</small>\
          Crash a process, drop a message, or split the network</a>{broken}</div></details>",
-        icon("bolt"),
+        icon(GlyphKind::IconTurn),
         address.replacen('#', "&amp;open=break#", 1),
     )
 }

@@ -4,6 +4,7 @@ pub mod hidden;
 mod block;
 pub mod legibility;
 mod svg;
+mod table;
 mod html;
 mod card;
 mod chart;

@@ -1,14 +1,13 @@
-//! The page of a guide or an overview, and a guide's opening for the lessons.
+//! The page of a guide, a concept, or an overview, and a guide's opening for the lessons.
 
 use orrery::catalog;
-use orrery::lesson::ALL_LESSON_IDS;
 use orrery::paint::svg::escape;
 
-use super::Assets;
-use super::frame::{Frame, icon};
+use super::frame::Frame;
+use super::{Assets, hub};
 use crate::library::{Library, Page, slug};
 use crate::promises;
-use crate::text::{Article, Card, Section};
+use crate::text::{Article, Section};
 
 /// The sections that come before Figure 1 in a guide's opening.
 const OPENING: [&str; 2] = ["The problem", "The idea"];
@@ -18,19 +17,21 @@ pub fn of_article(library: &Library, assets: &Assets, page: &Page, article: &Art
     if page.text.is_none() {
         return Vec::new();
     }
-    let (root, title, chapter) = (page.root(), escape(&page.summary.title), &library.chapters[page.chapter]);
+    let (root, title) = (page.root(), escape(&page.summary.title));
     let frame = Frame { assets, root, title: &page.summary.title, description: &page.summary.sentence };
-    let (trail, card) = match (&page.algorithm, &article.card) {
-        (None, _) => (String::new(), chapter_card(library, page)),
-        (Some(algorithm), card) => (
-            format!(" / <a href=\"{root}guides/chapters/{}/\">{}</a>", chapter.slug, escape(&chapter.title)),
-            card.as_ref().map_or(String::new(), |card| summary_card(card, algorithm, root)),
-        ),
+    let (tabs, trail, card) = match &page.algorithm {
+        None => (String::new(), trail(library, page), chapter_card(library, page)),
+        Some(algorithm) => {
+            let card = article.card.as_ref().map(|card| hub::card(library, page, algorithm, card));
+            (hub::tabs(library, page, algorithm), String::new(), card.unwrap_or_default())
+        }
     };
+    let lab = article.lab.as_ref().map_or(String::new(), |lab| {
+        format!("<a class=\"button dark large\" href=\"{}\">Open the lab: {}</a>", lab.href(root), escape(&lab.title))
+    });
     let content = format!(
-        "<div class=\"columns\">{}<main id=\"content\" class=\"text\"><header>\
-         <p class=\"trail\"><a href=\"{root}guides/\">Algorithms</a>{trail}</p><h1>{title}</h1><p class=\"lede\">{}</p></header>\
-         {card}{}{}{}</main></div>",
+        "{tabs}<div class=\"columns\">{}<main id=\"content\" class=\"text\">\
+         <header>{trail}<h1>{title}</h1><p class=\"lede\">{}</p>{lab}</header>{card}{}{}{}</main></div>",
         sidebar(library, page, article),
         article.summary,
         article.sections.iter().map(section).collect::<String>(),
@@ -64,22 +65,22 @@ fn about_the_model(page: &Page) -> String {
         + &format!("<section class=\"simplifications\"><h2>What this model simplifies</h2><ul>{items}</ul></section>\n")
 }
 
-fn summary_card(card: &Card, algorithm: &str, root: &str) -> String {
-    let facts: String = card.facts.iter().map(|(name, value)| format!("<dt>{name}</dt><dd>{value}</dd>")).collect();
-    format!(
-        "<div class=\"card\"><figure>{}<figcaption>{}</figcaption></figure><dl>{facts}</dl>\
-         <a class=\"button\" href=\"{root}{}\">{}Run this example</a>\
-         <a class=\"button dark\" href=\"{root}?algorithm={algorithm}&amp;page=playground\">Open the playground</a></div>",
-        card.picture,
-        card.caption,
-        card.run,
-        icon("play"),
-    )
+/// The way up from a page that has no tabs.
+fn trail(library: &Library, page: &Page) -> String {
+    let (root, chapter) = (page.root(), &library.chapters[page.chapter]);
+    let mut links = format!("<a href=\"{root}guides/\">Algorithms</a>");
+    if !page.is_overview {
+        links += &format!(" / <a href=\"{root}guides/chapters/{}/\">{}</a>", chapter.slug, escape(&chapter.title));
+    }
+    format!("<p class=\"trail\">{links}</p>")
 }
 
 /// The list of a chapter's guides, beside its overview.
 fn chapter_card(library: &Library, overview: &Page) -> String {
-    let guides = library.pages.iter().filter(|page| page.chapter == overview.chapter && page.algorithm.is_some());
+    if !overview.is_overview {
+        return String::new();
+    }
+    let guides = library.pages.iter().filter(|page| page.chapter == overview.chapter && !page.is_overview);
     let items: String = guides.map(|page| item(overview.root(), &page.address(), &page.summary.title)).collect();
     format!("<nav class=\"card\" aria-label=\"In this chapter\"><p>In this chapter</p><ul>{items}</ul></nav>")
 }
@@ -88,32 +89,22 @@ fn item(root: &str, address: &str, text: &str) -> String {
     format!("<li><a href=\"{root}{}\">{}</a></li>", escape(address), escape(text))
 }
 
-/// The page's own headings, and the places in the app that go deeper.
+/// The page's own headings, and its side-by-side comparisons.
 fn sidebar(library: &Library, page: &Page, article: &Article) -> String {
     let heading = |(level, anchor, text): &(usize, String, String)| {
         format!("<li class=\"level-{level}\"><a href=\"#{anchor}\">{}</a></li>", escape(text))
     };
-    let (root, mut deeper) = (page.root(), String::new());
-    if let Some((entry, card)) = page.algorithm.as_deref().and_then(catalog::find).zip(article.card.as_ref()) {
-        let opening = |panel: &str| card.run.replacen('#', &format!("&open={panel}#"), 1);
-        deeper += &item(root, &format!("?algorithm={}&page=playground", entry.card.id), "Playground");
-        deeper += &item(root, &opening("about"), "Pseudocode");
-        deeper += &item(root, &opening("scenarios"), &format!("All {} scenarios", (entry.scenarios)().len()));
-        if ALL_LESSON_IDS.contains(&entry.card.id) {
-            deeper += &item(root, &format!("#lesson={}", entry.card.id), "Lesson");
-        }
-    }
     let is_related = |id: &String| match &page.algorithm {
         Some(algorithm) => id == algorithm,
-        None => library.pages.iter().any(|other| other.chapter == page.chapter && other.id == *id),
+        None => page.is_overview && library.pages.iter().any(|other| other.chapter == page.chapter && other.id == *id),
     };
-    for comparison in library.comparisons.iter().filter(|comparison| comparison.algorithms.iter().any(is_related)) {
-        deeper += &item(root, &format!("?compare={}", comparison.id), &comparison.title);
-    }
-    let deeper = if deeper.is_empty() { deeper } else { format!("<p>Go deeper</p><ul>{deeper}</ul>") };
+    let related = library.comparisons.iter().filter(|comparison| comparison.algorithms.iter().any(is_related));
+    let items: String = related
+        .map(|comparison| item(page.root(), &format!("?compare={}", comparison.id), &comparison.title))
+        .collect();
+    let comparisons = if items.is_empty() { items } else { format!("<p>Compare side by side</p><ul>{items}</ul>") };
     format!(
-        "<nav class=\"sidebar\" aria-label=\"Contents\"><p>{}</p><ul>{}</ul>{deeper}</nav>",
-        escape(&page.summary.title),
+        "<nav class=\"sidebar\" aria-label=\"Contents\"><ul>{}</ul>{comparisons}</nav>",
         article.headings.iter().map(heading).collect::<String>(),
     )
 }

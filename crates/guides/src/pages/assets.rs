@@ -9,7 +9,18 @@ use crate::library::read_text;
 
 /// Each file in `guides/`, with the files in `static/` that it is joined from.
 const FILES: [(&str, &[&str]); 4] = [
-    ("guides.css", &["tokens.css", "guides/page.css", "guides/text.css", "guides/figure.css", "guides/route.css"]),
+    (
+        "guides.css",
+        &[
+            "tokens.css",
+            "guides/page.css",
+            "header.css",
+            "guides/text.css",
+            "guides/figure.css",
+            "guides/route.css",
+            "guides/catalog.css",
+        ],
+    ),
     ("guides.js", &["theme.js", "guides/figure.js", "guides/route.js", "guides/page.js"]),
     ("in-app.js", &["guides/figure.js", "guides/route.js", "guides/in-app.js"]),
     ("icon.svg", &["icon.svg"]),

@@ -1,38 +1,55 @@
-//! The page that lists all guides by chapter.
+//! The page Algorithms, which lists every guide by chapter, and the side-by-side comparisons.
 
 use orrery::paint::svg::escape;
 
 use super::Assets;
 use super::frame::Frame;
-use crate::library::{Library, Page};
+use crate::library::{Comparison, Library, Page};
 
 const DESCRIPTION: &str = "A short textbook of distributed algorithms. Every figure is a real run that you can step \
                            through and break, and the costs are measured from those runs.";
 
+/// The guides to start with, each with the text of its link.
+const SUGGESTED: [(&str, &str); 4] =
+    [("raft", "Raft"), ("paxos", "Paxos"), ("vector-clock", "vector clocks"), ("dynamo-quorum", "Dynamo")];
+
 pub fn contents(library: &Library, assets: &Assets) -> String {
-    let (mut sidebar, mut sections) = (String::new(), String::new());
-    for (pages, number) in library.pages.chunk_by(|one, next| one.chapter == next.chapter).zip(1..) {
-        let [overview, guides @ ..] = pages else { continue };
-        let chapter = &library.chapters[overview.chapter];
-        let (slug, title) = (&chapter.slug, escape(&chapter.title));
-        sidebar += &format!("<li><a href=\"#{slug}\">{title}</a></li>");
-        sections += &format!(
-            "<section><h2 id=\"{slug}\">{number}. {title}</h2><p>{} <a href=\"../{}\">Read the overview</a></p>\
-             <ul class=\"guides\">{}</ul></section>\n",
-            escape(&overview.summary.sentence),
-            overview.address(),
-            guides.iter().map(entry).collect::<String>(),
-        );
-    }
+    let count = library.pages.iter().filter(|page| page.algorithm.as_ref() == Some(&page.id)).count();
+    let [suggested @ .., last] = SUGGESTED.map(|(id, name)| format!("<a href=\"../guides/{id}/\">{name}</a>"));
     Frame { assets, root: "../", title: "Algorithms", description: DESCRIPTION }.page(&format!(
-        "<div class=\"columns\"><nav class=\"sidebar\" aria-label=\"Contents\"><p>Chapters</p><ul>{sidebar}</ul></nav>\
-         <main id=\"content\" class=\"text\"><header><h1>Algorithms</h1><p class=\"lede\">{DESCRIPTION}</p>\
-         <p>If you are reading <cite>Database Internals</cite>, \
-         <a href=\"../guides/route/\">follow its Part II section by section</a>.</p></header>{sections}</main></div>"
+        "<main id=\"content\" class=\"catalog\"><header><h1>Algorithms</h1>\
+         <p>Each of these {count} algorithms has a guide, a playground, and scenarios to watch. \
+         If you’re new here, start with {}, or {last}.</p>\
+         <p>You can also <a href=\"../guides/route/\">follow Part II of <cite>Database Internals</cite></a> section by \
+         section, or <a href=\"#comparisons\">compare two designs side by side</a>.</p></header>\
+         <ol class=\"chapters\">{}</ol><h2 id=\"comparisons\">Compare side by side</h2>\
+         <p>Watch two designs handle the same events on one clock.</p><ul class=\"comparisons\">{}</ul></main>",
+        suggested.join(", "),
+        library.pages.chunk_by(|one, next| one.chapter == next.chapter).map(chapter).collect::<String>(),
+        library.comparisons.iter().map(comparison).collect::<String>(),
     ))
 }
 
+fn chapter(pages: &[Page]) -> String {
+    let [overview, guides @ ..] = pages else { return String::new() };
+    format!(
+        "<li><h2 id=\"{}\"><a href=\"../{}\">{}</a></h2><p>{}</p><ul>{}</ul></li>\n",
+        overview.id,
+        overview.address(),
+        escape(&overview.summary.title),
+        escape(&overview.summary.sentence),
+        guides.iter().map(entry).collect::<String>(),
+    )
+}
+
+/// An algorithm whose guide isn't written yet leads to its run.
 fn entry(page: &Page) -> String {
+    let address = if page.text.is_some() { page.address() } else { format!("?algorithm={}", page.id) };
     let (title, sentence) = (escape(&page.summary.title), escape(&page.summary.sentence));
-    format!("<li><a href=\"../{}\"><b>{title}</b> {sentence}</a></li>", page.address())
+    format!("<li><a href=\"../{address}\" title=\"{sentence}\">{title}</a></li>")
+}
+
+fn comparison(Comparison { id, title, .. }: &Comparison) -> String {
+    let (name, case) = title.split_once(": ").unwrap_or((title, ""));
+    format!("<li><a href=\"../?compare={id}\"><b>{}</b> <span>{}</span></a></li>\n", escape(name), escape(case))
 }

@@ -1,7 +1,9 @@
 //! Whole pages: a guide, an overview, the list of all guides, and the route through the book.
 
 mod assets;
+mod header;
 mod frame;
+mod hub;
 mod article;
 mod contents;
 mod route;
@@ -9,5 +11,4 @@ mod route;
 pub use article::of_article;
 pub use assets::Assets;
 pub use contents::contents;
-pub use frame::icon;
 pub use route::{ROUTE_FILE, route};

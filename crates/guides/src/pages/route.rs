@@ -2,9 +2,11 @@
 
 use orrery::explore::story;
 use orrery::paint::svg::escape;
+use orrery::scene::draw::glyph::GlyphKind;
 
 use super::Assets;
-use super::frame::{Frame, icon};
+use super::frame::Frame;
+use crate::icon::icon;
 use crate::library::{Library, read_text, slug};
 use crate::links::{self, lab_kind, split_scenario};
 use crate::mistake::{Mistake, Mistakes};
@@ -111,7 +113,7 @@ fn table_row(library: &Library, row: &Row<'_>, mistakes: &mut Mistakes) -> Strin
 /// The HTML of a link. One to a run or a lab also says how to tell that the reader has finished it.
 fn anchor(library: &Library, link: &str, section: &str) -> Result<String, String> {
     let target = links::resolve(library, link)?;
-    let (href, title, play) = (escape(&target.href(ROOT)), escape(&target.title), icon("play"));
+    let (href, title, play) = (escape(&target.href(ROOT)), escape(&target.title), icon(GlyphKind::IconPlay));
     Ok(match link.split_once(':').unwrap_or_default() {
         ("run" | "break", name) => {
             let (algorithm, scenario) = split_scenario(name)?;

@@ -13,6 +13,7 @@ use orrery_gather::{Program, split_claims};
 use crate::fields::{Field, Fields};
 use crate::figure::card_picture;
 use crate::library::{Library, Page};
+use crate::links::{self, Target};
 use crate::measure::Measurement;
 use crate::mistake::Mistake;
 use crate::{about, model};
@@ -23,12 +24,15 @@ pub use writer::Writer;
 const GUIDE_KEYS: [&str; 9] =
     ["algorithm", "id", "title", "summary", "tolerates", "needs", "costs", "picture", "picture-caption"];
 const OVERVIEW_KEYS: [&str; 3] = ["chapter", "title", "summary"];
+const CONCEPT_KEYS: [&str; 3] = ["title", "summary", "lab"];
 
 /// A page's own content, as HTML.
 #[derive(Default)]
 pub struct Article {
     pub summary: String,
     pub card: Option<Card>,
+    /// The lab in which the reader can try out a concept.
+    pub lab: Option<Target>,
     pub sections: Vec<Section>,
     /// The level, anchor, and text of each heading.
     pub headings: Vec<(usize, String, String)>,
@@ -49,8 +53,8 @@ pub struct Section {
 pub struct Card {
     pub picture: String,
     pub caption: String,
-    /// The address of the picture's run.
-    pub run: String,
+    /// The id of the picture's scenario.
+    pub scenario: String,
     pub facts: [(&'static str, String); 4],
 }
 
@@ -68,6 +72,9 @@ pub fn article(library: &Library, page: &Page) -> Article {
     check_front_matter(&mut writer, &fields);
     let summary = fields.require("summary", &mut writer.mistakes).map(|field| writer.inline(field)).unwrap_or_default();
     let card = page.algorithm.as_deref().and_then(|algorithm| card(&mut writer, algorithm, &fields));
+    let lab = fields
+        .get("lab")
+        .and_then(|field| writer.mistakes.check(field.line, links::resolve(library, &format!("lab:{}", field.value))));
     let word_count = rules::word_count(&sections);
     rules::check_outline(page, &sections, word_count, &mut writer.mistakes);
     let mut written = Vec::new();
@@ -82,6 +89,7 @@ pub fn article(library: &Library, page: &Page) -> Article {
     Article {
         summary,
         card,
+        lab,
         sections: written,
         headings: writer.headings,
         first_figure: writer.first_figure,
@@ -105,7 +113,11 @@ fn read_measurements(writer: &mut Writer<'_>, text: &str) {
 /// Checks that the front matter has the right keys, and that it agrees with the file's place.
 fn check_front_matter(writer: &mut Writer<'_>, fields: &Fields<'_>) {
     let (page, mistakes) = (writer.page, &mut writer.mistakes);
-    let mut keys = if page.algorithm.is_some() { GUIDE_KEYS.to_vec() } else { OVERVIEW_KEYS.to_vec() };
+    let mut keys = match page.algorithm {
+        Some(_) => GUIDE_KEYS.to_vec(),
+        None if page.is_overview => OVERVIEW_KEYS.to_vec(),
+        None => CONCEPT_KEYS.to_vec(),
+    };
     if listed_program(&page.id).is_some() {
         keys.extend(Program::KEYS);
     }
@@ -114,7 +126,8 @@ fn check_front_matter(writer: &mut Writer<'_>, fields: &Fields<'_>) {
     let expected = match &page.algorithm {
         Some(algorithm) if *algorithm == page.id => vec![("algorithm", algorithm)],
         Some(algorithm) => vec![("algorithm", algorithm), ("id", &page.id)],
-        None => vec![("chapter", &page.id)],
+        None if page.is_overview => vec![("chapter", &page.id)],
+        None => Vec::new(),
     };
     for (key, value) in expected {
         if let Some(field) = fields.require(key, mistakes).filter(|field| field.value != value) {
@@ -137,11 +150,11 @@ fn card(writer: &mut Writer<'_>, algorithm: &str, fields: &Fields<'_>) -> Option
         .map(|key| fields.require(key, &mut writer.mistakes).map(|field| writer.inline(field)));
     let field = fields.require("picture", &mut writer.mistakes)?;
     let picture = card_picture(writer, algorithm, field);
-    let (picture, run) = writer.mistakes.check(field.line, picture)?;
+    let (picture, scenario) = writer.mistakes.check(field.line, picture)?;
     Some(Card {
         picture,
         caption: caption?,
-        run,
+        scenario,
         facts: [("Tolerates", tolerates?), ("Needs", needs?), ("Model", model::describe(declared)), ("Costs", costs?)],
     })
 }

@@ -22,6 +22,8 @@ const GUIDE_SECTIONS: [&str; 9] = [
 ];
 /// An overview may have sections of its own between these.
 const OVERVIEW_SECTIONS: [&str; 5] = ["The problem", "How they compare", "Which one when", "Where to start", SOURCES];
+/// So may the guide to a concept.
+const CONCEPT_SECTIONS: [&str; 4] = ["The problem", "The idea", "Check yourself", SOURCES];
 
 const MAX_GUIDE_WORDS: usize = 1_100;
 const MAX_OVERVIEW_WORDS: usize = 1_400;
@@ -48,8 +50,11 @@ pub fn word_count(sections: &[SourceSection<'_>]) -> usize {
 
 pub fn check_outline(page: &Page, sections: &[SourceSection<'_>], word_count: usize, mistakes: &mut Mistakes) {
     let is_guide = page.algorithm.is_some();
-    let (expected, max_words) =
-        if is_guide { (&GUIDE_SECTIONS[..], MAX_GUIDE_WORDS) } else { (&OVERVIEW_SECTIONS[..], MAX_OVERVIEW_WORDS) };
+    let (expected, max_words) = match page.algorithm {
+        Some(_) => (&GUIDE_SECTIONS[..], MAX_GUIDE_WORDS),
+        None if page.is_overview => (&OVERVIEW_SECTIONS[..], MAX_OVERVIEW_WORDS),
+        None => (&CONCEPT_SECTIONS[..], MAX_GUIDE_WORDS),
+    };
     let order = format!("the sections are, in order: {}", expected.join(", "));
     let mut next = 0;
     for SourceSection { title, line, events } in sections {
@@ -84,7 +89,7 @@ pub fn check_outline(page: &Page, sections: &[SourceSection<'_>], word_count: us
 }
 
 pub fn check_figure_count(page: &Page, count: usize, mistakes: &mut Mistakes) {
-    if page.algorithm.is_some() && !FIGURES.contains(&count) {
+    if !page.is_overview && !FIGURES.contains(&count) {
         mistakes.add(
             1,
             format!("a guide needs {} to {} figures, but this one has {count}", FIGURES.start(), FIGURES.end()),

@@ -1,0 +1,22 @@
+//! The size and the text alternative of a figure's state table.
+
+use orrery::scene::input::scene_input::SceneInput;
+use orrery_scene::internal::StateTable;
+
+/// The height of a row, which has room for two lines unless there are many.
+pub fn row_height(input: &SceneInput<'_>) -> f32 {
+    if input.lanes().len() > 6 { 36.0 } else { 48.0 }
+}
+
+/// The table in words, for a screen reader.
+pub fn describe(table: &StateTable) -> String {
+    let mut sentences = Vec::new();
+    for row in &table.rows {
+        let in_columns = table.columns.iter().map(|column| column.column.heading).zip(&row.cells);
+        let cells = in_columns.chain(row.pairs.iter().map(|(name, cell)| (*name, cell)));
+        let cells = cells.map(|(name, cell)| (name, cell.content.to_string())).filter(|(_, value)| !value.is_empty());
+        let values: String = cells.map(|(name, value)| format!("; {name}: {value}")).collect();
+        sentences.push(format!("{}, {}{values}.", row.process, row.role));
+    }
+    sentences.join(" ")
+}
