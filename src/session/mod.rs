@@ -13,8 +13,6 @@ mod challenge;
 mod commands;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod control;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod demo;
 mod drawing;
 pub(crate) mod events;
 mod explore;

@@ -9,14 +9,23 @@ use super::widgets::cached::cached;
 use super::widgets::menu;
 use crate::explore::name_and_purpose;
 use crate::session::page::heading::Heading;
-use crate::session::route::{Route, hub_tabs};
+use crate::session::route::{Page, Route, hub_tabs};
 use crate::session::{Input, Shown};
 
 /// A link for each tab. `current` gives the value of `aria-current` for a tab's address.
-fn links(algorithm: &str, current: &dyn Fn(&str) -> Option<&'static str>, dispatch: &Callback<Input>) -> Html {
+/// If the algorithm's playground is open already, its tab returns to it, so that the user keeps their moves.
+fn links(
+    algorithm: &str,
+    has_playground: bool,
+    current: &dyn Fn(&str) -> Option<&'static str>,
+    dispatch: &Callback<Input>,
+) -> Html {
     let link = |(name, href): (&'static str, String)| {
-        let (current, onclick) =
-            (current(&href), address::input_for(&href).map(|input| on_follow_send(dispatch, input)));
+        let input = address::input_for(&href).map(|input| match input {
+            Input::Play(_) if has_playground => Input::Go(Page::Run.into()),
+            other => other,
+        });
+        let (current, onclick) = (current(&href), input.map(|input| on_follow_send(dispatch, input)));
         html! { <a aria-current={current} {href} {onclick}>{ name }</a> }
     };
     hub_tabs(algorithm).into_iter().map(link).collect()
@@ -27,10 +36,11 @@ fn row(name: &'static str, links: Html) -> Html {
 }
 
 /// The tabs above a page that is about one algorithm.
-pub fn above_page(route: &Route, dispatch: &Callback<Input>) -> Option<Html> {
+pub fn above_page(shown: &Shown, route: &Route, dispatch: &Callback<Input>) -> Option<Html> {
     let algorithm = route.algorithm.as_deref().filter(|id| !hub_tabs(id).is_empty())?;
     let current = |address: &str| (route.query().as_deref() == Some(address)).then_some("page");
-    Some(row(name_and_purpose(algorithm)?.0, links(algorithm, &current, dispatch)))
+    let has_playground = shown.live.is_some() && shown.run.entry.card.id == algorithm;
+    Some(row(name_and_purpose(algorithm)?.0, links(algorithm, has_playground, &current, dispatch)))
 }
 
 /// The heading of a scenario or a playground. The tabs share the title's line, so they take no height from the picture.
@@ -42,7 +52,7 @@ pub fn run_heading(shown: &Shown, text: &Heading, extra: Html, dispatch: &Callba
     }
     let tabs = cached((card.id, card.name, is_live), dispatch, |&(id, name, is_live), dispatch| {
         let (page, value) = if is_live { ("page=playground", "page") } else { ("page=scenarios", "true") };
-        let links = links(id, &|address| address.ends_with(page).then_some(value), dispatch);
+        let links = links(id, is_live, &|address| address.ends_with(page).then_some(value), dispatch);
         // The style sheet shows the menu where the row has no room.
         html! {
             <>

@@ -4,12 +4,16 @@ use yew::prelude::*;
 
 use super::app::App;
 use super::browser::{address, browser};
-use crate::session::route::Page;
-use crate::session::{Input, Panel, PanelMessage};
+use crate::session::route::{Page, is_home_query};
+use crate::session::{Input, Panel, PanelMessage, PresentMessage};
 
 impl App {
     /// Opens what the address names, after the browser went there.
     pub(super) fn open_address(&mut self, ctx: &Context<Self>) {
+        let is_presenting = self.session.borrow().view.presenting.is_some();
+        if is_presenting && is_home_query(&browser::query()) && browser::run_in_address().is_empty() {
+            self.arrive(ctx, PresentMessage::Toggle.into());
+        }
         if let Some(route) = address::named_route() {
             return self.arrive(ctx, Input::Go(route));
         }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, press, reloadedBy, start } from "./harness.mjs";
+import { axe, goTo, open, orrery, overflow, press, reloadedBy, start } from "./harness.mjs";
 import { chips, clickButton, elapse, isRunning, openPlayground, stateTable } from "./live.mjs";
 
 let site;
@@ -26,7 +26,10 @@ test("the cluster crashes its own leader, obeys the visitor, and goes on in the 
   await page.getByRole("link", { name: "Open in the playground" }).click();
   await page.locator(".play-foot").waitFor();
   assert.equal((await chips(page)).length, 2, "the crash and the partition are still there");
-  await page.goBack();
+  for (const name of ["Code", "Playground"]) await page.getByRole("link", { name, exact: true }).click();
+  await page.locator(".play-foot").waitFor();
+  assert.equal((await chips(page)).length, 2, "the tab returns to the same playground");
+  await page.evaluate(() => history.go(-3));
   await cluster(page).waitFor();
   await page.goForward();
   await page.locator(".play-foot").waitFor();
@@ -73,8 +76,24 @@ test("a script finds the run of earlier releases there, and an algorithm's addre
 
   await reloadedBy(page, () => page.goto(`${site.base}?algorithm=raft`));
   assert.equal((await orrery(page, "scenario")).origin, "cold-start");
-  await press(page, "ArrowRight");
+  await press(page, "a");
+  await page.getByRole("link", { name: "Read the whole guide" }).waitFor();
+  assert.match(await page.locator(".card-idea").textContent(), /^The idea.*leader/);
   await page.waitForFunction(() => location.hash.startsWith("#s=") && !location.search.includes("algorithm"));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the home page prints itself, and never covers a question that a teacher is writing", async () => {
+  const { page, context, faults } = await open(site, { view: null });
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  assert.ok(await cluster(page).isVisible());
+  await page.emulateMedia({ media: "screen" });
+  await goTo(page, "Teach");
+  await clickButton(page, /^Write a question/);
+  await page.getByRole("dialog").waitFor();
+  assert.equal(await page.locator(".cluster").count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -66,8 +66,8 @@ test("a question is written with the keyboard, marked at once, and asked of whoe
 test("share gives no code for a local address, but HTML that works inside another page", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "y");
-  assert.equal(await dialog(page).getByRole("img", { name: "QR code of the link" }).count(), 0);
   await dialog(page).getByText("Embed in another page").click();
+  assert.equal(await dialog(page).getByRole("img", { name: "QR code of the link" }).count(), 0);
   const html = await dialog(page).getByLabel("HTML to embed").inputValue();
   assert.match(html, /^<iframe src="http[^"]+\?embed=1&amp;view=watch#[^"]+" width="\d+" height="\d+"[^>]*><\/iframe>$/);
   const source = html.match(/src="([^"]+)"/)[1].replaceAll("&amp;", "&");

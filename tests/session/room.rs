@@ -67,11 +67,9 @@ fn the_calm_view_is_saved_as_shown_and_tells_no_answer_early() {
     for quarter in 0..24 {
         assert!(texts(&session.calm_frame(&figure, quarter as f32 / 4.0)).contains("now"));
     }
-    let with_table = texts(&session.chosen_figure(&figure));
+    let of_tools = session.figure(&figure, session.playback.event as f32);
     session.update(SessionMessage::Field(FieldId::Figure(ExportField::Views), "1".to_owned()));
-    let without_table = texts(&session.chosen_figure(&session.view.picture));
-    assert!(with_table.contains("on disk") && !without_table.contains("on disk"), "{without_table}");
-    assert!(without_table.contains(&session.watch_view().expect("watched").sentence));
+    assert_eq!(texts(&session.chosen_figure(&session.view.picture)), texts(&of_tools));
     assert!(!Session::landing().exports_calm_view());
 }
 

@@ -72,7 +72,12 @@ fn rows_where(shown: &Shown, fits: impl Fn(&str) -> bool) -> Vec<ResultRow> {
         about: about.to_owned(),
     };
     let card = shown.run.entry.card;
-    let (id, name) = if hub_tabs(card.id).is_empty() { ("raft", "Raft") } else { (card.id, card.name) };
+    // The opening question is also open under pages that have nothing to do with it.
+    let (id, name) = if hub_tabs(card.id).is_empty() || shown.reveal_limit().is_some() {
+        ("raft", "Raft")
+    } else {
+        (card.id, card.name)
+    };
     let tabs = [
         ("playground", "Send requests and inject faults while it runs.", &PLAYGROUND_WORDS[..]),
         ("scenarios", "Step through its built-in runs.", &["scenarios", "examples"]),

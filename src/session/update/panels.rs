@@ -42,6 +42,7 @@ impl Session {
         // The network may be back, so the lists get another chance to load.
         self.waiting.failed_lesson_files.clear();
         self.workspace.lectures.has_load_failed = false;
+        self.under_home = None;
         match route.page {
             Page::Home => self.go_home(),
             Page::Draw if self.workspace.drawing.text.is_empty() => self.update(DrawMessage::Show),
@@ -55,6 +56,9 @@ impl Session {
             PanelMessage::Show(panel) => {
                 if panel != Panel::Search {
                     self.last_route = Route::default();
+                }
+                if !matches!(panel, Panel::None | Panel::Search | Panel::Keys) {
+                    self.under_home = None;
                 }
                 show_panel(&mut self.stage(), panel);
                 self.workspace.explore.open();

@@ -18,6 +18,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::session::page::figure::figure;
+use crate::session::route::Page;
 use crate::session::view::export::{figure_fields, figure_name, film_fields, film_length};
 use crate::session::{ExportColours, ExportOptions, Input, Panel, PanelMessage, Session, SessionMessage, Shown};
 use crate::ui::app::{App, AppMessage, SharedSession};
@@ -136,6 +137,9 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
     if full_session.view.panel == Panel::Draw {
         // The session that is shown while a question is open has no drawing.
         return draw::fill_print_sheet(&full_session.workspace.drawing);
+    }
+    if full_session.current_route().page != Page::Run || browser::has_own_page() {
+        return None;
     }
     let session = full_session.visible();
     let export_options =

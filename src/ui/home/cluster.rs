@@ -4,9 +4,9 @@ use gloo_events::EventListener;
 use orrery_scene::internal::Screen;
 use yew::prelude::*;
 
+use crate::demo::{ALGORITHM, Demo};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::address::open_message;
-use crate::session::demo::{ALGORITHM, Demo};
 use crate::session::page::spoken_state::spoken_state;
 use crate::session::watch::playground::clock::{speed, speed_text};
 use crate::session::{Input, PlayButton, PlayMessage};

@@ -39,7 +39,7 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
     html! {
         <>
             { header(session, route, html! {}, dispatch) }
-            if let Some(tabs) = hub::above_page(route, dispatch) { { tabs } }
+            if let Some(tabs) = hub::above_page(session, route, dispatch) { { tabs } }
             // The key keeps one page from reusing the fields of another.
             <main key={route.page as usize} class="page">{ contents }</main>
         </>

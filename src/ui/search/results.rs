@@ -7,7 +7,7 @@ use crate::explore::SearchTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     Destination, ExploreMessage, Input, LabMessage, Panel, PanelMessage, ResultRow, Session, SessionMessage,
-    ViewMessage, WriteMessage,
+    SideBySideCommand, ViewMessage, WriteMessage,
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::{address, browser};
@@ -137,6 +137,7 @@ pub fn needs_no_run(command: &Input) -> bool {
         Input::Released(SessionMessage::Panel(message)) => {
             matches!(message, PanelMessage::Show(Panel::Learn | Panel::Open))
         }
+        Input::SideBySide(command) => matches!(command, SideBySideCommand::ShowList),
         Input::Released(SessionMessage::Write(message)) => *message == WriteMessage::Show,
         Input::Released(View(message)) => matches!(message, ViewMessage::NextTheme),
         _ => false,
