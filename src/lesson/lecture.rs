@@ -81,7 +81,7 @@ pub enum LectureItem {
     Run(RunExcerpt),
     /// Part of a lesson: `lesson/number`.
     Lesson(String),
-    /// The speaker's own run, drawing or question: a title and a share link.
+    /// The speaker's own run, drawing, question, lab, comparison, or charts: a title and a share link.
     #[serde(rename = "own")]
     SharedLink {
         title: String,

@@ -232,6 +232,7 @@ fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
             let sources = StepSources {
                 learning,
                 drawing,
+                lab: features.labs.open.as_ref(),
                 saved_drawings: features.work.drawings.items(),
                 undo_stack: stage.undo_stack,
                 shares_undone: *stage.shares_undone,

@@ -13,13 +13,18 @@ use super::browser::browser::{self, listen, listen_in_phase};
 use super::calm::closable_header;
 use super::canvas::colours::CanvasColours;
 use super::canvas::surface::Surface;
+use super::widgets::buttons::on_click_send;
 use super::widgets::icon::{icon, sized_icon};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
+use crate::session::lecture::presentation::presenter_key;
 use crate::session::route::Page;
 use crate::session::view::arena;
-use crate::session::{Input, LectureMessage, Panel, PanelMessage, Phase, Session, SessionMessage, Shown};
+use crate::session::{
+    ChartsCommand, Input, LectureMessage, Panel, PanelMessage, Phase, PresentMessage, Session, SessionMessage, Shown,
+    SideBySideCommand, SpeakerMessage,
+};
 
 /// The time from a change until the address is written, in milliseconds. Browsers limit how often that may happen.
 pub const WRITE_DELAY_MS: u32 = 300;
@@ -63,26 +68,70 @@ pub fn is_at_run(session: &Session) -> bool {
     !browser::has_own_page() && session.current_route().page == Page::Run
 }
 
+/// The value and the fragment of `?NAME=VALUE#FRAGMENT`.
+pub fn split_address(address: &str) -> (&str, &str) {
+    let (query, fragment) = address.split_once('#').unwrap_or((address, ""));
+    (query.split(['=', '&']).nth(1).unwrap_or_default(), fragment)
+}
+
+/// The number and the address of the lecture's current step, if that address begins with `prefix`.
+pub fn lecture_step(session: &Session, prefix: &str) -> Option<(usize, String)> {
+    let lectures = &session.workspace.lectures;
+    let address = lectures.lecture_page_link().filter(|address| address.starts_with(prefix))?;
+    Some((lectures.lecture_progress()?.0, address.to_owned()))
+}
+
 /// Sends the message of a key that also works on these pages. Returns whether it is such a key.
 pub fn pass_on_key(event: &KeyboardEvent, props: &Props) -> bool {
-    let message = arena::key(&props.session.borrow(), &event.key(), event.shift_key());
     let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
-    let Some(message) = message.filter(|message| is_plain && *message == LectureMessage::AddShown.into()) else {
-        return false;
-    };
+    let key = event.key();
+    let is_typed = key.len() == 1 && browser::consumes_key(browser::focused_element(), &key);
+    let input = lecture_key(&props.session.borrow(), &key, event.shift_key());
+    let Some(input) = input.filter(|_| is_plain && !is_typed) else { return false };
     event.prevent_default();
-    props.dispatch.emit(message.into());
+    // If this key brings up the other page, that page must not get it too.
+    event.stop_immediate_propagation();
+    props.dispatch.emit(input);
     true
 }
 
-/// Keeps the run under one of these pages from being added to a lecture in place of what the user sees.
+fn lecture_key(session: &Session, key: &str, shift: bool) -> Option<Input> {
+    let is_presenting = session.view.presenting.is_some();
+    if is_presenting && key == "Escape" {
+        return Some(Input::Speaker(SpeakerMessage::Escape));
+    }
+    let lectures = &session.workspace.lectures;
+    let message = presenter_key(session, key).or_else(|| arena::key(session, key, shift))?;
+    let applies = match message {
+        SessionMessage::Lecture(LectureMessage::AddShown) => true,
+        SessionMessage::Present(PresentMessage::Toggle) => is_presenting || lectures.is_at_paused_lecture(session),
+        SessionMessage::Present(_) => lectures.lecture_page_link().is_some(),
+        _ => false,
+    };
+    applies.then(|| message.into())
+}
+
+/// Makes a lecture get the page that the user sees, instead of the run under it.
 pub fn without_hidden_run(input: Input) -> Input {
-    const REASON: &str = "A lecture can't include comparisons or charts. Open a single run and add that instead.";
-    match input {
-        Input::Released(SessionMessage::Lecture(LectureMessage::AddShown)) if browser::has_own_page() => {
-            PanelMessage::Say(REASON.to_owned()).into()
+    match input.released() {
+        Some(SessionMessage::Lecture(LectureMessage::AddShown)) if browser::has_own_page() => {
+            match browser::is_comparing() {
+                true => Input::SideBySide(SideBySideCommand::AddToLecture),
+                false => Input::Charts(ChartsCommand::AddToLecture),
+            }
         }
-        other => other,
+        _ => input,
+    }
+}
+
+pub fn add_to_lecture(
+    ctx: &Context<impl Component<Properties = Props>>,
+    title: String,
+    address: Result<String, impl ToString>,
+) {
+    match address {
+        Ok(link) => ctx.props().dispatch.emit(Input::Speaker(SpeakerMessage::AddPage { title, link })),
+        Err(error) => say(ctx, &error.to_string()),
     }
 }
 
@@ -92,10 +141,13 @@ pub fn header(
     on_close: Callback<MouseEvent>,
     dispatch: &Callback<Input>,
 ) -> Html {
-    let copy = on_copy.map(
-        |onclick| html! { <button type="button" {onclick}>{ icon(GlyphKind::IconShare) }{ "Copy link" }</button> },
-    );
-    closable_header(shown, copy.unwrap_or_default(), on_close, dispatch)
+    let actions = html! {
+        if let Some(onclick) = on_copy {
+            <button type="button" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add to lecture" }</button>
+            <button type="button" {onclick}>{ icon(GlyphKind::IconShare) }{ "Copy link" }</button>
+        }
+    };
+    closable_header(shown, actions, on_close, dispatch)
 }
 
 /// The playback buttons, as under a run.

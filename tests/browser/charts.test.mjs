@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, command, notice, open, overflow, press, ready, start, until } from "./harness.mjs";
+import { axe, command, open, overflow, press, ready, start, until } from "./harness.mjs";
 import { chartsOfStorm, STORM } from "./storm.mjs";
 
 let site;
@@ -146,8 +146,7 @@ test("charts have the common header, and Close returns to the list that opened t
   await page.locator("a[href$='scenario=storm']").click();
   await click(page, "Compare…");
   await page.getByRole("banner").getByRole("link", { name: "Practice" }).waitFor();
-  await press(page, "F4");
-  assert.match(await notice(page), /can't include comparisons or charts/);
+  await page.getByRole("banner").getByRole("button", { name: "Add to lecture" }).waitFor();
   await click(page, "Close");
   await page.getByRole("heading", { name: /scenarios$/, level: 1 }).waitFor();
   assert.deepEqual(await faults(), []);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, goTo, notice, open, orrery, overflow, press, ready, start, until } from "./harness.mjs";
+import { axe, goTo, open, orrery, overflow, press, ready, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -78,8 +78,7 @@ test("a comparison has the common header and playback bar, and Close returns to 
   await click(page, "Go to the start");
   await click(page, "Forward one step");
   await isOnStep(page, "1");
-  await press(page, "F4");
-  assert.match(await notice(page), /can't include comparisons/);
+  await page.getByRole("banner").getByRole("button", { name: "Add to lecture" }).waitFor();
   await goTo(page, "Teach");
   await page.waitForURL(/page=teach/);
   await page.goBack();

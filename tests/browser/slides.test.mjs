@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, painted, press, start } from "./harness.mjs";
+import { goTo, open, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -75,5 +75,99 @@ test("the list of comparisons keeps clear of the window's edges", async () => {
   const { page, context } = await open(site, { path: "/?compare=all" });
   const { x } = await page.getByText("Each comparison shows two runs").boundingBox();
   assert.ok(x >= 16, `${x}`);
+  await context.close();
+});
+
+const PAGES = { comparison: ".sbs-stage", charts: ".measures-foot", run: ".sheet" };
+
+/** Waits until this is the only one of `PAGES` on screen. */
+async function showsOnly(page, shown) {
+  for (const [name, selector] of Object.entries(PAGES)) await page.locator(selector).waitFor({ state: name === shown ? "visible" : "hidden" });
+}
+
+test("comparisons and charts are lecture steps like any other", async () => {
+  const { page, context, faults } = await open(site, { path: "/?compare=commit-no-failure", view: null });
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await press(page, "Home", "ArrowRight", "F4");
+  await page.getByLabel("Your own name for this step").fill("Two or three phases");
+  await page.goto(`${site.base}?algorithm=retry-storm&scenario=storm`);
+  await button(page, "Add to lecture").click();
+  await page.getByText(/^Step 2 of “My lecture”: Charts/).waitFor();
+  await page.goto(`${site.base}?algorithm=raft&tool=steps`);
+  await button(page, "Share").click();
+  await button(page, "Add to lecture").click();
+  await page.getByText(/^Step 3 of “My lecture”/).waitFor();
+  await press(page, "Escape");
+  await goTo(page, "Teach");
+  await button(page, "Steps and notes: My lecture").click();
+  assert.equal(await page.locator(".lecture li > b").first().textContent(), "Two or three phases");
+  await button(page, "Copy the link").click();
+  const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
+
+  const hall = await open(site, { path: `/?present=1${hash}`, view: null });
+  await hall.page.locator(".room-slide").waitFor();
+  for (const [key, shown] of [["PageDown", "comparison"], ["PageDown", "charts"], ["PageUp", "comparison"], ["Escape", "comparison"], ["Shift+P", "comparison"]]) {
+    await press(hall.page, key);
+    await showsOnly(hall.page, shown);
+  }
+  assert.equal(await hall.page.getByRole("slider").inputValue(), "1");
+  await hall.page.reload();
+  await hall.page.getByRole("progressbar", { name: "Step 1 of 3" }).waitFor();
+  await showsOnly(hall.page, "comparison");
+  await press(hall.page, "PageDown");
+  await showsOnly(hall.page, "charts");
+  await press(hall.page, "PageDown");
+  await showsOnly(hall.page, "run");
+  assert.deepEqual([...(await faults()), ...(await hall.faults())], []);
+  await Promise.all([context.close(), hall.context.close()]);
+});
+
+test("a lab and a playground are lecture steps too", async () => {
+  const { page, context, faults } = await open(site, { path: "/#lab=partition/a0w1w2", view: null });
+  await press(page, "F4");
+  await button(page, "Present from step 1").waitFor();
+  await page.goto(`${site.base}?algorithm=raft&page=playground`);
+  await page.locator(".play-foot").waitFor();
+  await press(page, "F4");
+  await page.getByText(/^Step 2 of “My lecture”/).waitFor();
+  await goTo(page, "Teach");
+  await button(page, "Present: My lecture").click();
+  await press(page, "PageDown");
+  await page.waitForURL(/#lab=partition\/a0w1w2/);
+  await press(page, "Escape");
+  await page.getByText("The lecture is paused at step 1.").first().waitFor();
+  await press(page, "Shift+P");
+  await page.locator(".lab.is-room").waitFor();
+  await press(page, "PageDown");
+  await page.locator(".play-foot").waitFor();
+  await press(page, "PageDown");
+  await page.getByText("This is the end of the lecture.").waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a step with a damaged address says so and can be skipped", async () => {
+  const { page, context, faults } = await open(site, { path: "/?page=teach", view: null });
+  const steps = ["?compare=missing&embed=1", "?charts=time#run=é"].map((link) => ({ show: { own: { title: "Damaged", link } } }));
+  const buffer = Buffer.from(JSON.stringify({ title: "Week 4", steps, remember: "The end" }));
+  await page.locator("input[type=file]").first().setInputFiles({ name: "lecture.json", mimeType: "application/json", buffer });
+  await button(page, "Present from step 1").click();
+  for (const text of ["The comparison can’t be opened.", "The charts can’t be opened."]) {
+    await page.getByText(text).waitFor();
+    assert.doesNotMatch(page.url(), /embed/);
+    await press(page, "PageDown");
+  }
+  await page.getByRole("heading", { name: "The end" }).waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("closing Write a question returns to Teach", async () => {
+  const { page, context } = await open(site, { path: "/?page=teach", view: null });
+  await button(page, "Write a question").click();
+  await page.getByRole("dialog").waitFor();
+  await press(page, "Escape");
+  await page.getByRole("heading", { name: "Teach", level: 1 }).waitFor();
+  await page.waitForURL(/page=teach/);
   await context.close();
 });

@@ -1,5 +1,6 @@
 //! Putting a lecture together: its steps, their order, and what the speaker writes beside them.
 
+use crate::lab::Lab;
 use crate::lesson::{LectureItem, LecturePlan, PlannedStep, RunExcerpt};
 use crate::session::drawing::draw::DrawingPanel;
 use crate::session::drawing::saved::SavedDrawing;
@@ -7,7 +8,7 @@ use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lecture::drawing::drawing_item;
 use crate::session::lecture::view::step_title;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{LectureField, LectureId, LectureMessage};
+use crate::session::message::{LectureField, LectureId, LectureMessage, Panel};
 use crate::session::questions::sharing::{linkable_question, question_fragment};
 use crate::session::response::Response;
 use crate::session::run::branches::UndoStack;
@@ -24,6 +25,7 @@ pub(in crate::session) struct StepSources<'a> {
     pub learning: &'a Learning,
     pub drawing: &'a DrawingPanel,
     pub saved_drawings: &'a [SavedDrawing],
+    pub lab: Option<&'a Lab>,
     pub undo_stack: &'a UndoStack,
     /// Whether undone forks are shared with a run.
     pub shares_undone: bool,
@@ -107,7 +109,7 @@ impl LectureLibrary {
     }
 
     /// Puts a step at the end of a lecture, or at the beginning of a new one.
-    fn add_lecture_step(
+    pub(super) fn add_lecture_step(
         &mut self,
         item: Result<LectureItem, &'static str>,
         is_new_lecture: bool,
@@ -142,9 +144,12 @@ impl LectureLibrary {
     }
 }
 
-/// The shown lesson, question or run as a lecture item, or why it cannot be one.
+/// The shown lab, lesson, question or run as a lecture item, or why it cannot be one.
 fn current_lecture_item(shown: &Shown, sources: &StepSources<'_>) -> Result<LectureItem, &'static str> {
     let StepSources { learning, undo_stack, shares_undone, .. } = *sources;
+    if let Some(lab) = sources.lab.filter(|_| shown.view.panel == Panel::Lab) {
+        return Ok(LectureItem::SharedLink { title: lab.kind.title().to_owned(), link: lab.link() });
+    }
     // Homework isn't stored with the page, so a step can't refer to it by its id.
     if let Some((id, place)) =
         learning.lesson_and_beat(shown).filter(|(id, _)| crate::lesson::ALL_LESSON_IDS.contains(id))

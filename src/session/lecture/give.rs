@@ -1,6 +1,7 @@
 //! Giving a lecture: from one step to the next, with the two keys of a remote control.
 
 use crate::catalog;
+use crate::lab::LAB_LINK_PREFIX;
 use crate::lesson::{LectureItem, PlannedStep, RunExcerpt, parse_lesson_step};
 use crate::question::{Question, QuestionRef};
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
@@ -8,8 +9,8 @@ use crate::session::lecture::place::{RunIdentity, StepProgress};
 use crate::session::lecture::presentation::{begin_presentation, change_presentation};
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{
-    Continuation, LectureContinuation, LessonContinuation, LessonMessage, Panel, QuestionMessage, RunMessage,
-    SessionMessage,
+    Continuation, LabMessage, LectureContinuation, LessonContinuation, LessonMessage, Panel, QuestionMessage,
+    RunMessage, SessionMessage,
 };
 use crate::session::questions::asked::next_question;
 use crate::session::questions::story::remote_control_stops;
@@ -32,6 +33,17 @@ impl LectureLibrary {
         open.lecture.steps.get(open.step_number.checked_sub(1)?)
     }
 
+    /// The address of the comparison, charts, or lab that the current step shows.
+    pub(crate) fn lecture_page_link(&self) -> Option<&str> {
+        let LectureItem::SharedLink { link, .. } = &self.lecture_step()?.show else { return None };
+        is_page_link(link).then_some(link)
+    }
+
+    /// Whether the current step shows something in place of the session's run.
+    pub(in crate::session) fn is_run_covered(&self) -> bool {
+        self.lecture_drawing_link().or(self.lecture_page_link()).is_some()
+    }
+
     /// Number of the step that is shown, from 1, and of all; `None` while no lecture is given.
     pub(crate) fn lecture_progress(&self) -> Option<(usize, usize)> {
         let open = self.open.as_ref()?;
@@ -42,7 +54,7 @@ impl LectureLibrary {
     /// Whether the speaker has changed the run of the current step. The remote control then stays in that run.
     pub(crate) fn is_improvising(&self, shown: &Shown) -> bool {
         let Some(open) = self.open.as_ref().filter(|open| open.waiting.is_none()) else { return false };
-        let has_run = self.lecture_step().is_some() && self.lecture_drawing_link().is_none() && shown.is_watched();
+        let has_run = self.lecture_step().is_some() && !self.is_run_covered() && shown.is_watched();
         has_run && open.step_run.as_ref().map_or(shown.is_changed(), |run| !run.is_shown(shown))
     }
 
@@ -116,6 +128,7 @@ impl LectureLibrary {
             // Files that failed to load earlier get another chance.
             .then(QuestionMessage::RetryLoading)
             // Overlays of the previous step would hide this one.
+            .and((shown.view.panel == Panel::Lab).then_some(SessionChange::SetPanel(Panel::None)))
             .and(change_presentation(shown, |it| (it.framed, it.code, it.counts_votes) = (false, false, false)))
             .and(LectureContinuation::ShowStep)
     }
@@ -181,7 +194,7 @@ impl LectureLibrary {
                 .then(|| self.go_to_lecture_step(next_step, shown))
                 .into();
         }
-        if self.lecture_step().is_none() || self.lecture_drawing_link().is_some() {
+        if self.lecture_step().is_none() || self.is_run_covered() {
             return self.go_to_lecture_step(next_step, shown);
         }
         let active = shown.questions.active.as_ref();
@@ -227,7 +240,7 @@ impl LectureLibrary {
         let from = match self.lecture_step().map(|step| &step.show) {
             _ if is_waiting => shown.playback.event,
             Some(LectureItem::Run(excerpt)) => excerpt.from,
-            Some(_) if self.lecture_drawing_link().is_some() => shown.playback.event,
+            Some(_) if self.is_run_covered() => shown.playback.event,
             Some(LectureItem::QuestionTurn(_)) => shown.playback.event,
             Some(_) => match &shown.questions.active {
                 // Back before the answer, the question is open again.
@@ -252,6 +265,10 @@ fn own_question(shown: &Shown) -> Option<&Question> {
     (question.scenario.is_empty() && !shown.is_in_lesson()).then_some(question)
 }
 
+fn is_page_link(link: &str) -> bool {
+    ["?compare=", "?charts=", LAB_LINK_PREFIX].iter().any(|prefix| link.starts_with(prefix))
+}
+
 /// Shows the content of a step. If that fails, a notice says why.
 fn show_item(item: &LectureItem, shown: &Shown) -> Response {
     match item {
@@ -264,6 +281,13 @@ fn show_item(item: &LectureItem, shown: &Shown) -> Response {
         LectureItem::Lesson(path) => {
             let (id, beat) = parse_lesson_step(path);
             Response::forward(LessonMessage::OpenAt(id.to_owned(), beat))
+        }
+        LectureItem::SharedLink { link, .. } if link.starts_with(LAB_LINK_PREFIX) => {
+            Response::of(SessionChange::LeaveQuestion).then(LabMessage::Open(link.clone()))
+        }
+        // Comparisons and charts follow the lecture by themselves.
+        LectureItem::SharedLink { link, .. } if is_page_link(link) => {
+            Response::of(SessionChange::LeaveQuestion).and(PlaybackChange::SetPlaying(false))
         }
         LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => {
             let refusal = "This step's drawing is corrupted. Add it to the lecture again.";

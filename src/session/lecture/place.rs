@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::lesson::LecturePlan;
+use crate::lab::LAB_LINK_PREFIX;
+use crate::lesson::{LectureItem, LecturePlan};
 use crate::session::Phase;
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
 use crate::session::lecture::presentation::change_presentation;
@@ -156,6 +157,9 @@ impl LectureLibrary {
                 Response::send(LectureMessage::Resume)
             }
             SpeakerMessage::RenameStep(index, title) => self.rename_step(index, &title),
+            SpeakerMessage::AddPage { title, link } => {
+                self.add_lecture_step(Ok(LectureItem::SharedLink { title, link }), false, shown, learning)
+            }
             SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
                 Some(bookmark) => self.restore_bookmark(bookmark, shown),
                 None => Response::refuse(
@@ -200,13 +204,14 @@ impl LectureLibrary {
             return Response::default();
         }
         let text = format!("The lecture is paused at step {}. Press Shift+P to continue.", open.step_number);
-        let (progress, run_serial) = (step_progress(shown, &open), Some(shown.run.opened));
+        let progress = step_progress(shown, &open);
+        let run_serial = Some(shown.run.opened + u32::from(shown.run.is_placeholder));
         self.interrupted = Some(PausedLecture { open, progress, run_serial, shows_notes });
         Response::notify(text)
     }
 
     /// Whether the run is still the one that was shown when a lecture was paused.
-    pub(in crate::session) fn is_at_paused_lecture(&self, shown: &Shown) -> bool {
+    pub(crate) fn is_at_paused_lecture(&self, shown: &Shown) -> bool {
         let run_serial = self.interrupted.as_ref().and_then(|paused| paused.run_serial);
         run_serial == Some(shown.run.opened + u32::from(shown.run.is_placeholder))
     }
@@ -217,7 +222,10 @@ impl LectureLibrary {
         let Some(PausedLecture { mut open, progress, shows_notes, .. }) = self.interrupted.take() else {
             return Response::refuse("No lecture is paused. You can start one from Teach.".to_owned());
         };
-        if !keeps_run {
+        // Presenting closes a lab, so its step has to open it again.
+        let item = open.lecture.steps.get(open.step_number.saturating_sub(1)).map(|step| &step.show);
+        let is_lab = matches!(item, Some(LectureItem::SharedLink { link, .. }) if link.starts_with(LAB_LINK_PREFIX));
+        if !keeps_run || is_lab {
             open.waiting = Some(progress);
         }
         self.present_lecture(open, shows_notes, shown)

@@ -47,6 +47,17 @@ pub struct PresentationCaption {
 }
 
 impl LectureLibrary {
+    /// Like [`presenter_key`], but it also leads out of a lab that is a step of the lecture.
+    pub(crate) fn remote_key(&self, shown: &Shown, key: &str) -> Option<SessionMessage> {
+        let is_lab_step = shown.view.panel == Panel::Lab && self.lecture_page_link().is_some();
+        match key {
+            "PageDown" if is_lab_step => Some(PresentMessage::On.into()),
+            "PageUp" if is_lab_step => Some(PresentMessage::Back.into()),
+            "Escape" if is_lab_step => Some(PresentMessage::Toggle.into()),
+            _ => presenter_key(shown, key),
+        }
+    }
+
     pub(in crate::session) fn toggle_presentation(&mut self, shown: &Shown) -> Response {
         let Some(presenting) = shown.view.presenting else { return begin_presentation(shown, false) };
         let (theme, density) = presenting.previous_view;

@@ -6,4 +6,5 @@ pub enum ChartsCommand {
     Compare,
     Sweep,
     CopyLink,
+    AddToLecture,
 }

@@ -88,6 +88,8 @@ pub enum SpeakerMessage {
     PresentFrom(LectureId, u16),
     /// Names the step with this index of the selected lecture. Empty text restores its usual name.
     RenameStep(u16, String),
+    /// Adds a comparison or charts, by their address, to the same lecture as `AddShown` would.
+    AddPage { title: String, link: String },
     /// Restores the `Bookmark` that the tab stored before it was reloaded.
     Restore(String),
     /// The notes window was closed, or the browser refused to open it.

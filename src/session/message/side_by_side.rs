@@ -9,4 +9,5 @@ pub enum SideBySideCommand {
     BreakBoth,
     Undo,
     CopyLink,
+    AddToLecture,
 }

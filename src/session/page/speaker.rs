@@ -2,7 +2,6 @@
 
 use crate::question::GivenAnswer;
 use crate::session::Phase;
-use crate::session::lecture::presentation::presenter_key;
 use crate::session::message::{ActMessage, PresentMessage, SessionMessage};
 use crate::session::questions::exercise::own_note;
 use crate::session::session::Session;
@@ -29,7 +28,7 @@ impl SpeakerNotes {
         }
         let view = session.speaker_view();
         let shows_run = session.workspace.lectures.lecture_slide(session).is_none()
-            && session.workspace.lectures.lecture_drawing_link().is_none()
+            && !session.workspace.lectures.is_run_covered()
             && session.workspace.lectures.open.as_ref().is_none_or(|open| open.waiting.is_none());
         let (answer, explanation) = shows_run.then(|| right_answer(session)).flatten().unwrap_or_default();
         let next_press = if shows_run { next_press(session) } else { MOVES_ON }.to_owned();
@@ -72,7 +71,7 @@ impl SpeakerNotes {
     /// The message for a key that was pressed in the notes window. A remote control sends its keys there while that
     /// window has the focus.
     pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
-        presenter_key(session, key).or_else(|| {
+        session.workspace.lectures.remote_key(session, key).or_else(|| {
             arena::key(session, key, shift).filter(|message| match message {
                 SessionMessage::Act(ActMessage::Choose(_)) => {
                     session.questions.active.as_ref().is_some_and(|active| active.phase == Phase::Open)

@@ -54,7 +54,8 @@ impl Session {
     pub(in crate::session) fn update_panel(&mut self, message: PanelMessage) {
         match message {
             PanelMessage::Show(panel) => {
-                if panel != Panel::Search {
+                let returns_to_teach = panel == Panel::Exercise && self.current_route().page == Page::Teach;
+                if panel != Panel::Search && !returns_to_teach {
                     self.last_route = Route::default();
                 }
                 if !matches!(panel, Panel::None | Panel::Search | Panel::Keys) {
@@ -71,6 +72,9 @@ impl Session {
 
     /// Closes or ends what lies uppermost, one thing at a time; where there is nothing, the selection is cleared.
     pub(in crate::session) fn close_topmost(&mut self) {
+        if self.view.panel == Panel::Exercise && self.last_route.page == Page::Teach {
+            return self.go_to(Page::Teach.into());
+        }
         let page = self.current_route().page;
         let (stage, features) = &mut self.parts();
         if stop_opening(stage) {

@@ -69,6 +69,9 @@ fn qr_figure(session: &Session) -> Html {
         (Some(code), _) if has_question => (Some(code), "Vote with your phone"),
         (Some(code), _) if is_drawing => (Some(code), "Open this drawing on your phone"),
         (None, _) if is_drawing => (None, "This drawing is too large for a QR code. Share its link instead"),
+        (None, _) if session.workspace.lectures.lecture_page_link().is_some() => {
+            (None, "This step is too large for a QR code. Share its link instead")
+        }
         (Some(code), _) => (Some(code), "Open this run on your phone"),
         (None, Some(scenario_url)) => (
             full_screen_qr_code(&scenario_url),

@@ -26,13 +26,13 @@ fn handle_key(event: &KeyboardEvent, link: &Scope<Charts>, props: &Props) {
         return;
     }
     event.stop_propagation();
+    if own_page::pass_on_key(event, props) {
+        return;
+    }
     let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
     // The arrow keys scroll a table.
     let is_table = target.as_ref().is_some_and(|target| target.matches(".measures-tables").unwrap_or(false));
     if is_table || browser::consumes_key(target, &key) || event.alt_key() || event.ctrl_key() || event.meta_key() {
-        return;
-    }
-    if own_page::pass_on_key(event, props) {
         return;
     }
     let steps = if event.shift_key() { 10 } else { 1 };

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use super::browser::address::HistoryEntry;
 use super::browser::{browser, clipboard, location, sheets};
-use super::own_page::{self, Props, WRITE_DELAY_MS, after, is_question_open, say};
+use super::own_page::{self, Props, WRITE_DELAY_MS, after, is_question_open, say, split_address};
 use super::panels::share;
 use super::widgets::buttons::on_click_send;
 use crate::charts::error::ChartError;
@@ -50,6 +50,8 @@ pub fn has_measures(shown: &Shown) -> bool {
 pub enum Message {
     /// The browser has gone to another entry of its history.
     Navigated,
+    /// A lecture has come to a step with this address.
+    ShowStep(String),
     /// The session has something else to show.
     Leave,
     /// Goes back to where the user was.
@@ -80,6 +82,7 @@ pub struct Charts {
     page: Option<Result<Viewer, ChartError>>,
     pictures: Pictures,
     session_state: SessionState,
+    lecture_step: Option<(usize, String)>,
     /// The last run of the session that was checked for whether it opens as charts.
     checked_run: Option<(u32, String)>,
     /// Whether the user came here from the run that the session still has open.
@@ -103,6 +106,7 @@ impl Component for Charts {
             pictures: Pictures::new(),
             session_state: session_state(&ctx.props().session.borrow()),
             checked_run: None,
+            lecture_step: None,
             is_over_run: false,
             is_page_new: false,
             rendered_at: 0.0,
@@ -125,6 +129,7 @@ impl Component for Charts {
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
             Message::Navigated => self.open_address(ctx),
+            Message::ShowStep(address) => self.show_step(ctx, &address),
             Message::Leave => self.leave(ctx),
             Message::Close => self.close(ctx),
             Message::Command(command) => self.run_command(ctx, command),
@@ -191,7 +196,7 @@ impl Component for Charts {
         }
         browser::sync_selects();
         self.paint(ctx);
-        let title = self.viewer().map(|viewer| format!("Charts: {}", viewer.algorithm.card().name));
+        let title = self.viewer().map(title_of);
         browser::set_title(Some(title.as_deref().unwrap_or("Charts")));
         if std::mem::take(&mut self.is_page_new) {
             browser::focus(HEADING_ID);
@@ -228,7 +233,14 @@ impl Charts {
         }
         let state = session_state(&session);
         let has_changed = std::mem::replace(&mut self.session_state, state) != state;
-        if self.page.is_some() && (has_changed || own_page::has_own_panel(&session) || browser::is_comparing()) {
+        let step = own_page::lecture_step(&session, "?charts=");
+        if self.lecture_step != step {
+            self.lecture_step.clone_from(&step);
+            // The page stays while the lecture is paused.
+            if session.view.presenting.is_some() {
+                ctx.link().send_message(step.map_or(Message::Leave, |(_, address)| Message::ShowStep(address)));
+            }
+        } else if self.page.is_some() && (has_changed || own_page::has_own_panel(&session) || browser::is_comparing()) {
             ctx.link().send_message(Message::Leave);
         }
         let run = Some((session.run.opened, session.run.title.clone()));
@@ -240,6 +252,16 @@ impl Charts {
             if has_measures(&session) && is_in_view && !is_busy && scenarios::opens_as_charts(&session.document()) {
                 ctx.link().send_message(Message::ShowScenario);
             }
+        }
+    }
+
+    /// A step's address may come from a file, so the browser only gets the one that the viewer writes.
+    fn show_step(&mut self, ctx: &Context<Self>, address: &str) {
+        let (value, fragment) = split_address(address);
+        self.show(ctx, Some(link::read(value, fragment).and_then(Viewer::new)));
+        self.is_over_run = true;
+        if let Some(address) = self.viewer().map(address_of) {
+            location::write(HistoryEntry::Current, &address);
         }
     }
 
@@ -350,6 +372,10 @@ impl Charts {
             ChartsCommand::Compare => View::Compare,
             ChartsCommand::Sweep => View::Sweep,
             ChartsCommand::CopyLink => return self.copy_link(ctx),
+            ChartsCommand::AddToLecture => {
+                let Some(viewer) = self.viewer() else { return say(ctx, "There are no charts to add.") };
+                return own_page::add_to_lecture(ctx, title_of(viewer), link::write(&viewer.state));
+            }
         };
         if self.viewer().is_some() {
             self.update_viewer(ctx, ChartMessage::Show(view));
@@ -373,6 +399,10 @@ impl Charts {
             None => say(ctx, "This command only works while charts are shown. Open them first."),
         }
     }
+}
+
+fn title_of(viewer: &Viewer) -> String {
+    format!("Charts: {}", viewer.algorithm.card().name)
 }
 
 /// A run that is too large for a link gets an address without one, and "Copy link" says why.

@@ -24,10 +24,12 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
     let screen = Rc::new(lab.screen(texts, badges, is_presenting || browser::matches_media(NARROW_WINDOW_QUERY)));
     let has_code = session.view.presenting.is_some_and(|presenting| presenting.code);
     let code = has_code.then(|| full_screen_qr_code(&(browser::share_address() + &lab.link())));
+    let is_lecture_step = session.workspace.lectures.lecture_page_link().is_some();
     let onkeydown = {
         let (screen, dispatch) = (screen.clone(), dispatch.clone());
         Callback::from(move |event: KeyboardEvent| {
-            if let Some(message) = key_message(&screen, &event, is_presenting) {
+            let leaves_step = is_lecture_step && event.key().starts_with("Page");
+            if let Some(message) = key_message(&screen, &event, is_presenting).filter(|_| !leaves_step) {
                 event.prevent_default();
                 dispatch.emit(message.into());
             }

@@ -6,12 +6,11 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::lecture::presentation::presenter_key;
 use crate::session::route::Page;
 use crate::session::view::arena;
 use crate::session::{
-    Command, ExploreMessage, Input, KeymapMessage, LectureMessage, Panel, PanelMessage, Session, SessionMessage, Shown,
-    commands, key_name,
+    Command, ExploreMessage, Input, KeymapMessage, LectureMessage, Panel, PanelMessage, PresentMessage, Session,
+    SessionMessage, Shown, commands, key_name,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
@@ -39,7 +38,7 @@ impl App {
         }
         let has_command_key = event.ctrl_key() || event.meta_key();
         // A presenter's remote has only these keys, so they work even on a slider or with single keys off.
-        if let Some(message) = presenter_key(&session, &key).filter(|_| !has_command_key) {
+        if let Some(message) = session.workspace.lectures.remote_key(&session, &key).filter(|_| !has_command_key) {
             return Some(message);
         }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -70,6 +69,10 @@ impl App {
             let works_here = match &message {
                 SessionMessage::Panel(PanelMessage::Show(Panel::Search)) => true,
                 SessionMessage::Panel(PanelMessage::Show(Panel::Keys)) => page == Page::Home,
+                SessionMessage::Lecture(LectureMessage::AddShown) if page == Page::Lab => true,
+                SessionMessage::Present(PresentMessage::Toggle) if page == Page::Lab => {
+                    session.workspace.lectures.is_at_paused_lecture(&session)
+                }
                 other => !matches!(page, Page::Lab | Page::Draw) && needs_no_run(&other.clone().into()),
             };
             let is_enabled = self.uses_single_keys || !is_character;

@@ -11,7 +11,7 @@ use crate::paint::svg::escape;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::exercise::own_questions;
 use crate::session::questions::sharing;
-use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown, homework_of};
+use crate::session::{ExerciseMessage, LectureMessage, Panel, PanelMessage, RunMessage, Session, Shown, homework_of};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::{address, browser, reach};
 use crate::ui::canvas::export;
@@ -55,6 +55,7 @@ pub fn panel(session: &Session, shared: &SharedSession, link: &Scope<App>) -> Ht
                     { copy_field(link, "HTML to embed", "Copy the HTML", &iframe_html(session), false) }
                 </details>
             }
+            { text_button(&dispatch, LectureMessage::AddShown.into(), "boxed", html! { "Add to lecture" }) }
             { text_button(&dispatch, PanelMessage::Show(Panel::Exercise).into(), "boxed", html! { "Write a question for others" }) }
             <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::SaveRun)}>
                 { icon(GlyphKind::IconSave) }{ "Save as a file" }
@@ -173,8 +174,9 @@ fn run_fragment(session: &Session) -> String {
 
 /// The link for the audience's phones. At a question it opens in voting mode, which hides the outcome.
 pub fn audience_url(session: &Session) -> String {
-    if let Some(drawing) = session.workspace.lectures.lecture_drawing_link() {
-        return format!("{}{drawing}", base_url());
+    let lectures = &session.workspace.lectures;
+    if let Some(link) = lectures.lecture_drawing_link().or(lectures.lecture_page_link()) {
+        return format!("{}{link}", base_url());
     }
     match session
         .linkable_question()

@@ -45,7 +45,7 @@ fn handle_key(event: &KeyboardEvent, link: &Scope<SideBySide>, props: &Props) {
     event.stop_propagation();
     // A presenter's remote sends Page Down to go on, which a slider would take for going back.
     let is_consumed = !key.starts_with("Page") && !event.shift_key() && browser::consumes_key(target_of(event), &key);
-    if has_dialog || is_consumed || event.alt_key() || own_page::pass_on_key(event, props) {
+    if has_dialog || own_page::pass_on_key(event, props) || is_consumed || event.alt_key() {
         return;
     }
     let message = match (key.as_str(), event.shift_key(), event.ctrl_key() || event.meta_key()) {

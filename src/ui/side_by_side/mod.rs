@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use super::browser::address::HistoryEntry;
 use super::browser::{browser, clipboard, location, sheets};
-use super::own_page::{self, Props, WRITE_DELAY_MS, after, is_question_open, say};
+use super::own_page::{self, Props, WRITE_DELAY_MS, after, is_question_open, say, split_address};
 use super::panels::share;
 use super::widgets::buttons::on_click_send;
 use super::widgets::icon::icon;
@@ -41,6 +41,8 @@ pub fn compare_button(dispatch: &Callback<Input>) -> Html {
 pub enum Message {
     /// The browser has gone to another entry of its history.
     Navigated,
+    /// A lecture has come to a step with this address.
+    ShowStep(String),
     /// Follows a link that begins with `?compare=`.
     Follow(String),
     /// The session has something else to show.
@@ -86,6 +88,7 @@ pub struct SideBySide {
     dialog_node: NodeRef,
     pictures: Pictures,
     session_state: SessionState,
+    lecture_step: Option<(usize, String)>,
     /// The element that had the focus before the dialog opened.
     opener: Option<HtmlElement>,
     /// Whether the user came here from the run that the session still has open.
@@ -109,6 +112,7 @@ impl Component for SideBySide {
             pictures: Pictures::new(),
             session_state: session_state(&ctx.props().session.borrow()),
             opener: None,
+            lecture_step: None,
             is_over_run: false,
             is_page_new: false,
             tick_timer: None,
@@ -133,6 +137,7 @@ impl Component for SideBySide {
                 let (id, fragment) = split_address(&address);
                 self.go_to(ctx, page_at(id, fragment), &address);
             }
+            Message::ShowStep(address) => self.show_step(ctx, &address),
             Message::Leave => self.leave(ctx),
             Message::Close => self.close(ctx),
             Message::Command(command) => self.run_command(ctx, command),
@@ -219,12 +224,6 @@ impl Component for SideBySide {
     }
 }
 
-/// The id and the fragment of `?compare=ID#FRAGMENT`.
-fn split_address(address: &str) -> (&str, &str) {
-    let (query, fragment) = address.split_once('#').unwrap_or((address, ""));
-    (query.trim_start_matches("?compare=").split('&').next().unwrap_or_default(), fragment)
-}
-
 fn page_at(id: &str, fragment: &str) -> Page {
     match id {
         "" | LIST_ID => Page::List(None),
@@ -255,8 +254,25 @@ impl SideBySide {
         }
         let state = session_state(&session);
         let has_changed = std::mem::replace(&mut self.session_state, state) != state;
-        if self.page.is_some() && (has_changed || own_page::has_own_panel(&session)) {
+        let step = own_page::lecture_step(&session, "?compare=");
+        if self.lecture_step != step {
+            self.lecture_step.clone_from(&step);
+            // The page stays while the lecture is paused.
+            if session.view.presenting.is_some() {
+                ctx.link().send_message(step.map_or(Message::Leave, |(_, address)| Message::ShowStep(address)));
+            }
+        } else if self.page.is_some() && (has_changed || own_page::has_own_panel(&session)) {
             ctx.link().send_message(Message::Leave);
+        }
+    }
+
+    /// A step's address may come from a file, so the browser only gets the one that the viewer writes.
+    fn show_step(&mut self, ctx: &Context<Self>, address: &str) {
+        let (value, fragment) = split_address(address);
+        self.show(ctx, Some(page_at(value, fragment)));
+        self.is_over_run = true;
+        if let Some(Ok(address)) = self.viewer().map(Viewer::address) {
+            location::write(HistoryEntry::Current, &address);
         }
     }
 
@@ -332,6 +348,9 @@ impl SideBySide {
             (SideBySideCommand::BreakBoth, Some(viewer)) => {
                 self.open_dialog(Dialog::BreakBoth(FaultForm::new(viewer), None));
                 ctx.link().send_message(Message::Viewer(ViewerMessage::Pause));
+            }
+            (SideBySideCommand::AddToLecture, Some(viewer)) => {
+                own_page::add_to_lecture(ctx, viewer.comparison.title.clone(), viewer.address())
             }
             (SideBySideCommand::Undo, Some(_)) => ctx.link().send_message(Message::Viewer(ViewerMessage::Undo)),
             (SideBySideCommand::CopyLink, Some(viewer)) => match viewer.address() {
