@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, command, open, overflow, press, ready, start, until } from "./harness.mjs";
+import { axe, command, open, overflow, ready, start, until } from "./harness.mjs";
 import { chartsOfStorm, STORM } from "./storm.mjs";
 
 let site;

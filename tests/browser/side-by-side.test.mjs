@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, goTo, open, orrery, overflow, press, ready, start, until } from "./harness.mjs";
+import { axe, goTo, open, orrery, overflow, ready, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
