@@ -36,6 +36,37 @@ async function present(algorithm, improvise) {
   await context.close();
 }
 
+test("the status names the assumption that a move breaks, until the presenter slides back before it", () =>
+  present("crdt-rga", async (page) => {
+    const status = () => page.locator(".play-status").textContent();
+    await untilHeadline(page, /INSERT of “.” and has .* as its text/);
+    await clickButton(page, "Partition");
+    await clickButton(page, "Heal");
+    assert.equal(await status(), "Broken assumption: reliable links");
+    await page.getByRole("slider", { name: "Time" }).fill("0");
+    await painted(page);
+    assert.equal(await status(), "No violations");
+    await clickButton(page, "Back to live");
+  }));
+
+test("the Crash button uses the crash that a program models itself", () =>
+  present("cascading-failure", async (page) => {
+    await clickButton(page, "Crash Replica 1");
+    await untilHeadline(page, /learns that Replica 1 is down/);
+    assert.ok(await page.getByRole("button", { name: "Crash Replica 2" }).isVisible());
+  }));
+
+test("a headline about different logs gives way once they are repaired", () =>
+  present("raft", async (page) => {
+    await runUntil(page, () => leaderOf(page));
+    await clickButton(page, "Write x=1");
+    await elapse(page, 5);
+    await chooseAt(page, (await withRole(page, /^follower/))[0], /^Restart with an empty disk/);
+    await untilHeadline(page, /logs differ/);
+    await elapse(page, 6);
+    assert.doesNotMatch(await headline(page), /logs differ/);
+  }));
+
 test("the class kills Raft's leader, wipes a disk, forces a timeout, adds a server, and goes back", () =>
   present("raft", async (page) => {
     const leader = await runUntil(page, () => leaderOf(page));

@@ -126,7 +126,7 @@ fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused
         let name = format!("{} at {event}", sentence::action_in_plan(fork.algorithm().as_ref(), fork.plan(), last));
         stage.run.branches.add(clean_fork_name(&name), undo_point, false, fork);
         if is_live {
-            stage.notify("You changed the past, so the run continues in a fork. Undo takes you back.".to_owned());
+            stage.notify("You changed the past, so you’re now in a fork. Undo takes you back.".to_owned());
         } else {
             stage.show_abandoned_future(old_branch);
         }

@@ -12,6 +12,8 @@ pub(crate) struct Live {
     pub chosen_speed: Option<u64>,
     /// The headline and the second line.
     pub text: (String, String),
+    /// The event that the text is about.
+    pub told_event: u32,
     /// Whether that text is about the start or a move of the user's.
     pub tells_move: bool,
     /// How long that text has been on screen, in real microseconds.

@@ -5,6 +5,7 @@ use orrery_scene::internal::{is_wait, unreached_property};
 use crate::model::RoleStyle;
 use crate::session::shown::Shown;
 use crate::session::watch::outline::outline_up_to;
+use crate::session::watch::playground::clock::NEWS_LOOKBACK;
 use crate::sim::{EventRow, flags};
 
 /// Whether this event deserves a headline: it is the start, a move, the consequence of one, or a key event.
@@ -24,10 +25,12 @@ enum Importance {
 fn importance(shown: &Shown, event: u32) -> Importance {
     let is_elected =
         |row: &EventRow| row.has(flags::ROLE) && matches!(row.role, RoleStyle::Leader | RoleStyle::Coordinator);
+    let drops_out = |row: &EventRow| row.has(flags::ROLE) && row.role == RoleStyle::Retired;
     match outline_up_to(shown, shown.playback.event, shown.playback.event).news(event) {
         _ if shown.recording().row(event).is_some_and(is_elected) => Importance::NewLeader,
         Some(news) if news.is_loss() => Importance::Loss,
         Some(news) if news.is_decision() => Importance::Decision,
+        _ if shown.recording().row(event).is_some_and(drops_out) => Importance::Decision,
         _ => Importance::Ordinary,
     }
 }
@@ -45,6 +48,18 @@ pub(super) fn queue_with(shown: &Shown, event: u32) -> Vec<u32> {
         *index == 0 && live.tells_move && !is_outdated || earlier > new || is_of_other_kind
     };
     live.waiting_news.iter().copied().enumerate().filter(stays).map(|(_, old)| old).chain([event]).collect()
+}
+
+/// The step that has outdated a headline about an ordinary step: the latest notable one of the same process.
+pub(super) fn sequel(shown: &Shown, told: u32, headline: &str) -> Option<u32> {
+    let (now, process_at) = (shown.playback.event, |event| shown.recording().row(event)?.at_process());
+    let process = process_at(told)?;
+    if importance(shown, told) != Importance::Ordinary || shown.narration(told).headline != headline {
+        return None;
+    }
+    let outline = outline_up_to(shown, now, now);
+    let first = (told + 1).max(now.saturating_sub(NEWS_LOOKBACK));
+    (first..=now).rfind(|event| process_at(*event) == Some(process) && !outline.is_routine(*event))
 }
 
 /// The latest safety property that has been violated, or else a liveness property that the run has ended without.

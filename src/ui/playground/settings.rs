@@ -8,6 +8,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::labels::rule_name;
 use crate::session::page::parameters::playground_steppers;
 use crate::session::watch::live::violated_property;
+use crate::session::watch::playground::assumptions::broken_assumption;
 use crate::session::{Input, Shown, Tool};
 use crate::ui::calm::tools_button;
 use crate::ui::watch;
@@ -39,6 +40,10 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let world = shown.world();
     let Some(property) = violated_property(shown) else {
+        if let Some(assumed) = broken_assumption(shown) {
+            let title = "No property is violated so far, but the algorithm isn’t designed for what you did.";
+            return html! { <p class="play-status is-unmet" {title}>{ format!("Broken assumption: {assumed}") }</p> };
+        }
         let has_properties = !world.algorithm().properties().is_empty();
         return html! { if has_properties { <p class="play-status">{ sized_icon(GlyphKind::IconTick, 16, "") }{ "No violations" }</p> } };
     };

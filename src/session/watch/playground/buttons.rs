@@ -4,7 +4,7 @@ use orrery_core::internal::{Directive, default_interval_ms, main_offer, main_req
 
 use super::clock::{is_full, is_quiet};
 use crate::faults::Fault;
-use crate::model::{ProcessId, RoleStyle};
+use crate::model::{FailureModel, ProcessId, RoleStyle};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::message::PlayButton;
 use crate::session::shown::Shown;
@@ -18,6 +18,9 @@ pub(crate) const INTERVALS_MS: [u32; 11] = [5, 10, 20, 50, 100, 200, 400, 1_000,
 const MAX_RIVALS: usize = 3;
 /// It looks for other requests at this many processes.
 const MAX_ASKED: u16 = 12;
+
+/// The request with which an algorithm that assumes no failures models a crash itself.
+const CRASH_REQUEST: &str = "kill";
 
 /// The leader, or whichever process matters most now. It stays the same while the pointer is on the buttons.
 pub(crate) fn target(shown: &Shown) -> ProcessId {
@@ -75,6 +78,9 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             let target = target(shown);
             match [target].into_iter().chain(ProcessId::all(process_count)).find(is_down) {
                 Some(process) => fault(format!("Restart {process}"), GlyphKind::Recover, Fault::Recover { process }),
+                None if let Some((process, request)) = modeled_crash(shown) => {
+                    action_choice(shown, format!("Crash {process}"), GlyphKind::Crash, request)
+                }
                 None => fault(format!("Crash {target}"), GlyphKind::Crash, Fault::Crash { process: target }),
             }
         }
@@ -95,6 +101,20 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
         }
     };
     choice.refusal.is_none().then_some(choice)
+}
+
+/// The algorithm's own crash, at the target or else at the first process that is still in service.
+fn modeled_crash(shown: &Shown) -> Option<(ProcessId, Action)> {
+    if shown.card().failures != FailureModel::None {
+        return None;
+    }
+    let world = shown.world();
+    let candidates = [target(shown)].into_iter().chain(ProcessId::all(world.plan().processes.min(MAX_ASKED)));
+    candidates.filter(|process| world.style(*process) != RoleStyle::Retired).find_map(|process| {
+        let (offer, _) = world.offers_at(process).find(|(_, kind)| kind.name == CRASH_REQUEST)?;
+        let request = Action::Request { process, offer, argument: world.fresh_argument(offer) };
+        world.refusal(&request).is_none().then_some((process, request))
+    })
 }
 
 /// Whether a process may yet accept the main request, if none does now.

@@ -9,7 +9,7 @@ use crate::session::lookup::{messages_in_flight, time_of};
 use crate::session::message::PlayButton;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::watch::live::{is_news, live_text, queue_with};
+use crate::session::watch::live::{is_news, live_text, queue_with, sequel};
 use crate::session::watch::view::is_violated_at;
 use crate::sim::flags;
 
@@ -43,7 +43,7 @@ const SETTLE_SECONDS: u64 = 2;
 /// The least time for which a headline stays, in real microseconds.
 const NEWS_MICROS: u64 = 2_500_000;
 /// After a jump, the headline tells the latest key event among this many events.
-const NEWS_LOOKBACK: u32 = 300;
+pub(in crate::session::watch) const NEWS_LOOKBACK: u32 = 300;
 
 pub(crate) fn shows_load(shown: &Shown) -> bool {
     shown.recording().algorithm().view_spec().playground.shows_load
@@ -146,7 +146,9 @@ pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> 
             return true;
         }
     }
+    let sequel = due_sequel(stage, real_micros);
     let Some(live) = &mut stage.live else { return false };
+    live.waiting_news.extend(sequel);
     live.text_age += real_micros;
     let is_due = live.text_age >= NEWS_MICROS && !live.waiting_news.is_empty();
     if is_due {
@@ -155,6 +157,13 @@ pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> 
         stage.live.iter_mut().for_each(|live| live.waiting_news.clone_from(&later));
     }
     is_due
+}
+
+/// While there is no news, checks now and then whether the headline's process has moved on.
+fn due_sequel(shown: &Shown, real_micros: u64) -> Option<u32> {
+    let live = shown.live.as_ref().filter(|live| live.waiting_news.is_empty() && !live.tells_move)?;
+    let is_due = live.text_age >= NEWS_MICROS && live.text_age % NEWS_MICROS + real_micros >= NEWS_MICROS;
+    is_due.then(|| sequel(shown, live.told_event, &live.text.0)).flatten()
 }
 
 fn play_next_event(stage: &mut Stage<'_>) {
@@ -209,7 +218,7 @@ pub(super) fn tell(stage: &mut Stage<'_>, event: u32) {
     // The greeting gives way to the first news at once.
     let age = if event == 0 { NEWS_MICROS } else { 0 };
     if let Some(live) = &mut stage.live {
-        live.tells_move = tells_move;
+        (live.told_event, live.tells_move) = (event, tells_move);
         (live.text, live.text_age, live.waiting_news, live.stops_at_news) = (text, age, Vec::new(), false);
     }
 }

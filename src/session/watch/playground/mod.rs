@@ -3,6 +3,7 @@
 //! It records no further than it has shown. The end of its recording is therefore the live edge, where an action just
 //! extends the run, and an action anywhere before it makes a fork.
 
+pub(crate) mod assumptions;
 pub(crate) mod buttons;
 pub(crate) mod clock;
 mod open;

@@ -321,7 +321,7 @@ fn leader_exists(view: &GlobalState<'_, Raft>) -> LivenessProgress {
     }
     LivenessProgress::NotYet(match newest_leader(view) {
         Some((id, _)) => format!("{id} is the latest leader, but it doesn’t have a majority of followers"),
-        None => "the latest term has no leader".to_owned(),
+        None => "the latest term has no leader, so writes must wait for an election".to_owned(),
     })
 }
 
@@ -342,7 +342,9 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
         return blocked;
     }
     let Some((id, leader)) = newest_leader(view) else {
-        return LivenessProgress::NotYet("the latest term has no leader".to_owned());
+        return LivenessProgress::NotYet(
+            "the latest term has no leader, so writes must wait for an election".to_owned(),
+        );
     };
     let last_index = leader.log.last_index();
     let waits_for_write =
@@ -356,6 +358,10 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
             let (index, term) = (raft.last_applied + 1, leader.current_term);
             LivenessProgress::NotYet(waits_for_write(index, term))
         }
+        Some((laggard, raft)) if laggard != id => LivenessProgress::NotYet(format!(
+            "{laggard} hasn’t applied entry {} from the log of the latest leader, {id}",
+            raft.last_applied + 1
+        )),
         Some((laggard, raft)) => {
             LivenessProgress::NotYet(format!("{laggard} hasn’t applied entry {}", raft.last_applied + 1))
         }

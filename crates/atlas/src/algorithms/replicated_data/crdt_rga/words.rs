@@ -6,6 +6,9 @@ use super::*;
 pub const EDITING: &str = "Edit locally and broadcast";
 pub const INTEGRATING: &str = "Integrate";
 
+/// A headline quotes a text of at most this many characters.
+const MAX_QUOTED: usize = 24;
+
 type Step<'a> = StepView<'a, CrdtRga>;
 
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
@@ -62,7 +65,11 @@ fn integrate(step: &Step<'_>, before: &CrdtRga, from: ProcessId, edit: Edit) -> 
             "The missing character has arrived, so the edits that refer to it can now be applied in causal order.",
         ),
         Edit::Insert { letter, id, anchor } => Narration::new(
-            format!("{me} applies {from}’s INSERT of {letter}, which was typed {}.", anchor_text(before, anchor)),
+            if anchor.is_none() && step.after.visible_elements().count() <= MAX_QUOTED {
+                format!("{me} applies {from}’s INSERT of {letter} and has {} as its text.", step.after.quoted_text())
+            } else {
+                format!("{me} applies {from}’s INSERT of {letter}, which was typed {}.", anchor_text(before, anchor))
+            },
             placement_rule(step, before, (letter, id), anchor),
         ),
     };
