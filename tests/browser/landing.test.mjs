@@ -32,7 +32,7 @@ test("a run of 200 processes opens and can be stepped through", async () => {
   await context.close();
 });
 
-const PANELS = { s: "setup", a: "card", "/": "find", y: "share", e: "events", "?": "keys" };
+const PANELS = { s: "seed-row", a: "card", "/": "find", y: "share", e: "events", "?": "keys" };
 const PANEL_OR_TOOL = ":is([role=dialog], .tool-body)";
 
 for (const [key, inside] of Object.entries(PANELS)) {

@@ -27,7 +27,7 @@ const SIZES = [
 function overlaps(page) {
   return page.evaluate(() => {
     const layer = (one) => {
-      for (let up = one; up; up = up.parentElement) if (getComputedStyle(up).position === "fixed") return up;
+      for (let up = one; up; up = up.parentElement) if (/fixed|sticky/.test(getComputedStyle(up).position)) return up;
       return document.body;
     };
     const box = (one) => {
@@ -41,7 +41,7 @@ function overlaps(page) {
       return { left, top, right, bottom };
     };
     const controls = [...document.querySelectorAll("button, a[href], select, input, summary, textarea")]
-      .filter((one) => one.checkVisibility() && !one.closest(".unseen"))
+      .filter((one) => one.checkVisibility({ visibilityProperty: true }) && !one.closest(".unseen"))
       .map((one) => ({ one, layer: layer(one), ...box(one) }))
       .filter(({ left, top, right, bottom }) => right - left > 1 && bottom - top > 1);
     const name = ({ one }) => `${one.tagName.toLowerCase()}.${one.className} “${(one.ariaLabel ?? one.textContent).trim().slice(0, 40)}”`;
@@ -49,6 +49,8 @@ function overlaps(page) {
     controls.forEach((a, at) => {
       for (const b of controls.slice(at + 1)) {
         if (a.layer !== b.layer || a.one.contains(b.one) || b.one.contains(a.one)) continue;
+        // These only take the keyboard. A click on the canvas goes to the nearest mark.
+        if (a.one.closest(".canvas-marks") && b.one.closest(".canvas-marks")) continue;
         const wide = Math.min(a.right, b.right) - Math.max(a.left, b.left);
         const high = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
         if (wide > 1 && high > 1) found.push(`${name(a)} over ${name(b)} by ${wide.toFixed(0)} × ${high.toFixed(0)}`);
@@ -100,6 +102,15 @@ test("a desk's screen does not scroll", async () => {
     const { page, context } = await open(site, { width, height });
     const tall = await page.evaluate(() => document.documentElement.scrollHeight - document.documentElement.clientHeight);
     assert.equal(tall, 0, `${width} × ${height}`);
+    await context.close();
+  }
+});
+
+test("the footer leaves the drawer's tabs visible", async () => {
+  for (const [width, height] of [[360, 740], [390, 844], [820, 1180], [1024, 768]]) {
+    const { page, context } = await open(site, { width, height });
+    const [tabs, foot] = [await page.locator(".drawer-tabs").boundingBox(), await page.locator(".foot").boundingBox()];
+    assert.ok(tabs.y + tabs.height <= foot.y + 1, `${width} × ${height}`);
     await context.close();
   }
 });

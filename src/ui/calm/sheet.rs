@@ -229,7 +229,13 @@ impl CalmPicture {
         let left = if before_mark >= POPOVER_MARGIN { before_mark } else { mark.x + after_gap };
         let top = (mark.y - 0.5 * popover_height).min(height - popover_height - POPOVER_MARGIN);
         let beside = Rect::new(left.min(rightmost), top, popover_width, popover_height);
-        let place = self.clear_of_arrow(target, beside, (rightmost, height)).unwrap_or(beside);
+        let shapes = || self.surface.list.hits.iter().filter(|hit| hit.id == target).map(|hit| hit.shape);
+        let arrow: Vec<HitShape> = shapes().collect();
+        let label: Vec<HitShape> = shapes().filter(|shape| matches!(shape, HitShape::Rect(_))).collect();
+        // A large popover covers some of its message's arrow, or even of the table, before it covers the label.
+        let attempts = [(&arrow, rightmost), (&label, rightmost), (&label, width - popover_width - POPOVER_MARGIN)];
+        let clear = attempts.into_iter().find_map(|(shapes, limit)| Self::clear_of(shapes, beside, (limit, height)));
+        let place = clear.filter(|_| matches!(target, HitTarget::Message(_))).unwrap_or(beside);
         let corner = [("--left", place.x), ("--top-edge", place.y)];
         browser::set_style(
             POPOVER_ID,
@@ -238,12 +244,11 @@ impl CalmPicture {
         Some(())
     }
 
-    /// The nearest place in which a popover covers no part of its message's arrow or label, if the diagram has one.
-    fn clear_of_arrow(&self, target: HitTarget, popover: Rect, (rightmost, height): (f32, f32)) -> Option<Rect> {
-        let shapes = || self.surface.list.hits.iter().filter(|hit| hit.id == target).map(|hit| hit.shape);
+    /// The nearest place in which a popover covers none of these lines and labels, if there is one.
+    fn clear_of(shapes: &[HitShape], popover: Rect, (rightmost, height): (f32, f32)) -> Option<Rect> {
         let is_clear = |place: &Rect| {
             let area = place.inflate(POPOVER_MARGIN);
-            !shapes().any(|shape| match shape {
+            !shapes.iter().any(|shape| match *shape {
                 HitShape::Segment(from, to) => area.is_crossed(from, to),
                 HitShape::Rect(label) => area.intersects(&label),
                 HitShape::Circle(..) => false,
@@ -254,7 +259,7 @@ impl CalmPicture {
         let lefts = shifts.map(|shift| (left + shift).min(rightmost).max(POPOVER_MARGIN));
         let tops = [top, POPOVER_MARGIN, (height - popover.h - POPOVER_MARGIN).max(POPOVER_MARGIN)];
         let mut places = lefts.flat_map(|x| tops.map(|y| Rect { x, y, ..popover }));
-        places.find(is_clear).filter(|_| matches!(target, HitTarget::Message(_)))
+        places.find(is_clear)
     }
 
     /// Moves the sliders of a cut onto its handles.
