@@ -143,8 +143,10 @@ pub(crate) use lecture::edit::MAX_FIELD_CHARS;
 pub(crate) use lecture::place::Bookmark;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use message::PlayButton;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{ChartsCommand, PlayButton, SideBySideCommand};
+pub(crate) use message::{ChartsCommand, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
 pub(crate) use message::{Input, Picture, PlayMessage, Tool, address, route};

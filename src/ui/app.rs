@@ -112,6 +112,7 @@ fn open_usual_tool(session: &mut Session) {
 fn page_title(session: &Session) -> Option<String> {
     match session.current_route() {
         route if route.page != Page::Run => (tools::loaded()?.page_title)(session, &route),
+        _ if session.is_live() => Some(format!("Playground: {}", session.card().name)),
         _ => session.visible().question_view().map(|question| question.ask),
     }
 }
@@ -488,7 +489,7 @@ impl App {
     fn follow_full_screen(&mut self, ctx: &Context<Self>) {
         let presenting = self.session.borrow().view.presenting;
         if let Some(presenting) = presenting.filter(|_| !browser::is_full_screen()) {
-            if presenting.has_overlay() {
+            if presenting.has_overlay() || !presenting.shows_notes && self.session.borrow().open_tool().is_some() {
                 self.perform(ctx, PanelMessage::Close.into());
             } else if !presenting.shows_notes {
                 // Opening the notes window also ends full screen, which must not end the presentation.

@@ -11,7 +11,8 @@ impl App {
     /// Opens what the address names, after the browser went there.
     pub(super) fn open_address(&mut self, ctx: &Context<Self>) {
         let is_presenting = self.session.borrow().view.presenting.is_some();
-        if is_presenting && is_home_query(&browser::query()) && browser::run_in_address().is_empty() {
+        let names_page = is_home_query(&browser::query()) || address::named_route().is_some();
+        if is_presenting && names_page && browser::run_in_address().is_empty() {
             self.arrive(ctx, PresentMessage::Toggle.into());
         }
         if let Some(route) = address::named_route() {

@@ -70,10 +70,13 @@ test("a run that no link holds survives a reload", async () => {
   });
   assert.equal(await orrery(page, "link"), "", "it is too long for a link");
   await page.waitForFunction(() => typeof history.state === "string");
-  const { digest } = await where(page);
+  // The digest covers all that is recorded, and the page looks further ahead than a script does.
+  await orrery(page, "record", 9_500);
+  const before = await where(page);
   await page.reload();
   await ready(page);
-  assert.equal((await where(page)).digest, digest);
+  await orrery(page, "record", 9_500);
+  assert.deepEqual(await where(page), before);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

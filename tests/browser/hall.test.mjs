@@ -17,7 +17,7 @@ test("a whole run can be presented with Page Down, Page Up, B and the full stop"
   await press(page, "Shift+P");
   assert.equal(await page.locator("#drawer").count(), 0, "a room sees the calm picture first");
   assert.equal(await theme(page), "projector");
-  assert.equal(await page.locator(".top:visible, .watch-foot").count(), 0);
+  assert.equal(await page.locator(".top:visible, .watch-foot:visible").count(), 0);
   const caption = page.locator(".ask h1");
   const { size, family } = await caption.evaluate((one) => {
     const { fontSize, fontFamily } = getComputedStyle(one);

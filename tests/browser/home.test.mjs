@@ -19,7 +19,7 @@ test("the cluster crashes its own leader, obeys the visitor, and goes on in the 
   const [, leader] = (await news(page)).match(/^The leader, (.), crashes\.$/);
   assert.match((await stateTable(page))[leader].Role, /crashed/);
   await clickButton(page, "Partition");
-  assert.match(await news(page), /^You /);
+  assert.match(await news(page), /^The network splits/);
   assert.deepEqual(await axe(page), []);
   assert.equal(new URL(page.url()).hash, "");
 
@@ -94,6 +94,16 @@ test("the home page prints itself, and never covers a question that a teacher is
   await clickButton(page, /^Write a question/);
   await page.getByRole("dialog").waitFor();
   assert.equal(await page.locator(".cluster").count(), 0);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("search leads from the home page to the checker", async () => {
+  const { page, context, faults } = await open(site, { view: null });
+  await press(page, "/");
+  await page.keyboard.type("checker");
+  await page.getByRole("option", { name: /Open the Check tool/ }).click();
+  await page.getByRole("region", { name: "Check", exact: true }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -89,7 +89,7 @@ test("Tab reaches every control, and the focus can be seen on each", async () =>
   await press(page, "2", "ArrowDown");
   const wanted = await page.evaluate(() => {
     const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [tabindex='0']");
-    const there = [...all].filter((one) => !one.disabled && one.checkVisibility() && one.tabIndex >= 0 && !one.closest(".row-verbs"));
+    const there = [...all].filter((one) => !one.disabled && one.checkVisibility({ visibilityProperty: true }) && one.tabIndex >= 0 && !one.closest(".row-verbs"));
     there.forEach((one, number) => (one.dataset.test = number));
     return there.map((one) => one.getAttribute("aria-label") ?? one.textContent.trim());
   });

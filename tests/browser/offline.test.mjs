@@ -197,7 +197,7 @@ test("a reader of guides keeps the ones that they read, and only the app downloa
   await stop();
   const offline = await openTab("guides/raft/");
   await offline.getByRole("heading", { name: NEW_WORDS }).waitFor();
-  await offline.locator("#figure-1").getByRole("button", { name: "Previous step" }).click();
+  await offline.locator("#figure-1").getByRole("button", { name: "Back one step" }).click();
   assert.match(await offline.locator("h1").evaluate((heading) => getComputedStyle(heading).fontFamily), /Inter/);
 });
 

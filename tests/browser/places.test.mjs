@@ -24,7 +24,9 @@ async function visit(t, options) {
 /** Goes back or forward, also to a page that has to load again. */
 async function move(page, steps) {
   const before = page.url();
-  await page.evaluate((steps) => history.go(steps), steps);
+  const session = await page.context().newCDPSession(page);
+  const { currentIndex, entries } = await session.send("Page.getNavigationHistory");
+  await session.send("Page.navigateToHistoryEntry", { entryId: entries[currentIndex + steps].id });
   await page.waitForURL((url) => url.href !== before);
 }
 
@@ -158,4 +160,16 @@ test("Practice shows the score, lists a missed question until it is right, and f
   await page.waitForURL(/#question=raft\/split-vote\/1$/);
   await move(page, -1);
   await until(async () => assert.equal(await page.getByLabel("Algorithm", { exact: true }).inputValue(), "raft"));
+});
+
+test("Back leaves a lecture for Teach", async (t) => {
+  const page = await visit(t);
+  await goTo(page, "Teach");
+  await page.getByRole("button", { name: /^Present/ }).first().click();
+  await page.locator(".room-slide").waitFor();
+  await page.waitForURL((url) => !url.search.includes("teach"));
+  await move(page, -1);
+  await page.locator(".room-slide").waitFor({ state: "detached" });
+  await heading(page, "Teach");
+  assert.equal(await page.locator(".is-presenting").count(), 0);
 });

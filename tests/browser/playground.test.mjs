@@ -336,7 +336,7 @@ test("a hidden playground runs no scripts, and it goes on where it was", async (
 test("an overload algorithm opens with charts, which follow the run and show a crash", async () => {
   const { page, context, faults } = await openPlayground(site, "retry-storm");
   const charts = page.getByRole("region", { name: "Charts", exact: true });
-  const description = () => charts.getByRole("img").getAttribute("aria-label");
+  const description = () => charts.getByRole("img").first().getAttribute("aria-label");
   await elapse(page, 2);
   const early = await description();
   assert.match(early, /^Charts from 0 to .*[Qq]ueue/);

@@ -35,16 +35,20 @@ function swept(page, step) {
 test("a pointer that goes over a small picture finds every mark, and each where it is said to be", async () => {
   const { page, context, faults } = await open(site, { width: 640, height: 360, path: "/?embed=1" });
   await orrery(page, "load", { algorithm: "two-generals", scenario: "last-messenger" });
+  const texts = new Set();
   for (const view of ["space-time", "arena"]) {
     const named = await marks(page, view);
     assert.ok(named.length > 3, `${named.length} marks`);
-    assert.deepEqual(named.map(({ text }) => text).sort(), (await swept(page, 4)).sort());
+    assert.ok(named.some(({ text }) => text === "ACK from A to B, in flight."), view);
     for (const { text, x, y } of named) {
       await page.mouse.move(x, y);
       await painted(page);
       assert.equal(await tooltip(page), text);
+      texts.add(text);
     }
   }
+  // Both pictures are on one canvas.
+  assert.deepEqual([...texts].sort(), (await swept(page, 4)).sort());
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -142,16 +142,19 @@ test("a lecture that is saved in one browser plays in a fresh one", async (t) =>
   await button(page, "Steps and notes: Consensus").click();
   const saved = await openFresh(t, await saveWith(page, "Save as a web page"));
   const slides = async (page) => {
-    await button(page, "Present from step 1").click();
     await page.locator(".answer").first().waitFor();
     const first = await page.locator("h1").textContent();
     await press(page, "PageDown", "PageDown");
     return [first, await page.locator("h1").textContent(), await orrery(page, "event")];
   };
+  const title = (page) => page.locator(".room-slide", { hasText: /^Consensus/ }).waitFor();
+  await title(saved.page);
+  await press(saved.page, "PageDown");
+  await button(page, "Present from step 1").click();
   assert.deepEqual(await slides(saved.page), await slides(page));
   await press(saved.page, "Escape", "y");
   const again = await openFresh(t, await saveWith(saved.page, "Save the lecture as a web page"));
-  await button(again.page, "Present from step 1").waitFor();
+  await title(again.page);
   assert.deepEqual(await saved.faults(), []);
 });
 

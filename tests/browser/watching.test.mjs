@@ -118,7 +118,7 @@ test("a term of the sentence says what it means", async () => {
 });
 
 test("before its event a question waits, and each step has its own sentence", async () => {
-  const { page, context, faults } = await watch({ path: "/" });
+  const { page, context, faults } = await watch({ path: "/?view=simple" });
   await says(page, firstQuestion().ask);
   assert.match(await page.locator(".title-line").textContent(), /^Two-phase commit · /);
   await press(page, "ArrowLeft", "ArrowLeft");

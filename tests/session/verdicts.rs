@@ -51,11 +51,6 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
         ("step", true)
     } else if !property_names(&world, is_reason).is_empty() {
         ("stuck", true)
-    } else if let Some(clause) = headline.strip_prefix("It’s now true that ") {
-        let named = property_names(&world, |index| {
-            clause == format!("{}.", world.evidence(index, None).label.replace("eventually ", ""))
-        });
-        ("property", named.iter().any(|name| reached_names.contains(name)))
     } else if headline.starts_with("The property “") {
         ("property", reached_names.contains(&quoted) == says("” is now true."))
     } else if let Some((count, _)) = headline.split_once(" messages are waiting for ") {

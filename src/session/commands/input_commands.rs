@@ -46,7 +46,7 @@ pub fn input_commands() -> Vec<InputCommand> {
         },
         InputCommand {
             name: "Open the Check tool",
-            synonyms: &["status of the properties", "assumptions"],
+            synonyms: &["checker", "status of the properties", "assumptions"],
             input: Input::Tool(Tool::Check),
         },
         InputCommand {

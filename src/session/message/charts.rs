@@ -6,5 +6,6 @@ pub enum ChartsCommand {
     Compare,
     Sweep,
     CopyLink,
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     AddToLecture,
 }

@@ -9,5 +9,6 @@ pub enum SideBySideCommand {
     BreakBoth,
     Undo,
     CopyLink,
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     AddToLecture,
 }

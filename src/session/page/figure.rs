@@ -65,6 +65,13 @@ pub(super) fn remove_background(list: &mut DisplayList) {
     list.items.drain(..count);
 }
 
+/// Removes the line that separates a picture from its heading.
+fn remove_top_edge(list: &mut DisplayList) {
+    let mut edge = DisplayList::new(list.width, list.height);
+    edge.line(pt(0.0, 0.5), pt(list.width, 0.5), Stroke::new(Tone::Hairline, 1.0));
+    list.items.retain(|item| !edge.items.contains(item));
+}
+
 /// What a picture that leaves the page is drawn from. It has its own outline, because the page's grows with the steps
 /// that were visited.
 pub(crate) fn prepare<'a>(
@@ -105,7 +112,11 @@ pub(crate) fn figure_with(
     let (top, mut list) = (header.height, DisplayList::new(width, height));
     let size = (width, (height - top).max(MIN_HEIGHT));
     list.place(header, pt(0.0, 0.0));
-    list.place(draw_views(shown, (&input, &outline), (export.views, &options), size, finish).list, pt(0.0, top));
+    let mut views = draw_views(shown, (&input, &outline), (export.views, &options), size, finish).list;
+    if export.clear && !export.words {
+        remove_top_edge(&mut views);
+    }
+    list.place(views, pt(0.0, top));
     list
 }
 

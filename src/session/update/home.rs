@@ -13,6 +13,7 @@ impl Session {
     pub(crate) fn go_home(&mut self) {
         self.ask_opening_question();
         self.view.panel = Panel::None;
+        self.feedback.spoken.clear();
         self.under_home = Some((self.run.opened, self.playback.event));
     }
 

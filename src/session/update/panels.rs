@@ -97,7 +97,9 @@ impl Session {
             end_split(stage);
         } else if stage.view.looks.moving {
             stage.view.looks.moving = false;
-        } else if stage.view.presenting.is_some() && !has_popover {
+        } else if stage.view.presenting.is_some_and(|it| it.has_overlay() || stage.open_tool().is_none())
+            && !has_popover
+        {
             self.handle(Input::Speaker(SpeakerMessage::Escape));
         } else if stage.selection.program_line.take().is_none()
             && stage.causality.slide.take().is_none()

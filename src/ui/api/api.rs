@@ -13,7 +13,6 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::address::{part_address, part_message};
 use crate::session::outside;
-use crate::session::page::figure::NETWORK_SHARE;
 use crate::session::{
     ActMessage, BranchMessage, ExportColours, ExportOptions, ExportViews, Picture, PlaybackMessage, RunMessage,
     Session, SessionMessage, Shown,
@@ -346,12 +345,5 @@ pub(in crate::ui) fn canvas_marks(picture: &SharedPicture, session: &Session, vi
         "arena" => Picture::Network,
         other => return Err(format!("unknown view “{other}”; expected space-time or arena")),
     };
-    let picture = picture.borrow();
-    let mut marks = picture.as_ref().map_or(Vec::new(), |picture| picture.marks(session));
-    let has_both = picture.as_ref().is_some_and(|picture| picture.framed_views == Some(ExportViews::Both));
-    // In a frame, the canvas starts at the top of the window.
-    let divider = browser::element("sheet").filter(|_| has_both).map(|it| NETWORK_SHARE * it.client_height() as f32);
-    let shown = session.calm_run().picture();
-    marks.retain(|mark| wanted == if divider.is_some_and(|y| mark.y < y) { Picture::Network } else { shown });
-    to_js_value(&marks)
+    to_js_value(&picture.borrow().as_ref().map_or(Vec::new(), |picture| picture.marks(session, wanted)))
 }

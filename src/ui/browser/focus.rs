@@ -45,7 +45,7 @@ impl FocusTracker {
         }
         let has_schedule = tool == Some(Tool::Settings) && shown.view.looks.tracks;
         let had_schedule = std::mem::replace(&mut self.has_schedule, has_schedule);
-        if old_tool.is_none() && tool.is_some() {
+        if old_tool.is_none() && tool.is_some() || has_schedule && !had_schedule {
             self.drawer_opener = self.last_focused.clone().filter(|_| !browser::has_lost_focus());
         }
         if has_schedule && !had_schedule && self.last_focused.is_some() {

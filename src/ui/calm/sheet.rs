@@ -16,6 +16,7 @@ use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
 use crate::session::outside::{self, MarkRecord};
 use crate::session::page::calm_export::calm_timing;
+use crate::session::page::figure::NETWORK_SHARE;
 use crate::session::page::run_picture::run_options;
 use crate::session::watch::outline::outline;
 use crate::session::{ExportViews, Picture, Session, Shown};
@@ -208,11 +209,7 @@ impl CalmPicture {
         let popover = browser::element(POPOVER_ID)?.get_bounding_client_rect();
         let (popover_width, popover_height) = (popover.width() as f32, popover.height() as f32);
         let hits = self.surface.list.hits.iter().filter(|hit| hit.id == target);
-        let points = hits.map(|hit| match hit.shape {
-            HitShape::Circle(center, _) => center,
-            HitShape::Segment(from, to) => from.lerp(to, 0.5),
-            HitShape::Rect(area) => pt(area.x, area.centre().y),
-        });
+        let points = hits.map(anchor);
         let links = self.link_segments().into_iter().filter(|(.., ends)| HitTarget::Link(ends.0, ends.1) == target);
         let points = points.chain(links.map(|(from, to, _)| from.lerp(to, 0.5)));
         let distance_from_now = |point: &Point| (point.x - self.playhead_px).abs();
@@ -357,10 +354,16 @@ impl CalmPicture {
         }
     }
 
-    /// Every mark that the pointer can hit, with its position in the window.
-    pub fn marks(&self, session: &Session) -> Vec<MarkRecord> {
+    /// Every mark of this picture that the pointer can hit, with its position in the window.
+    pub fn marks(&self, session: &Session, wanted: Picture) -> Vec<MarkRecord> {
+        let (mut list, shown) = (self.surface.list.clone(), session.calm_run().picture());
+        let divider = (self.framed_views == Some(ExportViews::Both)).then_some(NETWORK_SHARE * list.height);
+        list.hits.retain(|hit| {
+            let is_above = divider.is_some_and(|divider| anchor(hit).y < divider);
+            wanted == if is_above { Picture::Network } else { shown }
+        });
         let (left, top) = self.surface.top_left();
-        let marks = outside::marks(session.calm_run(), &self.surface.list).into_iter();
+        let marks = outside::marks(session.calm_run(), &list).into_iter();
         marks.map(|mark| MarkRecord { x: mark.x + left, y: mark.y + top, ..mark }).collect()
     }
 
@@ -369,6 +372,15 @@ impl CalmPicture {
         let hit_size = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
         let hit = self.surface.list.hit_at(pt(x, y), hit_size)?;
         Some((hit.id, hit.label.clone()))
+    }
+}
+
+/// The point that stands for a mark.
+fn anchor(hit: &Hit) -> Point {
+    match hit.shape {
+        HitShape::Circle(center, _) => center,
+        HitShape::Segment(from, to) => from.lerp(to, 0.5),
+        HitShape::Rect(area) => pt(area.x, area.centre().y),
     }
 }
 

@@ -171,7 +171,11 @@ fn lab_rows(session: &Session, algorithm: Option<&str>, dispatch: &Callback<Inpu
     let lab_row = |title: &str, fragment: String, message: LabMessage, is_completed: bool| {
         row(
             app_link(dispatch, fragment, message, title.to_owned()),
-            is_completed.then(|| done_mark("completed")).unwrap_or_default(),
+            if is_completed {
+                done_mark("completed")
+            } else {
+                html! {}
+            },
         )
     };
     let kinds =

@@ -5,9 +5,10 @@ use yew::prelude::*;
 
 use crate::explore::SearchTarget;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::route::Page;
 use crate::session::{
-    Destination, ExploreMessage, Input, LabMessage, Panel, PanelMessage, ResultRow, Session, SessionMessage,
-    SideBySideCommand, ViewMessage, WriteMessage,
+    Destination, ExploreMessage, Input, LabMessage, Panel, PanelMessage, QuestionMessage, ResultRow, Session,
+    SessionMessage, SideBySideCommand, ViewMessage, WriteMessage,
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::{address, browser};
@@ -122,7 +123,14 @@ fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<I
     {
         match needs_no_run(command) {
             true => *first = PanelMessage::Close.into(),
-            false => shared.borrow_mut().under_home = None,
+            false => {
+                let was_home = shared.borrow().current_route().page == Page::Home;
+                shared.borrow_mut().under_home = None;
+                if was_home {
+                    // The question under the home page would withhold the tools.
+                    dispatch.emit(QuestionMessage::Leave.into());
+                }
+            }
         }
     }
     inputs.into_iter().for_each(|input| dispatch.emit(input));

@@ -153,7 +153,8 @@ pub fn reachable_hits<'a>(hits: &'a [Hit], area: &Rect) -> Vec<(Point, &'a Hit)>
         let points = hit.shape.probe_points(MIN_HIT_SIZE).into_iter().filter(|point| area.distance(*point) <= 0.0);
         let probe =
             |point| nearest(hits, point, MIN_HIT_SIZE).filter(|near| near.id == hit.id).map(|near| (point, near));
-        found.extend(points.into_iter().find_map(probe));
+        // A browser reports the pointer in whole pixels.
+        found.extend(points.map(|point| Point { x: point.x.round(), y: point.y.round() }).find_map(probe));
     }
     found
 }

@@ -4,7 +4,7 @@ use orrery_core::internal::typical_delay;
 
 use super::{News, ReadStep, Weight, effects, fits, is_new};
 use crate::model::Time;
-use crate::scene::words::narration::{MAX_REASON_CHARS, is_program, property_label};
+use crate::scene::words::narration::{MAX_REASON_CHARS, is_program};
 use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::sim::{EventKind, LivenessProgress, ProcessStatus, PropertyKind, PropertyStatus, World, flags};
 
@@ -136,12 +136,9 @@ impl Lulls {
     fn success(&mut self, world: &World) -> Option<News> {
         let is_reached = |property: &Unreached| world.progress(property.index) == Some(LivenessProgress::Reached);
         let property = self.awaited.remove(self.awaited.iter().position(is_reached)?);
-        let (name, label) = (property.name(world), property_label(world, property.index, None));
-        let verdict = format!("The property “{name}” is now true.");
-        // A label is a clause in plain words, but a name may be any term.
-        let clause = label.replace("eventually ", "");
-        let (headline, reason) =
-            if label == name { (verdict, String::new()) } else { (format!("It’s now true that {clause}."), verdict) };
+        let headline = format!("The property “{}” is now true.", property.name(world));
+        let promise = world.algorithm().properties().get(usize::from(property.index)).map(|it| it.promise);
+        let reason = promise.filter(|it| it.chars().count() <= MAX_REASON_CHARS).unwrap_or_default().to_owned();
         fits(&headline).then_some(News { headline, reason, weight: Weight::Passing })
     }
 }
