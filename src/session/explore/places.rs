@@ -73,7 +73,7 @@ fn rows_where(shown: &Shown, fits: impl Fn(&str) -> bool) -> Vec<ResultRow> {
     };
     let card = shown.run.entry.card;
     // The opening question is also open under pages that have nothing to do with it.
-    let (id, name) = if hub_tabs(card.id).is_empty() || shown.reveal_limit().is_some() {
+    let (id, name) = if hub_tabs(card.id).is_empty() || shown.questions.active.is_some() {
         ("raft", "Raft")
     } else {
         (card.id, card.name)
