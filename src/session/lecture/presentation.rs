@@ -53,6 +53,9 @@ impl LectureLibrary {
         match key {
             "PageDown" if is_lab_step => Some(PresentMessage::On.into()),
             "PageUp" if is_lab_step => Some(PresentMessage::Back.into()),
+            "Escape" if is_lab_step && shown.view.presenting.is_some_and(|it| it.code) => {
+                Some(PresentMessage::Code.into())
+            }
             "Escape" if is_lab_step => Some(PresentMessage::Toggle.into()),
             _ => presenter_key(shown, key),
         }

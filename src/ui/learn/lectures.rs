@@ -130,6 +130,9 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
         LectureItem::Run(_) => "Run",
         LectureItem::Lesson(_) => "Lesson",
         LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => "Drawing",
+        LectureItem::SharedLink { link, .. } if link.starts_with(crate::lab::LAB_LINK_PREFIX) => "Lab",
+        LectureItem::SharedLink { link, .. } if link.starts_with("?compare=") => "Comparison",
+        LectureItem::SharedLink { link, .. } if link.starts_with("?charts=") => "Charts",
         LectureItem::SharedLink { .. } => "Your run",
     };
     let present_message = Input::Speaker(SpeakerMessage::PresentFrom(view.id.clone(), index));

@@ -342,9 +342,7 @@ fn applied_everywhere(view: &GlobalState<'_, Raft>) -> LivenessProgress {
         return blocked;
     }
     let Some((id, leader)) = newest_leader(view) else {
-        return LivenessProgress::NotYet(
-            "the latest term has no leader, so writes must wait for an election".to_owned(),
-        );
+        return LivenessProgress::NotYet("the latest term has no leader".to_owned());
     };
     let last_index = leader.log.last_index();
     let waits_for_write =
