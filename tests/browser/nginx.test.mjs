@@ -62,7 +62,7 @@ async function nginx() {
 
 for (const path of ["/", "/courses/orrery/", "/courses/orrery"]) {
   test(`starts, steps and searches at ${path}`, { skip }, async () => {
-    const { page, context, faults } = await open(site, { path });
+    const { page, context, faults } = await open(site, { path: `${path}?tool=steps` });
     const event = await orrery(page, "event");
     await press(page, "ArrowRight");
     assert.equal(await orrery(page, "event"), event + 1);
