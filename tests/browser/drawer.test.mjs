@@ -99,13 +99,13 @@ for (const [query, name] of [["tool=charts", "Charts"], ["view=tools", "Steps"]]
   });
 }
 
-test("the drawer is beside the picture from 1,200 pixels on, and under it in a narrower window", async () => {
+test("the drawer is beside the picture in a wide or low window, and under it in a narrower window", async () => {
   const { page, context, faults } = await open(site);
-  for (const width of [1200, 1199, 390]) {
-    await page.setViewportSize({ width, height: 844 });
+  for (const [width, height, isBeside] of [[1200, 844, true], [1199, 844, false], [1000, 768, true], [999, 768, false], [390, 844, false]]) {
+    await page.setViewportSize({ width, height });
     await painted(page);
     const [picture, drawer] = [await page.locator(".picture").boundingBox(), await page.locator("#drawer").boundingBox()];
-    const gap = width >= 1200 ? drawer.x - picture.x - picture.width : drawer.y - picture.y - picture.height;
+    const gap = isBeside ? drawer.x - picture.x - picture.width : drawer.y - picture.y - picture.height;
     assert.ok(gap >= -1, `the drawer covers the picture at ${width}`);
     assert.equal(await overflow(page), 0);
   }

@@ -27,7 +27,8 @@ const SIZES = [
 function overlaps(page) {
   return page.evaluate(() => {
     const layer = (one) => {
-      for (let up = one; up; up = up.parentElement) if (/fixed|sticky/.test(getComputedStyle(up).position)) return up;
+      const floats = (up) => getComputedStyle(up).position === "fixed" || (up.matches(".foot") && getComputedStyle(up).position === "sticky");
+      for (let up = one; up; up = up.parentElement) if (floats(up)) return up;
       return document.body;
     };
     const box = (one) => {

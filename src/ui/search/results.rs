@@ -126,7 +126,7 @@ fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<I
             false => {
                 let was_home = shared.borrow().current_route().page == Page::Home;
                 shared.borrow_mut().under_home = None;
-                if was_home {
+                if was_home && *command != QuestionMessage::Next.into() {
                     // The question under the home page would withhold the tools.
                     dispatch.emit(QuestionMessage::Leave.into());
                 }
