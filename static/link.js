@@ -40,12 +40,14 @@
     if (!list || meta("stored") || (location.hash.length < 2 && !isHome && !query.has("compare") && !query.has("page"))) return undefined;
     const { digest, algorithms, programs } = list;
     const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
-    if (!algorithms.includes(algorithm)) return void start(["watch", "shared", "parser", "interpreter", "tools", "everything"]);
+    if (!algorithms.includes(algorithm)) return void start(["watch", "shared", "parser", "interpreter", "drawer", "tools", "everything"]);
     const view = query.get("view") ?? "";
-    const isWatched = query.get("embed") === "1" ? view === "watch" : !query.has("tool") && view !== "tools";
+    const forDrawer = ["shared", "parser", "drawer"];
+    const forFrame = query.get("embed") === "1" && view !== "watch" ? [...forDrawer, "tools"] : [];
+    const forTool = query.has("tool") || view === "tools" ? forDrawer : [];
     // An algorithm that is a program needs the interpreter, and it has its questions in its own text.
     const isProgram = programs.includes(algorithm);
-    start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${algorithm}`, ...(isWatched ? [] : ["shared", "parser", "tools"])])]);
+    start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${algorithm}`, ...forTool, ...forFrame])]);
     if (scenario && !isProgram) orreryFiles.prefetch?.(`questions/${algorithm}.json`);
     const texts = await orreryFiles.text(`parts/algorithm-${algorithm}-${digest}.txt`);
     return texts === null ? undefined : [algorithm, texts];

@@ -155,7 +155,7 @@ pub(crate) use page::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use questions::exercise::MAX_SENTENCE_CHARS;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use tools::{enable_links, enable_tools};
+pub(crate) use tools::{enable_drawer, enable_links, enable_tools};
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use update::storage::{connect_store, save_changes};
 #[cfg(target_arch = "wasm32")]

@@ -33,6 +33,7 @@ use crate::session::watch::changed::notify_change_outcome;
 use crate::session::watch::playground::{self, update::update_playground};
 use crate::{catalog, document, explore};
 
+const NO_TOOLS: Tools = Tools { handle: refuse_until_loaded, after_message: |_, _| {} };
 const ALL_TOOLS: Tools = Tools { handle: dispatch_input, after_message: refresh_tools };
 
 /// Entry points into the code of the tools.
@@ -61,7 +62,7 @@ thread_local! {
     static PLAYGROUND: Cell<Option<Playground>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(WHOLE_PLAYGROUND) }) };
     static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
     /// Handles the messages that are for the tools until those are loaded.
-    static STAND_IN: Cell<fn(&mut Session, Input)> = const { Cell::new(refuse_until_loaded) };
+    static STAND_IN: Cell<Tools> = const { Cell::new(NO_TOOLS) };
 }
 
 /// Enables all tools and algorithms. Their code is linked into the part of the program that calls this function.
@@ -78,10 +79,23 @@ pub(crate) fn enable_tools() {
     TOOLS.set(Some(ALL_TOOLS));
 }
 
+/// Enables links and the drawer's tabs. The controls inside of a tool still need [`enable_tools`].
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn enable_drawer() {
+    enable_links();
+    STAND_IN.set(Tools {
+        handle: |session, input| match input {
+            Input::Tool(tool) => show_tool(session, tool),
+            input => open_link_only(session, input),
+        },
+        after_message: |session, message| follow_with_drawer(&mut session.stage(), message),
+    });
+}
+
 /// Enables reading and writing share links, which is all that watching a run needs of the tools.
 pub(crate) fn enable_links() {
     document::enable_links();
-    STAND_IN.set(open_link_only);
+    STAND_IN.set(Tools { handle: open_link_only, ..NO_TOOLS });
     PLAYGROUND.set(Some(WHOLE_PLAYGROUND));
 }
 
@@ -132,17 +146,21 @@ pub(super) fn are_loaded() -> bool {
 
 /// Handles a message that needs the tools, or refuses it while they are not loaded.
 pub(super) fn handle(session: &mut Session, input: Input) {
-    match TOOLS.get() {
-        Some(tools) => (tools.handle)(session, input),
-        None => STAND_IN.get()(session, input),
-    }
+    (TOOLS.get().unwrap_or(STAND_IN.get()).handle)(session, input);
 }
 
-/// Lets the tools react to any message. Does nothing before they are loaded, when no lesson or challenge can be open.
+/// Lets the tools react to any message. No lesson or challenge can be open before they are loaded.
 pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
-    if let Some(tools) = TOOLS.get() {
-        (tools.after_message)(session, message);
+    (TOOLS.get().unwrap_or(STAND_IN.get()).after_message)(session, message);
+}
+
+fn show_tool(session: &mut Session, tool: Tool) {
+    if session.withholds_tools() {
+        return refuse_tools(&mut session.stage());
     }
+    open_tool(&mut session.stage(), tool);
+    // The page may be drawing a shorter copy of the run, which has to learn of this too.
+    session.update(QuestionMessage::SetDensity(session.view.density));
 }
 
 fn refresh_tools(session: &mut Session, message: &SessionMessage) {
@@ -180,12 +198,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
             open_tool(stage, Tool::Check);
             return playground::update::follow(stage, true);
         }
-        Input::Tool(_) if stage.withholds_tools() => return refuse_tools(stage),
-        Input::Tool(tool) => {
-            open_tool(stage, tool);
-            // The page may be drawing a shorter copy of the run, which has to learn of this too.
-            return session.update(QuestionMessage::SetDensity(session.view.density));
-        }
+        Input::Tool(tool) => return show_tool(session, tool),
         Input::Go(route) => return session.go_to(route),
         Input::ShowLessonIdea => features.learning.show_idea(),
         Input::Pin(message) => return update_pins(stage, message),

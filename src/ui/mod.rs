@@ -63,7 +63,7 @@ pub async fn open(algorithm: Option<String>, texts: Option<String>) -> Result<()
     }
     let is_loaded = match algorithm.zip(texts).filter(|_| !browser::browser::is_presenting()) {
         _ if parts::is_first_visit() && !browser::browser::has_own_page() => true,
-        Some((algorithm, texts)) => parts::load_for_link(algorithm, texts, parts::link_opens_drawer()).await.is_some(),
+        Some((algorithm, texts)) => parts::load_for_link(algorithm, texts).await.is_some(),
         None => false,
     };
     if !is_loaded {

@@ -41,11 +41,6 @@ pub fn is_first_visit() -> bool {
         && !browser::is_presenting()
 }
 
-/// Whether the run in the address opens with the drawer, or in a frame that has only the pictures.
-pub fn link_opens_drawer() -> bool {
-    address::named_tool().is_some() || Embed::from_address().is_some_and(|embed| embed.views.is_some())
-}
-
 /// Whether this message has to wait for parts that haven't arrived.
 pub fn must_wait(input: &Input) -> bool {
     // The link that the page started with is replayed in slices, and its parts are here already.
@@ -53,12 +48,16 @@ pub fn must_wait(input: &Input) -> bool {
         input.released(),
         Some(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(_) | OpenMessage::Stop)))
     );
-    input.handling().needs_tools && !is_complete() && !(continues_opening && tools::watching().is_some())
+    let has_its_parts = match input {
+        Input::Tool(_) => tools::drawer().is_some(),
+        _ => continues_opening && tools::watching().is_some(),
+    };
+    input.handling().needs_tools && !is_complete() && !has_its_parts
 }
 
 /// Loads what it takes to step through the run in the address. `texts` has the idea and the stories of its algorithm.
 /// Returns `None` if that fails or isn't enough.
-pub async fn load_for_link(algorithm: String, texts: String, needs_tools: bool) -> Option<()> {
+pub async fn load_for_link(algorithm: String, texts: String) -> Option<()> {
     let load_algorithm = split::watch().await.ok()?;
     load_algorithm(algorithm).await.ok()?;
     explore::provide_texts(texts.leak());
@@ -67,8 +66,10 @@ pub async fn load_for_link(algorithm: String, texts: String, needs_tools: bool) 
     if !is_named && !address::names_home() && !(tools::watching()?.is_plain_link)(&fragment) {
         return None;
     }
-    if needs_tools {
+    if Embed::from_address().is_some_and(|embed| embed.views.is_some()) {
         split::tools().await.ok()?;
+    } else if address::named_tool().is_some() {
+        split::drawer().await.ok()?;
     }
     Some(())
 }
@@ -118,6 +119,13 @@ mod split {
     }
 
     #[cfg(feature = "parts")]
+    #[wasm_split(drawer, fallible)]
+    pub fn drawer() -> Result<(), SplitLoaderError> {
+        crate::ui::tools::install_drawer();
+        Ok(())
+    }
+
+    #[cfg(feature = "parts")]
     #[wasm_split(tools, fallible)]
     pub fn tools() -> Result<(), SplitLoaderError> {
         crate::ui::tools::install_tools();
@@ -137,6 +145,12 @@ mod split {
     pub async fn watch() -> Result<fn(String) -> Loading, SplitLoaderError> {
         crate::ui::tools::install_watching();
         Ok(|_| Box::pin(async { Ok(()) }))
+    }
+
+    #[cfg(not(feature = "parts"))]
+    pub async fn drawer() -> Result<(), SplitLoaderError> {
+        crate::ui::tools::install_drawer();
+        Ok(())
     }
 
     #[cfg(not(feature = "parts"))]

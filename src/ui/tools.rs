@@ -1,7 +1,7 @@
 //! The tables through which the first download calls the rest of the program.
 //!
-//! [`Watching`] has what it takes to watch a run, and [`Tools`] has everything else: the drawer, panels, and
-//! searches. `parts.rs` downloads their code. Whatever the page calls directly stays in the first download,
+//! [`Watching`] has what it takes to watch a run, [`Drawer`] shows the drawer, and [`Tools`] has everything
+//! else. `parts.rs` downloads their code. Whatever the page calls directly stays in the first download,
 //! and whatever [`install_watching`] reaches has to arrive before a link opens. `cargo xtask build` prints the sizes.
 
 use std::cell::Cell;
@@ -70,14 +70,17 @@ pub struct Watching {
     pub is_plain_link: fn(&str) -> bool,
 }
 
+/// Functions that show the drawer.
+pub struct Drawer {
+    pub contents: fn(&Session, Tool, &Callback<Input>) -> Html,
+    /// The controls that lie over the Timeline.
+    pub timeline_controls: fn(&Shown, &Callback<Input>) -> Html,
+}
+
 /// Functions of the tools, for the rest of the page.
 pub struct Tools {
     /// Strip above the page.
     pub top_strip: fn(&App, &Callback<Input>) -> Html,
-    /// The contents of the drawer.
-    pub drawer: fn(&Session, Tool, &Callback<Input>) -> Html,
-    /// The controls that lie over the Timeline.
-    pub timeline_controls: fn(&Shown, &Callback<Input>) -> Html,
     /// A result that takes the place of the picture.
     pub result: fn(&App, &Callback<Input>) -> Html,
     /// Presenter's controls over the pictures.
@@ -129,12 +132,18 @@ pub struct Tools {
 
 thread_local! {
     static WATCHING: Cell<Option<Watching>> = const { Cell::new(None) };
+    static DRAWER: Cell<Option<&'static Drawer>> = const { Cell::new(None) };
     static TOOLS: Cell<Option<&'static Tools>> = const { Cell::new(None) };
 }
 
 /// The functions for watching a run, once they have arrived.
 pub fn watching() -> Option<Watching> {
     WATCHING.get()
+}
+
+/// The drawer, once it has arrived.
+pub fn drawer() -> Option<&'static Drawer> {
+    DRAWER.get()
 }
 
 /// The tools, once they have arrived. Most algorithms may still be missing then: see [`super::parts::is_complete`].
@@ -177,27 +186,29 @@ pub fn install_watching() {
     WATCHING.set(watching().or(Some(PLAIN_WATCHING)));
 }
 
-/// Enables the tools, and with them watching a challenge or a program. Only a split point may call this.
-pub fn install_tools() {
-    session::enable_tools();
+/// Enables the drawer. Only a split point may call this.
+pub fn install_drawer() {
     install_watching();
+    session::enable_drawer();
     sheets::adopt_styles(embedded_text!("static/drawer.css"));
     sheets::adopt_styles(embedded_text!("static/timeline.css"));
     sheets::adopt_styles(embedded_text!("static/settings.css"));
     sheets::adopt_styles(embedded_text!("static/tools.css"));
+    WATCHING.set(watching().map(|plain| Watching { draw_picture: drawer::timeline::draw_picture, ..plain }));
+    DRAWER.set(Some(&Drawer { contents: drawer::contents, timeline_controls: drawer::timeline::controls }));
+}
+
+/// Enables the tools, and with them watching a challenge or a program. Only a split point may call this.
+pub fn install_tools() {
+    install_drawer();
+    session::enable_tools();
     sheets::adopt_styles(embedded_text!("static/work.css"));
     sheets::adopt_styles(embedded_text!("static/places.css"));
     sheets::adopt_styles(embedded_text!("static/search.css"));
     sheets::adopt_styles(embedded_text!("static/guide-links.css"));
-    WATCHING.set(Some(Watching {
-        watch_parts: challenge::watch_parts,
-        draw_picture: drawer::timeline::draw_picture,
-        ..PLAIN_WATCHING
-    }));
+    WATCHING.set(watching().map(|plain| Watching { watch_parts: challenge::watch_parts, ..plain }));
     TOOLS.set(Some(&Tools {
         top_strip: overlays::top_strip,
-        drawer: drawer::contents,
-        timeline_controls: drawer::timeline::controls,
         result: super::panels::panels::result,
         presenter_overlay: overlays::presenter_overlay,
         page: super::places::page,

@@ -17,6 +17,8 @@ const EVENTS = option("events", 1_000_000);
 const SEEKS = option("seeks", 400);
 /** A school's laptop against a developer's machine. */
 const SLOWDOWN = 4;
+/** How often an action is repeated to measure the processor's time for it. */
+const TURNS = 200;
 
 /** What a visitor downloads before the page can be used, compressed as most servers do it. */
 async function download() {
@@ -120,12 +122,12 @@ async function links(site) {
   const files = await readdir(DIST, { recursive: true });
   for (const file of files.filter((file) => !/^(source|orrery\.html)/.test(file))) await (await fetch(`${origin}/${file}`)).arrayBuffer();
   const rows = [];
-  for (const [name, paths, hasTarget, awaited] of cases) {
+  for (const [name, paths, isPlain, awaited] of cases) {
     const results = [];
     for (const path of paths) results.push(await untilPainted(site.browser, `${origin}/${path}`, awaited));
     const what = `${name} at 9 Mbit/s and 60 ms`;
-    rows.push({ what: `${what}: ready to step`, unit: "ms", target: hasTarget ? "≤ 1500" : undefined, values: results.map(({ ms }) => ms) });
-    rows.push({ what: `${what}: downloaded`, unit: "kB", target: hasTarget ? "≤ 1000" : undefined, values: results.map(({ bytes }) => bytes / 1000) });
+    rows.push({ what: `${what}: ready to step`, unit: "ms", target: isPlain ? "≤ 1500" : "≤ 2000", values: results.map(({ ms }) => ms) });
+    rows.push({ what: `${what}: downloaded`, unit: "kB", target: isPlain ? "≤ 1000" : undefined, values: results.map(({ bytes }) => bytes / 1000) });
   }
   await close();
   return rows;
@@ -272,7 +274,7 @@ function stopwatch() {
   };
 }
 
-/** From a key to the picture, with each tool of the drawer open in turn, and no motion. */
+/** The processor's time for a step, with each tool of the drawer open in turn, and no motion. */
 async function steps(site) {
   const rows = [];
   for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) rows.push(...(await stepsBeside(site, tool)));
@@ -284,19 +286,13 @@ async function stepsBeside(site, tool) {
   await quiet(page);
   await orrery(page, "record", 600);
   await openTool(page, tool);
-  await page.evaluate(stopwatch);
-  const measure = async (key) => {
-    const times = await page.evaluate(stepTimes, { key, count: 300 });
-    return [
-      { what: `${key}: the page's work for it`, unit: "ms", target: "≤ 16", values: times.own },
-      { what: `${key}: key to picture, with waiting for the screen`, unit: "ms", values: times.whole },
-    ];
-  };
-  const rows = [...(await measure("ArrowRight")), ...(await measure("ArrowLeft"))];
+  const rows = [];
   for (const key of ["ArrowRight", "ArrowLeft"]) {
     const press = ({ key }) =>
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
-    rows.push(...(await processorTime(page, key, press, { key })));
+    const before = await orrery(page, "event");
+    rows.push(...(await processorTime(page, key, press, { key }, "≤ 12")));
+    if (Math.abs((await orrery(page, "event")) - before) < TURNS) throw new Error(`${key} doesn't always step beside ${tool}`);
   }
   await context.close();
   return rows.map((row) => ({ ...row, what: `Raft, 5 servers, ${tool} open: ${row.what}` }));
@@ -358,30 +354,29 @@ async function stepTimes({ key, count }) {
  * The main thread's processor time for one act, on average: what other programs do on this machine does not count. Without
  * a graphics processor the pixels are in it, too.
  */
-async function processorTime(page, name, act, given) {
+async function processorTime(page, name, act, given, target = "≤ 16") {
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const metrics = async () => {
     const { metrics } = await session.send("Performance.getMetrics");
     return Object.fromEntries(metrics.map(({ name, value }) => [name, value * 1000]));
   };
-  const count = 200;
   const before = await metrics();
   // The loop runs in the page, because each call from outside would add milliseconds of the test tool's own work.
   await page.evaluate(`(async (act, given) => {
-    for (let turn = 0; turn < ${count}; turn++) {
+    for (let turn = 0; turn < ${TURNS}; turn++) {
       await act({ turn, ...given });
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 20)));
     }
   })(${act}, ${JSON.stringify(given)})`);
   const after = await metrics();
   await session.detach();
-  const mean = (...names) => [names.reduce((sum, name) => sum + after[name] - before[name], 0) / count];
+  const mean = (...names) => [names.reduce((sum, name) => sum + after[name] - before[name], 0) / TURNS];
   const row = (what, target, values) => ({ what: `${name}: processor time, ${what}`, unit: "ms", target, values });
   return [
     row("program", "≤ 8", mean("ScriptDuration")),
     row("layout", undefined, mean("LayoutDuration", "RecalcStyleDuration")),
-    row("all of the main thread", "≤ 16", mean("TaskDuration")),
+    row("all of the main thread", target, mean("TaskDuration")),
   ];
 }
 

@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { OPENING, DIST, notice, open, orrery, painted, press, ready, start } from "./harness.mjs";
+import { OPENING, DIST, notice, open, openTool, orrery, painted, press, ready, start } from "./harness.mjs";
 
 const TOOLS = "**/tools-*.wasm.xz";
+const DRAWER = "**/drawer-*.wasm.xz";
 const EVERYTHING = "**/everything-*.wasm";
 const LATE = "Check your connection";
 
@@ -79,7 +80,7 @@ async function holdBack(page, patterns) {
 }
 
 /** Opens a link while some parts are held back, and lists the algorithms whose files the page asks for. */
-async function openEarly(path, patterns = [TOOLS, EVERYTHING]) {
+async function openEarly(path, patterns = [DRAWER, TOOLS, EVERYTHING]) {
   const algorithms = new Set();
   let release;
   const prepare = async (page) => {
@@ -159,7 +160,7 @@ test("a question of any algorithm is answered before the tools have arrived", as
 
 test("a link that opens the drawer doesn't wait for the other algorithms, but the search does", async () => {
   const [{ link }] = await linksTo(["raft"]);
-  const { page, context, faults, release } = await openEarly(`/?tool=steps${link}`, [EVERYTHING]);
+  const { page, context, faults, release } = await openEarly(`/?tool=steps${link}`, [TOOLS, EVERYTHING]);
   await page.getByRole("region", { name: "Steps", exact: true }).waitFor();
   await press(page, "ArrowRight");
   assert.equal(await orrery(page, "event"), 1);
@@ -170,6 +171,27 @@ test("a link that opens the drawer doesn't wait for the other algorithms, but th
   await page.getByRole("option", { name: /paxos/i }).first().waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
+});
+
+test("every tool of the drawer shows the same before and after the rest arrives", async () => {
+  for (const { algorithm, link } of await linksTo(["raft", "reliable-link"])) {
+    const { page, context, faults, release } = await openEarly(`/?tool=settings${link}`, [TOOLS, EVERYTHING]);
+    await press(page, "ArrowRight");
+    const texts = async () => {
+      const shown = [];
+      for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) {
+        await openTool(page, tool);
+        shown.push(await page.getByRole("region", { name: tool, exact: true }).innerText());
+      }
+      return shown;
+    };
+    const before = await texts();
+    release();
+    await ready(page);
+    assert.deepEqual(before, await texts(), algorithm);
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  }
 });
 
 test("an old link whose scenario has changed waits for the tools, and keeps its plan", async () => {

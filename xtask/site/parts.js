@@ -10,6 +10,7 @@
 //   algorithm-ID   what only this algorithm needs
 //   parser         what the algorithms that are programs share with the tools
 //   interpreter    the rest of what they share
+//   drawer         what it takes to show the drawer
 //   tools          everything else that isn't an algorithm
 //   everything     the stories of all algorithms, and a copy of every algorithm's part, which saves a request for each
 
@@ -38,7 +39,7 @@ function partOf(/** @type {string} */ piece) {
   const isFor = (/** @type {string} */ split) => pieces[split].includes(piece);
   const users = algorithms.filter(({ split }) => isFor(split));
   if (isFor("watch")) return "watch";
-  if (users.length === 0) return isFor("tools") ? "tools" : "everything";
+  if (users.length === 0) return ["drawer", "tools"].find(isFor) ?? "everything";
   if (users.every(({ isProgram }) => isProgram) && (users.length > 1 || isFor("tools") || isFor("everything"))) {
     return isFor("tools") ? "parser" : "interpreter";
   }
@@ -107,7 +108,8 @@ const allPieces = [...new Set(Object.values(pieces).flat())].sort().map((piece) 
 const piecesOf = (/** @type {string} */ name) => allPieces.filter(({ part }) => part === name).map(({ piece }) => piece);
 const packed = algorithms.map(({ id }) => `algorithm-${id}`);
 
-const merged = new Map(["watch", "shared", "parser", "interpreter", "tools", "everything", ...packed].map((part) => [part, merge(piecesOf(part))]));
+const ALL_PARTS = ["watch", "shared", "parser", "interpreter", "drawer", "tools", "everything"];
+const merged = new Map([...ALL_PARTS, ...packed].map((part) => [part, merge(piecesOf(part))]));
 const modules = await optimize(merged.set("main", readPiece("main_bg")), join(cut, "../optimized"));
 const bytesOf = (/** @type {string} */ part) => /** @type {Buffer} */ (modules.get(part));
 const { program: plainProgram, glue } = shortenImports(bytesOf("main"), readFileSync(join(cut, "main.js"), "utf8"));
@@ -124,8 +126,9 @@ modules.set("everything", writeSections([...readSections(bytesOf("everything")),
 /** @type {[string, string[]][]} */
 const needs = [
   ["watch", ["watch"]],
-  ["tools", ["watch", "shared", "parser", "tools"]],
-  ["everything", ["watch", "shared", "parser", "interpreter", "tools", "everything"]],
+  ["drawer", ["watch", "shared", "parser", "drawer"]],
+  ["tools", ["watch", "shared", "parser", "drawer", "tools"]],
+  ["everything", ALL_PARTS],
 ];
 for (const { id, split, isProgram } of algorithms) needs.push([split, ["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${id}`]]);
 

@@ -33,8 +33,9 @@ pub fn check() -> TaskResult {
     let dist = root().join("dist");
     let first = first_files(&dist)?;
     let parts = Parts::named_in(&read(&dist, "index.html")?)?;
-    let mut later =
-        ["watch", "shared", "parser", "interpreter", "tools", "everything"].map(|part| parts.file(part)).to_vec();
+    let mut later = ["watch", "shared", "parser", "interpreter", "drawer", "tools", "everything"]
+        .map(|part| parts.file(part))
+        .to_vec();
     later.extend(names_in(&dist)?.into_iter().filter(|name| name.starts_with(TEXTS)));
     let links = parts.files_of_links(&dist);
     let all = first.iter().chain(&later).chain(links.values().flatten());

@@ -8,7 +8,7 @@ use std::{fs, thread};
 
 /// How the names of these files begin. The part `everything` isn't among them because it usually loads while the
 /// visitor is already stepping through a run, and the other parts are too small to gain much.
-const PREFIXES: [&str; 5] = ["orrery-page-", "watch-", "shared-", "parser-", "tools-"];
+const PREFIXES: [&str; 6] = ["orrery-page-", "watch-", "shared-", "parser-", "drawer-", "tools-"];
 
 /// The browser allocates this many bytes for decompressing. It is more than the largest file has.
 const DICTIONARY_BYTES: u32 = 4 << 20;

@@ -103,7 +103,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                         { marks::container(link.callback(|_| AppMessage::CalmFocus), dispatch) }
                     </div>
                     if let Some(watching) = tools::watching() { { (watching.picture_switch)(session.calm_run(), dispatch) } }
-                    if let Some(tools) = tools { { (tools.timeline_controls)(session.calm_run(), dispatch) } }
+                    if let Some(drawer) = tools::drawer() { { (drawer.timeline_controls)(session.calm_run(), dispatch) } }
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
                     { state::hidden_table(&state) }
                     if let Some(card) = question.as_ref().and_then(|question| vote::vote_card(question, dispatch)) { { card } }
@@ -114,7 +114,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
             { top_bar(session, dispatch) }
             if let Some(tool) = session.open_tool() {
                 <aside id={DRAWER_ID} class="drawer" aria-label="Tools">
-                    if let Some(tools) = tools { { (tools.drawer)(session, tool, dispatch) } }
+                    if let Some(drawer) = tools::drawer() { { (drawer.contents)(session, tool, dispatch) } }
                 </aside>
             }
         </>
