@@ -103,8 +103,9 @@
     }
   }
 
-  // `src/session/message/route.rs` has the same list of parameters.
+  // The search opens over the home page, and other sites add parameters of their own.
   const leadsAway = /[?&](algorithm|charts|compare|embed|open(?!=search)|page|picture|present|tool|view|vote)(=|&|$)/;
+  globalThis.orreryHasHomeQuery = () => !leadsAway.test(location.search);
   root.dataset.opens = location.hash.length > 1 || history.state !== null || leadsAway.test(location.search) ? "link" : "home";
   root.dataset.boot = "loading";
   const started = start();

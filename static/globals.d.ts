@@ -56,6 +56,8 @@ declare var orreryGuides: {
   followLink(): void;
   showOpening(element: HTMLElement): Promise<void>;
 };
+/** Whether the query of the address leads to the home page. */
+declare var orreryHasHomeQuery: () => boolean;
 /** In the single file, whether the address names a guide instead of the app. */
 declare var orreryShowsGuide: boolean;
 /** The calls of `window.orrery` that the guides use. */

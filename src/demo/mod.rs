@@ -39,7 +39,7 @@ pub(crate) struct Demo {
 
 impl Demo {
     pub fn new() -> Demo {
-        let mut demo = Demo { session: Session::landing(), is_taken_over: false, moves_made: 0, waited: 0 };
+        let mut demo = Demo { session: Session::blank(), is_taken_over: false, moves_made: 0, waited: 0 };
         demo.session.handle(Input::Play(PlayMessage::Open(Some(ALGORITHM.to_owned()))));
         while (demo.moves_made, demo.waited) < OPENING && demo.session.playback.playing {
             demo.run(SECOND / 2);

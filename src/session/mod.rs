@@ -148,7 +148,7 @@ pub(crate) use message::PlayButton;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{ChartsCommand, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, SpeakerMessage, WorkMessage};
+pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, Sight, SpeakerMessage, WorkMessage};
 pub(crate) use message::{Input, Picture, PlayMessage, Tool, address, route};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::{SpeakerNotes, note_sections};

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::ops::{Deref, DerefMut};
 
-use crate::catalog::CatalogEntry;
+use crate::catalog::{self, CatalogEntry};
 use crate::model::name_processes;
 use crate::question::QuestionRef;
 use crate::session::analysis::check::CheckPanel;
@@ -17,7 +17,7 @@ use crate::session::lab::Labs;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::route::Route;
-use crate::session::message::{ChartsCommand, Panel, SideBySideCommand};
+use crate::session::message::{ChartsCommand, SideBySideCommand};
 use crate::session::opening::reading::ReadingPanel;
 use crate::session::run::branches::UndoStack;
 use crate::session::run::stage::{Feedback, RunChanges, Stage};
@@ -39,18 +39,23 @@ pub struct Session {
     /// Undo and redo history.
     pub(super) undo_stack: UndoStack,
     run_changes: RunChanges,
-    /// The page that was asked for last. [`Session::current_route`] says whether it is still shown.
-    pub(super) last_route: Route,
-    /// The number of the run that the home page covers, and its step.
-    pub(crate) under_home: Option<(u32, u32)>,
-    /// The panel that was open before the search.
-    pub(super) panel_under_search: Panel,
+    pub(super) navigation: Navigation,
     /// A command that the side-by-side page hasn't taken yet.
     pub(crate) side_by_side_command: Cell<Option<SideBySideCommand>>,
     /// A command that the page of the charts hasn't taken yet.
     pub(crate) charts_command: Cell<Option<ChartsCommand>>,
     pub workspace: Workspace,
     pub feedback: Feedback,
+}
+
+/// Where the user is. Only `update/navigation.rs` changes it.
+#[derive(Default)]
+pub(super) struct Navigation {
+    pub route: Route,
+    /// The serial number of the run when the route was last updated.
+    pub run_serial: u32,
+    /// Whether the run is only there because a session always has one.
+    pub is_run_unopened: bool,
 }
 
 impl Deref for Session {
@@ -75,9 +80,7 @@ impl From<Shown> for Session {
             visible_past: None,
             undo_stack: UndoStack::default(),
             run_changes: RunChanges::default(),
-            last_route: Route::default(),
-            under_home: None,
-            panel_under_search: Panel::None,
+            navigation: Navigation::default(),
             side_by_side_command: Cell::new(None),
             charts_command: Cell::new(None),
             workspace: Workspace::new(shown),
@@ -160,6 +163,12 @@ impl Session {
     /// The run that is shown before anybody has chosen one.
     pub fn landing() -> Session {
         Shown::landing().into()
+    }
+
+    /// A session for a caller that opens a run right away, so that no scenario has to be recorded first.
+    pub(crate) fn blank() -> Session {
+        let entry = &catalog::loaded()[0];
+        Session::with_plan(entry, Plan::new(entry.card), 1, 0)
     }
 
     pub fn free_run(entry: &'static CatalogEntry) -> Session {

@@ -8,6 +8,7 @@ use std::cell::Cell;
 use crate::session::analysis::compare::update_comparison;
 use crate::session::analysis::explanation::{explain_next_violation, toggle_explanation};
 use crate::session::events::causality::update_causality;
+use crate::session::events::cut::restore_cut;
 use crate::session::interfere::split::update_split;
 use crate::session::lecture::edit::StepSources;
 use crate::session::message::{
@@ -199,6 +200,8 @@ fn dispatch_input(session: &mut Session, input: Input) {
             return playground::update::follow(stage, true);
         }
         Input::Tool(tool) => return show_tool(session, tool),
+        Input::Show { sight, is_run_on_screen } => return session.show_sight(sight, is_run_on_screen),
+        Input::RestoreCut(counts) => return restore_cut(stage, &counts),
         Input::Go(route) => return session.go_to(route),
         Input::ShowLessonIdea => features.learning.show_idea(),
         Input::Pin(message) => return update_pins(stage, message),

@@ -9,8 +9,8 @@ use yew::prelude::*;
 use super::api::api;
 use super::browser::address::Address;
 use super::browser::focus::FocusTracker;
-use super::browser::preferences::PreferenceChanges;
-use super::browser::{address, browser, crash_page};
+use super::browser::preferences::{PreferenceChanges, restore_live_speed, restore_speeds};
+use super::browser::{address, browser, crash_page, location};
 use super::calm::{self, CalmPicture, QuestionFocus};
 use super::canvas::animation::AnimationLoop;
 use super::canvas::colours::CanvasColours;
@@ -27,6 +27,7 @@ use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::Page;
 use crate::session::watch::playground::clock::shows_load;
+use crate::session::write::act::is_writing;
 use crate::session::{
     Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, Panel, PanelMessage, PinMessage,
     PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, SessionMessage, Tool,
@@ -80,6 +81,8 @@ pub struct App {
     pub(super) waiting_for_tools: Vec<Input>,
     /// Whether the address asks for its lecture to be presented, and that lecture has yet to be opened.
     awaits_lecture: bool,
+    /// The cut in the address, until it can be restored.
+    pub(super) awaited_cut: Option<Vec<u32>>,
     is_store_connected: bool,
     jobs: BackgroundJobs,
     /// Listeners on the document; dropped with the component, never before.
@@ -113,7 +116,12 @@ fn page_title(session: &Session) -> Option<String> {
     match session.current_route() {
         route if route.page != Page::Run => (tools::loaded()?.page_title)(session, &route),
         _ if session.is_live() => Some(format!("Playground: {}", session.card().name)),
-        _ => session.visible().question_view().map(|question| question.ask),
+        _ if session.shows_loading() => None,
+        _ if is_writing(session) => Some(format!("Editor: {}", session.card().name)),
+        _ if let Some(question) = session.visible().question_view() => Some(question.ask),
+        // The title of a run could give away the solution of a task.
+        _ if session.is_in_lesson() || session.is_in_challenge() => Some(session.card().name.to_owned()),
+        _ => Some(format!("{}: {}", session.run.title, session.card().name)),
     }
 }
 
@@ -123,7 +131,8 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         search::note_arrival();
-        let mut session = Session::landing();
+        location::note_arrival();
+        let mut session = if address::names_home() { Session::blank() } else { Session::landing() };
         if let Some(tools) = tools::loaded().filter(|_| parts::is_complete()) {
             (tools.connect_store)(&mut session);
         }
@@ -153,11 +162,16 @@ impl Component for App {
         if let Some(route) = route.filter(|route| route.page != Page::Home) {
             session.handle(Input::Go(route));
         }
+        let is_run_named = session.current_route().page == Page::Run || session.is_in_lesson();
+        if !is_run_named || browser::has_own_page() {
+            session.disown_run();
+        }
         session.feedback.notice = notice;
         let address = Address::new(&session);
         session.view.looks.theme = browser::theme();
         session.view.looks.touched = browser::matches_media("(pointer: coarse), (max-width: 500px)");
         session.view.keymap = Keymap::read(&browser::stored_keymap());
+        restore_speeds(&mut session);
         if embed.is_some_and(|embed| embed.views.is_some()) {
             // A frame that has only the pictures has no room for answers.
             session.update(QuestionMessage::Leave);
@@ -196,6 +210,7 @@ impl Component for App {
             rendered_at: 0.0,
             waiting_for_tools: Vec::new(),
             awaits_lecture: browser::query_parameter("present").as_deref() == Some("1"),
+            awaited_cut: address::named_cut(),
             is_store_connected: parts::is_complete(),
             jobs: BackgroundJobs::default(),
             _listeners: listeners,
@@ -230,6 +245,7 @@ impl Component for App {
             self.awaits_lecture = false;
             ctx.link().send_message(AppMessage::Session(LectureMessage::Present(lecture).into()));
         }
+        self.restore_cut(ctx);
         self.focus.follow(&self.session.borrow());
         if is_new_page {
             browser::focus_in_place(calm::HEADING_ID);
@@ -296,8 +312,9 @@ impl Component for App {
             }
             AppMessage::Resize => {
                 self.refresh_picture();
-                // Canvases in panels are painted on a render, so render if the pixel ratio has changed.
+                // Canvases in panels are painted on a render, and that is also when the chips are fitted.
                 std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
+                    || browser::element(super::watch::CHIPS_ID).is_some()
             }
             AppMessage::RepaintAll => {
                 self.calm_picture.borrow_mut().iter_mut().for_each(CalmPicture::invalidate);
@@ -320,7 +337,7 @@ impl Component for App {
                 true
             }
             AppMessage::LeavePage => {
-                if self.session.borrow().is_live() {
+                if self.session.borrow().is_live() || self.session.borrow().causality.cut.is_some() {
                     self.address.write_scheduled(&self.session.borrow());
                 }
                 if let Some(tools) = tools::loaded() {
@@ -451,8 +468,7 @@ impl App {
             }
             other => own_page::without_hidden_run(other),
         };
-        let message = input.released();
-        let preferences = PreferenceChanges::before(message, &self.session.borrow());
+        let preferences = PreferenceChanges::before(&input, &self.session.borrow());
         self.focus.remember_focused();
         let opens_playground = matches!(input, Input::Play(PlayMessage::Open(_) | PlayMessage::Continue));
         self.session.borrow_mut().handle(input);
@@ -462,6 +478,7 @@ impl App {
             open_usual_tool(&mut session);
         }
         preferences.store_changed(&self.session.borrow());
+        restore_live_speed(&mut self.session.borrow_mut());
         if !handling.keeps_tooltip {
             // The hovered mark may have moved or be hidden now.
             self.clear_hover();

@@ -2,16 +2,18 @@
 
 use yew::prelude::*;
 
-use super::app::App;
+use super::app::{App, AppMessage};
 use super::browser::{address, browser};
-use crate::session::route::{Page, is_home_query};
+use super::parts;
+use crate::session::route::Page;
 use crate::session::{Input, Panel, PanelMessage, PresentMessage};
 
 impl App {
     /// Opens what the address names, after the browser went there.
     pub(super) fn open_address(&mut self, ctx: &Context<Self>) {
+        self.awaited_cut = None;
         let is_presenting = self.session.borrow().view.presenting.is_some();
-        let names_page = is_home_query(&browser::query()) || address::named_route().is_some();
+        let names_page = address::has_home_query() || address::named_route().is_some();
         if is_presenting && names_page && browser::run_in_address().is_empty() {
             self.arrive(ctx, PresentMessage::Toggle.into());
         }
@@ -20,12 +22,12 @@ impl App {
         }
         let is_still_open = self.address.is_back_at_run(&self.session.borrow());
         if self.session.borrow().current_route().page != Page::Run {
-            self.session.borrow_mut().under_home = None;
             self.arrive(ctx, PanelMessage::Show(Panel::None).into());
         }
         if is_still_open || browser::has_own_page() {
             return;
         }
+        self.awaited_cut = address::named_cut();
         let run = browser::run_in_address();
         if !run.is_empty() {
             // A phone opens the QR code of the next question in the same tab.
@@ -36,6 +38,14 @@ impl App {
             self.session.borrow_mut().playback.playing = false;
             self.address.is_navigating = true;
             self.follow_session(ctx, true);
+        }
+    }
+
+    /// Restores the cut in the address as soon as its run is open and the tools are here.
+    pub(super) fn restore_cut(&mut self, ctx: &Context<Self>) {
+        let is_ready = parts::is_complete() && self.session.borrow().run.opening.is_none();
+        if let Some(counts) = self.awaited_cut.take_if(|_| is_ready) {
+            ctx.link().send_message(AppMessage::Session(Input::RestoreCut(counts)));
         }
     }
 

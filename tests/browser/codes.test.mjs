@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { open, press, shareAs, start } from "./harness.mjs";
+import { open, orrery, press, shareAs, start } from "./harness.mjs";
 
 const QUESTION = "#question=two-phase-commit/both-voted-yes/1";
 
@@ -61,3 +61,28 @@ for (const theme of ["light", "dark"]) {
     await context.close();
   });
 }
+
+test("in a hand-written lecture, a step's code omits extra parameters, and the lab about a run can be stepped through", async () => {
+  const prepare = (page) => shareAs(page, "http://orrery.example/");
+  const { page, context, faults } = await open(site, { path: "/?page=teach", view: null, prepare });
+  const steps = ["?compare=commit-no-failure&embed=1", "#lab=late"].map((link) => ({ show: { own: { title: "A step", link } } }));
+  const buffer = Buffer.from(JSON.stringify({ title: "Week 4", steps, remember: "The end" }));
+  await page.locator("input[type=file]").first().setInputFiles({ name: "lecture.json", mimeType: "application/json", buffer });
+  await page.getByRole("button", { name: "Present from step 1" }).click();
+  await page.locator(".sbs-stage").waitFor();
+  await press(page, "y");
+  const link = await read(page.locator(".room-code"));
+  await press(page, "PageDown", "PageDown");
+  assert.deepEqual([link, (await orrery(page, "event")) > 0], ["http://orrery.example/?compare=commit-no-failure", true]);
+  await press(page, "PageUp");
+  await page.getByRole("progressbar", { name: "Step 2 of 2" }).waitFor();
+  assert.equal(await orrery(page, "event"), 0);
+  for (const selector of [".late-curve svg", ".room-slide"]) {
+    for (let presses = 0; !(await page.locator(selector).isVisible()); presses++) {
+      assert.ok(presses < 30, `Page Down doesn't lead to ${selector}`);
+      await press(page, "PageDown");
+    }
+  }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});

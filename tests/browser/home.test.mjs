@@ -1,8 +1,12 @@
 // The home page, and the ways from it to a guide, a run, and a lesson. What search finds is tested in src/explore/answer/tests.rs.
 
 import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { axe, goTo, open, orrery, overflow, press, reloadedBy, start } from "./harness.mjs";
+import { addressPreviews } from "../../xtask/site/previews.js";
+import { DIST, axe, goTo, open, orrery, overflow, press, reloadedBy, start } from "./harness.mjs";
 import { chips, clickButton, elapse, isRunning, openPlayground, stateTable } from "./live.mjs";
 
 let site;
@@ -51,6 +55,18 @@ test("before the program arrives, the page has its picture, its links, and a pre
   await context.close();
 });
 
+test("a build that knows the site's address gives the preview's picture a full one", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "orrery-previews-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const copy = join(folder, "index.html");
+  for (const name of ["index.html", "guides/raft/index.html"]) {
+    writeFileSync(copy, readFileSync(join(DIST, name)));
+    addressPreviews(folder, "https://school.example/orrery");
+    assert.ok(readFileSync(copy, "utf8").includes('"og:image" content="https://school.example/orrery/preview.png"'), name);
+  }
+  assert.throws(() => addressPreviews(folder, "school.example"), /invalid address/);
+});
+
 test("with reduced motion the cluster waits, and search leads from it to a section of a guide", async () => {
   const { page, context, faults } = await open(site, { view: null, width: 320, height: 740, theme: "dark" });
   await cluster(page).getByRole("button", { name: "Play", exact: true }).waitFor();
@@ -90,6 +106,8 @@ test("the home page prints itself, and never covers a question that a teacher is
   await page.emulateMedia({ media: "print" });
   assert.ok(await cluster(page).isVisible());
   await page.emulateMedia({ media: "screen" });
+  await page.getByRole("link", { name: "Open in the playground" }).click();
+  await page.locator(".play-foot").waitFor();
   await goTo(page, "Teach");
   await clickButton(page, /^Write a question/);
   await page.getByRole("dialog").waitFor();

@@ -45,6 +45,7 @@ test("a step keeps the name that it was given, and a link with present=1 opens o
   await page.getByLabel("Speaker notes").fill("Only for me");
   await painted(page);
   assert.equal(await page.locator(".lecture li > b").textContent(), "Why B wins");
+  assert.ok((await page.locator(".lecture-thumbnail path").count()) > 3, "the step has a picture");
   await button(page, "Copy the link").click();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
 
@@ -163,7 +164,8 @@ test("a step with a damaged address says so and can be skipped", async () => {
 });
 
 test("closing Write a question returns to Teach", async () => {
-  const { page, context } = await open(site, { path: "/?page=teach", view: null });
+  const { page, context } = await open(site, { path: "/?algorithm=raft", view: null });
+  await goTo(page, "Teach");
   await button(page, "Write a question").click();
   await page.getByRole("dialog").waitFor();
   await press(page, "Escape");

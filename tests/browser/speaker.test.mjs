@@ -33,6 +33,7 @@ test("a lecture is given with Page Down alone, with notes showing, and survives 
   await button(page, "Present: Consensus").click();
   const notes = await openNotes(page);
   await shows(notes, CONSENSUS.ask);
+  await shows(notes, /^\d\d:\d\d$/);
   const notesText = () => notes.locator("body").innerText();
   for (const [index, step] of CONSENSUS.steps.entries()) {
     const progress = `Step ${index + 1} of ${CONSENSUS.steps.length}`;

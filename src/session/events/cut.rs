@@ -161,6 +161,19 @@ pub(in crate::session) fn cut_at_state(stage: &mut Stage<'_>, cut: Frontier) {
     set_cut(stage, cut, stage.cut_handle_process());
 }
 
+/// Sets the cut to these numbers of events, as far as the run has them. A question keeps its own cut.
+pub(in crate::session) fn restore_cut(stage: &mut Stage<'_>, counts: &[u32]) {
+    let order = stage.recording().causal_order();
+    if !stage.is_watched() || counts.len() != usize::from(order.processes()) {
+        return;
+    }
+    let whole_run = order.frontier_at(stage.recording().last());
+    let cut = Frontier(counts.iter().zip(&whole_run.0).map(|(count, all)| (*count).min(*all).max(1)).collect());
+    drop(order);
+    cut_at_state(stage, cut);
+    stage.caches.causal_overlay.clear();
+}
+
 fn set_cut(stage: &mut Stage<'_>, cut: Frontier, process: ProcessId) {
     let last = last_in_cut(&stage.recording().causal_order(), &cut, process);
     stage.causality.cut = Some(cut);

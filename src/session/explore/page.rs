@@ -24,6 +24,8 @@ pub struct Explore {
     pub query: String,
     /// Index of the chosen result, over all groups.
     pub chosen: usize,
+    /// The id of the algorithm that the user was looking at when the search opened.
+    pub(in crate::session) algorithm: Option<String>,
     glossary: Glossary,
     guides: Guides,
     /// Goals of all challenges, in their order, once their file has arrived.
@@ -43,6 +45,7 @@ impl Default for Explore {
             entry_page: ExplorePage::default(),
             query: String::new(),
             chosen: 0,
+            algorithm: None,
             glossary: Glossary::shipped(),
             guides: Guides::default(),
             challenge_goals: None,

@@ -1,9 +1,10 @@
 //! The places and features that the search finds, under the names that people know them by.
 
+use crate::catalog;
 use crate::session::explore::results::{Destination, ResultRow};
+use crate::session::message::Sight;
 use crate::session::message::address::WRITE_FRAGMENT;
 use crate::session::message::route::hub_tabs;
-use crate::session::shown::Shown;
 
 /// What people call a playground.
 pub(super) const PLAYGROUND_WORDS: [&str; 5] = ["playground", "sandbox", "free run", "free play", "live demo"];
@@ -64,20 +65,25 @@ const PLACES: [Place; 7] = [
     },
 ];
 
+fn about_and_names(sight: Sight) -> (&'static str, &'static [&'static str]) {
+    match sight {
+        Sight::VectorTimestamps => {
+            ("See the vector of each event in a run.", &["vector timestamp", "vector timestamps", "timestamps"])
+        }
+        Sight::Cut => ("Cut through a run, and see whether the cut is consistent.", &["cut", "cuts", "draw a cut"]),
+        Sight::Checker => ("Search an algorithm's executions for a bug.", &["check", "checker", "model checker"]),
+    }
+}
+
 /// The places that have a name which fits, and the pages of the open algorithm.
-fn rows_where(shown: &Shown, fits: impl Fn(&str) -> bool) -> Vec<ResultRow> {
+fn rows_where(algorithm: Option<&str>, fits: impl Fn(&str) -> bool) -> Vec<ResultRow> {
     let row = |title: String, about: &str, address: String| ResultRow {
         destination: Destination::Page(address),
         title,
         about: about.to_owned(),
     };
-    let card = shown.run.entry.card;
-    // The opening question is also open under pages that have nothing to do with it.
-    let (id, name) = if hub_tabs(card.id).is_empty() || shown.questions.active.is_some() {
-        ("raft", "Raft")
-    } else {
-        (card.id, card.name)
-    };
+    let with_hub = algorithm.filter(|id| !hub_tabs(id).is_empty()).and_then(catalog::find);
+    let (id, name) = with_hub.map_or(("raft", "Raft"), |entry| (entry.card.id, entry.card.name));
     let tabs = [
         ("playground", "Send requests and inject faults while it runs.", &PLAYGROUND_WORDS[..]),
         ("scenarios", "Step through its built-in runs.", &["scenarios", "examples"]),
@@ -86,19 +92,28 @@ fn rows_where(shown: &Shown, fits: impl Fn(&str) -> bool) -> Vec<ResultRow> {
     let tabs =
         tabs.map(|(page, about, _)| row(format!("{name} {page}"), about, format!("?algorithm={id}&page={page}")));
     let places = PLACES.iter().filter(|place| place.names.iter().copied().any(&fits));
-    places.map(|place| row(place.title.to_owned(), place.about, place.address.to_owned())).chain(tabs).collect()
+    let places = places.map(|place| row(place.title.to_owned(), place.about, place.address.to_owned()));
+    let sights = Sight::ALL.into_iter().filter_map(|sight| {
+        let (about, names) = about_and_names(sight);
+        names.iter().copied().any(&fits).then(|| ResultRow {
+            destination: Destination::Sight(sight),
+            title: sight.title().to_owned(),
+            about: about.to_owned(),
+        })
+    });
+    places.chain(tabs).chain(sights).collect()
 }
 
-pub(super) fn all(shown: &Shown) -> Vec<ResultRow> {
-    rows_where(shown, |_| true)
+pub(super) fn all(algorithm: Option<&str>) -> Vec<ResultRow> {
+    rows_where(algorithm, |_| true)
 }
 
 /// The places that a query begins to name, and whether it is a whole name.
-pub(super) fn find(query: &str, shown: &Shown) -> (Vec<ResultRow>, bool) {
+pub(super) fn find(query: &str, algorithm: Option<&str>) -> (Vec<ResultRow>, bool) {
     let query = query.trim().to_ascii_lowercase();
-    let named = rows_where(shown, |name| name == query);
+    let named = rows_where(algorithm, |name| name == query);
     match named.is_empty() {
-        true => (rows_where(shown, |name| query.len() >= MIN_PREFIX_LENGTH && name.starts_with(&query)), false),
+        true => (rows_where(algorithm, |name| query.len() >= MIN_PREFIX_LENGTH && name.starts_with(&query)), false),
         false => (named, true),
     }
 }

@@ -6,7 +6,7 @@ use crate::session::commands;
 use crate::session::explore::found::MAX_RESULTS;
 use crate::session::explore::page::Explore;
 use crate::session::explore::places::{self, PLAYGROUND_WORDS};
-use crate::session::message::ExplorePage;
+use crate::session::message::{ExplorePage, Sight};
 use crate::session::shown::Shown;
 
 /// Most rows in a group of pages that don't come first.
@@ -44,6 +44,7 @@ pub enum Destination {
     Page(String),
     /// Another list inside the search.
     List(ExplorePage),
+    Sight(Sight),
 }
 
 impl Results {
@@ -58,7 +59,8 @@ impl Explore {
         if query.trim().is_empty() {
             return self.list(shown);
         }
-        let (mut results, (rows, is_named)) = (self.content(query, shown), places::find(query, shown));
+        let (mut results, (rows, is_named)) =
+            (self.content(query, shown), places::find(query, self.algorithm.as_deref()));
         if !rows.is_empty() {
             if results.gap.take().is_some() {
                 // The other results were guesses about a word that turns out to be known.
@@ -107,7 +109,7 @@ impl Explore {
                 let concepts =
                     list_row(ExplorePage::Concepts, "All concepts", "Look up a term and the runs that show it.");
                 let commands = list_row(ExplorePage::Commands, "All commands", "See the commands and their shortcuts.");
-                vec![group("Places", places::all(shown)), group("Lists", vec![concepts, commands])]
+                vec![group("Places", places::all(self.algorithm.as_deref())), group("Lists", vec![concepts, commands])]
             }
         };
         Results { gap: None, groups }

@@ -1,7 +1,7 @@
 //! Giving a lecture: from one step to the next, with the two keys of a remote control.
 
 use crate::catalog;
-use crate::lab::LAB_LINK_PREFIX;
+use crate::lab::{LAB_LINK_PREFIX, TOO_LATE_LINK};
 use crate::lesson::{LectureItem, PlannedStep, RunExcerpt, parse_lesson_step};
 use crate::question::{Question, QuestionRef};
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
@@ -266,7 +266,8 @@ fn own_question(shown: &Shown) -> Option<&Question> {
 }
 
 fn is_page_link(link: &str) -> bool {
-    ["?compare=", "?charts=", LAB_LINK_PREFIX].iter().any(|prefix| link.starts_with(prefix))
+    // "When was it too late?" is a run, unlike the other labs.
+    link != TOO_LATE_LINK && ["?compare=", "?charts=", LAB_LINK_PREFIX].iter().any(|prefix| link.starts_with(prefix))
 }
 
 /// Shows the content of a step. If that fails, a notice says why.

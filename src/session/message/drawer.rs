@@ -38,3 +38,23 @@ pub struct Drawer {
     /// The tool that was open last.
     pub tool: Option<Tool>,
 }
+
+/// Something inside a tool that Practice and the search lead straight to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sight {
+    VectorTimestamps,
+    Cut,
+    Checker,
+}
+
+impl Sight {
+    pub const ALL: [Sight; 3] = [Sight::VectorTimestamps, Sight::Cut, Sight::Checker];
+
+    pub fn title(self) -> &'static str {
+        match self {
+            Sight::VectorTimestamps => "Show vector timestamps",
+            Sight::Cut => "Draw a cut",
+            Sight::Checker => "Open the model checker",
+        }
+    }
+}

@@ -63,7 +63,7 @@ impl Input {
             Input::Released(message) => message.handling(),
             Input::Work(_) | Input::Speaker(_) | Input::Scenario(_) | Input::PlayOnTo(_) => FULL_PAGE,
             Input::SideBySide(_) => Handling { changes_address: false, ..FULL_PAGE },
-            Input::FileArrived => TOOL,
+            Input::FileArrived | Input::Show { .. } | Input::RestoreCut(_) => TOOL,
             Input::Pin(_) => FIRST_VISIT,
             Input::GuidesArrived(_) => Handling { keeps_notice: true, changes_address: false, ..TOOL },
             Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },

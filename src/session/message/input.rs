@@ -22,6 +22,15 @@ pub enum Input {
     SideBySide(SideBySideCommand),
     /// Opens the drawer with this tool.
     Tool(Tool),
+    /// Opens a tool with this in it, on the run that is on screen or else on an example.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    Show {
+        sight: super::Sight,
+        is_run_on_screen: bool,
+    },
+    /// Restores the cut of an address, which has this many events of each process inside it.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    RestoreCut(Vec<u32>),
     /// Sets the step up to which the run plays after the question that is being written. Empty text means automatic.
     PlayOnTo(String),
     /// A file has been fetched or has failed to load, so whatever was waiting for it can go on.

@@ -52,7 +52,7 @@ pub use charts::ChartsCommand;
 pub(super) use continuation::{
     ChallengeContinuation, Continuation, LectureContinuation, LessonContinuation, WriteContinuation,
 };
-pub use drawer::{Drawer, Tool};
+pub use drawer::{Drawer, Sight, Tool};
 pub use drawing::DrawMessage;
 pub use events::{CausalityMessage, EventFilterMessage};
 pub use explore::{ExploreMessage, ExplorePage};

@@ -41,19 +41,22 @@ pub enum Page {
     Teach,
     /// The steps and notes of the selected lecture.
     Lecture,
+    /// The title slide of the lecture that is being given.
+    TitleSlide,
     Grades,
     Create,
     Draw,
 }
 
 /// The pages that `?page=` can name. The address of any other page is a fragment.
-const NAMED_PAGES: [(&str, Page); 9] = [
+const NAMED_PAGES: [(&str, Page); 10] = [
     ("scenarios", Page::Scenarios),
     ("code", Page::Code),
     ("practice", Page::Practice),
     ("summary", Page::Summary),
     ("teach", Page::Teach),
     ("lecture", Page::Lecture),
+    ("title-slide", Page::TitleSlide),
     ("grades", Page::Grades),
     ("create", Page::Create),
     ("draw", Page::Draw),
@@ -66,7 +69,7 @@ impl Page {
     /// The released panel that is open while this page is shown.
     pub fn panel(self) -> Panel {
         match self {
-            Page::Run | Page::Home => Panel::None,
+            Page::Run | Page::Home | Page::TitleSlide => Panel::None,
             Page::Practice | Page::Idea | Page::Summary | Page::Teach | Page::Lecture | Page::Grades => Panel::Learn,
             Page::Scenarios | Page::Code => Panel::Explore,
             Page::Lab => Panel::Lab,
@@ -81,7 +84,7 @@ impl Page {
             Page::Run | Page::Home => None,
             Page::Scenarios | Page::Code => Some("Algorithms"),
             Page::Practice | Page::Idea | Page::Summary | Page::Lab => Some("Practice"),
-            Page::Teach | Page::Lecture | Page::Grades => Some("Teach"),
+            Page::Teach | Page::Lecture | Page::TitleSlide | Page::Grades => Some("Teach"),
             Page::Create | Page::Draw => Some("Create"),
         }
     }
@@ -122,17 +125,6 @@ impl Route {
             None => format!("?page={id}"),
         })
     }
-}
-
-/// The parameters that ask for something other than the home page. `static/boot.js` has the same list.
-const AWAY_FROM_HOME: [&str; 11] =
-    ["algorithm", "charts", "compare", "embed", "open", "page", "picture", "present", "tool", "view", "vote"];
-
-/// Whether this query leads to the home page. The search opens over it, and other sites add parameters of their own.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-pub fn is_home_query(query: &str) -> bool {
-    let pairs = query.trim_start_matches('?').split('&').filter(|pair| *pair != "open=search");
-    pairs.filter_map(|pair| pair.split('=').next()).all(|name| !AWAY_FROM_HOME.contains(&name))
 }
 
 #[cfg(test)]

@@ -101,7 +101,7 @@ impl Session {
         }
         let learning = &self.workspace.learning;
         let started = learning.homework_and_lessons().filter(|lesson| learning.has_started(lesson));
-        let chosen = self.last_route.algorithm.clone().filter(|id| catalog::find(id).is_some());
+        let chosen = self.navigation.route.algorithm.clone().filter(|id| catalog::find(id).is_some());
         started.flat_map(Lesson::question_algorithms).chain(chosen).collect()
     }
 

@@ -3,12 +3,13 @@
 //! Only this folder and `tools.rs` know all features. The features never call back.
 
 mod files;
-mod home;
 mod kinds;
 mod limits;
+mod navigation;
 mod panels;
 mod respond;
 mod route;
+mod sights;
 mod steps;
 // Outside the browser, only tests save work.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]

@@ -2,7 +2,7 @@
 
 use crate::document::Density;
 use crate::scene::input::time_scale::TimeAxis;
-use crate::session::message::{Handling, Input, Panel, PlaybackMessage, SessionMessage};
+use crate::session::message::{Handling, Input, PlaybackMessage, SessionMessage};
 use crate::session::questions::asked::{interpret_as_answer, refresh_question};
 use crate::session::response::Notice;
 use crate::session::session::Session;
@@ -21,10 +21,8 @@ impl Session {
         let message = message.into();
         let (selection, spoken) = (self.selection.selection, self.feedback.spoken.clone());
         let event = self.playback.event;
-        if self.view.panel != Panel::Search {
-            self.panel_under_search = self.view.panel;
-        }
         self.apply_and_refresh(message);
+        self.follow_with_route();
         if self.selection.selection != selection && self.feedback.spoken == spoken {
             self.feedback.spoken = selection_sentence(self.visible());
         }
@@ -141,6 +139,7 @@ impl Session {
             }
             input => tools::handle(self, input),
         }
+        self.follow_with_route();
     }
 
     /// Lets a script change the run as a program that uses the library would: nothing is recorded for the narration's

@@ -98,7 +98,7 @@ fn open(text: String) -> Result<(), JsValue> {
 /// Changes the session synchronously, then tells the page to redraw.
 pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     with_session(|session, on_change| {
-        session.borrow_mut().under_home = None;
+        session.borrow_mut().adopt_run();
         let result = match STAYS_CALM.get() {
             true => mutate(&mut session.borrow_mut()),
             false => session.borrow_mut().without_narration(mutate),
@@ -149,7 +149,7 @@ impl Orrery {
         let message = part_message(name).map_err(js_error)?;
         with_session(|session, on_change| {
             if name != "search" {
-                session.borrow_mut().under_home = None;
+                session.borrow_mut().adopt_run();
             }
             session.borrow_mut().update(message);
             on_change.emit(());

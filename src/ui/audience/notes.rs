@@ -1,6 +1,7 @@
 //! The speaker's notes in a window of their own, for a second screen that the audience doesn't see.
 
 use gloo_events::{EventListener, EventListenerOptions};
+use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, HtmlElement, KeyboardEvent, Window};
 use yew::Callback;
@@ -11,6 +12,7 @@ use crate::ui::app::SharedSession;
 /// Name of the window. A page that was reloaded finds its window again by this name.
 const WINDOW_NAME: &str = "orrery-notes";
 const WINDOW_FEATURES: &str = "popup,width=720,height=640";
+const CLOCK_INTERVAL_MS: u32 = 1_000;
 
 /// The notes window, while it is open.
 #[derive(Default)]
@@ -20,6 +22,7 @@ struct OpenWindow {
     window: Window,
     written: Option<SpeakerNotes>,
     _listeners: [EventListener; 2],
+    _clock: Interval,
 }
 
 impl NotesWindow {
@@ -66,7 +69,9 @@ impl OpenWindow {
         let on_close = EventListener::new(&window, "pagehide", move |_| {
             close_dispatch.emit(Input::Speaker(SpeakerMessage::NotesClosed { was_blocked: false }));
         });
-        Some(OpenWindow { window, written: None, _listeners: [on_key, on_close] })
+        let notes_window = window.clone();
+        let clock = Interval::new(CLOCK_INTERVAL_MS, move || _ = notes_window.document().as_ref().and_then(write_time));
+        Some(OpenWindow { window, written: None, _listeners: [on_key, on_close], _clock: clock })
     }
 }
 
@@ -86,6 +91,7 @@ fn write_notes(page: &Document, notes: &SpeakerNotes) -> Option<()> {
     };
     set_style(page.document_element()?.unchecked_ref(), &[("color-scheme", "light dark")]);
     let main = append(&body, "main", "", &[("overflow-wrap", "anywhere")])?;
+    append(&main, "time", "", &[("float", "right"), ("font-weight", "600"), ("margin-left", "16px")])?;
     let label_style = [("font-size", "16px"), ("font-weight", "600"), ("opacity", "0.75")];
     set_style(&append(&main, "p", &notes.progress, &label_style)?, &[("margin", "0")]);
     append(&main, "h1", &notes.title, &[("font-size", "26px"), ("margin", "0")])?;
@@ -93,6 +99,13 @@ fn write_notes(page: &Document, notes: &SpeakerNotes) -> Option<()> {
         set_style(&append(&main, "h2", label, &label_style)?, &[("margin", "16px 0 0")]);
         append(&main, "p", text, &[("margin", "0"), ("white-space", "pre-wrap")])?;
     }
+    write_time(page)
+}
+
+fn write_time(page: &Document) -> Option<()> {
+    let now = js_sys::Date::new_0();
+    let time = format!("{:02}:{:02}", now.get_hours(), now.get_minutes());
+    page.query_selector("time").ok()??.set_text_content(Some(&time));
     Some(())
 }
 

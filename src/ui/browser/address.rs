@@ -10,7 +10,7 @@ use crate::question::QuestionRef;
 use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
 pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
-use crate::session::route::{Page, Route, is_home_query};
+use crate::session::route::{Page, Route};
 use crate::session::{Input, Picture, PlayMessage, RunMessage, Session, Tool};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
@@ -65,9 +65,14 @@ pub fn named_route() -> Option<Route> {
     Route::read(&browser::query()).filter(|_| browser::run_in_address().is_empty() && !browser::is_embedded())
 }
 
+/// Whether the query leads to the home page. `static/boot.js` decides this, because it has to know first.
+pub fn has_home_query() -> bool {
+    browser::call_method(&js_sys::global(), "orreryHasHomeQuery", &[]).is_ok_and(|answer| answer.is_truthy())
+}
+
 /// Whether the address asks for nothing but the site itself.
 pub fn names_home() -> bool {
-    is_home_query(&browser::query()) && browser::run_in_address().is_empty() && !browser::is_presenting()
+    has_home_query() && browser::run_in_address().is_empty() && !browser::is_presenting()
 }
 
 /// The message that leads to one of the app's own addresses without loading the page again, if there is one.
@@ -108,6 +113,19 @@ pub fn named_tool() -> Option<Tool> {
     let named = browser::query_parameter("tool");
     let tool = Tool::ALL.into_iter().find(|tool| Some(tool.id()) == named.as_deref());
     tool.or((browser::query_parameter("view").as_deref() == Some("tools")).then_some(Tool::Steps))
+}
+
+/// The numbers in `cut=3.2.1`: how many events of each process are inside the cut, counting its start.
+pub fn named_cut() -> Option<Vec<u32>> {
+    browser::query_parameter("cut")?.split('.').map(|count| count.parse().ok()).collect()
+}
+
+/// The same address of a run, but it names the cut, which a run's link doesn't hold.
+fn with_cut(address: String, session: &Session) -> String {
+    let Some(cut) = session.causality.cut.as_ref().filter(|_| session.is_watched()) else { return address };
+    let counts: Vec<String> = cut.0.iter().map(u32::to_string).collect();
+    let separator = if address.contains('?') { '&' } else { '?' };
+    address.replacen('#', &format!("{separator}cut={}#", counts.join(".")), 1)
 }
 
 /// The same address, but it names the picture that the user has chosen and the tool that is open.
@@ -250,6 +268,9 @@ impl Address {
     /// Writes the address of what is shown. Returns its fragment, which is empty for a run too large for a link.
     pub fn write(&mut self, session: &Session, entry: HistoryEntry) -> String {
         if let Some(address) = self.page_address(session) {
+            // After a reload, a lecture returns to its title slide, which has an entry already.
+            let is_repeated = self.route.page == Page::TitleSlide && named_route().as_ref() == Some(&self.route);
+            let entry = if is_repeated { HistoryEntry::Current } else { entry };
             write_entry(entry, &address, None);
             return browser::fragment();
         }
@@ -268,7 +289,7 @@ impl Address {
             let entry = if fragment == browser::fragment() { HistoryEntry::Current } else { entry };
             // Whoever copies the address gives others the view that they see.
             let address = with_view(&browser::address_with(&fragment), session.pins.picture, session.open_tool());
-            write_entry(entry, &address, None);
+            write_entry(entry, &with_cut(address, session), None);
             return fragment;
         }
         if entry == HistoryEntry::New {
@@ -284,7 +305,7 @@ impl Address {
     /// The address of a page that isn't named by its run.
     fn page_address(&self, session: &Session) -> Option<String> {
         let fragment = match self.route.page {
-            Page::Home if is_home_query(&browser::query()) => return Some(browser::path() + &browser::query()),
+            Page::Home if has_home_query() => return Some(browser::path() + &browser::query()),
             Page::Home => return Some(browser::path()),
             Page::Lab => Some(session.workspace.labs.link.clone()),
             Page::Draw => session.workspace.drawing.worksheet_link(),

@@ -215,7 +215,7 @@ pub fn address_with(fragment: &str) -> String {
     // The fragment names the run from now on. Only a frame has views to choose from, but `view=watch` also decides
     // how scripts open a run.
     let is_replaced = |pair: &str| {
-        ["algorithm=", "scenario=", "page=", "present="].iter().any(|name| pair.starts_with(name))
+        ["algorithm=", "scenario=", "page=", "present=", "cut="].iter().any(|name| pair.starts_with(name))
             || pair.starts_with("view=") && pair != "view=watch" && !is_embedded()
     };
     let parameters: Vec<&str> =

@@ -6,12 +6,28 @@ use wasm_bindgen::JsValue;
 use super::address::HistoryEntry;
 use super::browser;
 
+/// The depth of a tab's first entry, and of those that follow from it. Once the user has gone back, the length of the
+/// history no longer shows that nothing comes before them.
+const NO_WAY_BACK: i32 = i32::MAX;
+
+/// Call this when the page starts, so that its entry has a depth before the user can leave it.
+pub fn note_arrival() {
+    if browser::has_own_page() {
+        write(HistoryEntry::Current, &(browser::query() + &browser::fragment()));
+    }
+}
+
 /// Replaces the query and the fragment. An embedded page leaves the history to the page around it.
 pub fn write(entry: HistoryEntry, address: &str) {
     let Some(window) = web_sys::window().filter(|_| !browser::is_embedded()) else { return };
     let (Ok(history), Ok(path)) = (window.history(), window.location().pathname()) else { return };
-    let is_deeper = entry == HistoryEntry::New && browser::has_own_page();
-    let depth = if address.is_empty() { JsValue::NULL } else { (depth() + i32::from(is_deeper)).into() };
+    let depth = match entry {
+        _ if address.is_empty() => JsValue::NULL,
+        HistoryEntry::New if browser::has_own_page() => depth().saturating_add(1).into(),
+        HistoryEntry::New => 0.into(),
+        HistoryEntry::Current if history.length() == Ok(1) => NO_WAY_BACK.into(),
+        HistoryEntry::Current => depth().into(),
+    };
     let address = path + address;
     // If the browser refuses, the page is still shown, and "Copy link" still works.
     let _ = match entry {

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::history::counted;
 use crate::lesson::{LectureItem, PlannedStep};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lecture::thumbnail::step_thumbnail;
 use crate::session::route::Page;
 use crate::session::{
     DrawingPanel, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, MAX_FIELD_CHARS, Session,
@@ -16,18 +17,23 @@ use crate::ui::browser::browser;
 use crate::ui::places::{heading, missing_list, on_click_copy};
 use crate::ui::single_file::{self, Opens};
 use crate::ui::widgets::buttons::on_click_send;
-use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::cached::cached;
+use crate::ui::widgets::icon::{icon, inline_svg};
 use crate::ui::widgets::text_field::{TextField, TextKind};
 
 /// The user's own lectures, then the built-in ones, and the button that starts a new one.
 pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (own, shipped) = session.workspace.lectures.lecture_list();
+    let first_step = match session.has_opened_run() {
+        true => format!("Its first step is the run “{}”", session.run.title),
+        false => "Its first step is an example, which you can remove later".to_owned(),
+    };
     html! {
         <>
             <ul class="rows lectures">{ for own.iter().chain(&shipped).map(|lecture| row(lecture, dispatch)) }</ul>
             if shipped.is_empty() { { missing_list(session, "lectures") } }
             <p class="lesson-doors">
-                <button type="button" class="boxed" title={format!("Its first step is the run “{}”", session.run.title)}
+                <button type="button" class="boxed" title={first_step}
                     onclick={on_click_send(dispatch, LectureMessage::New)}>{ "Build your own lecture" }</button>
                 if session.workspace.lectures.has_deleted_lecture() {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Restore the deleted lecture" }</button>
@@ -111,7 +117,9 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
             { field("Takeaway: ", &lecture.remember, LectureField::Takeaway) }
             if own_index.is_some() {
                 <p class="lesson-doors">
-                    <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add the last run" }</button>
+                    if session.has_opened_run() {
+                        <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add the last run" }</button>
+                    }
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
                 </p>
                 <p class="hint">{ "Open a question, a run, or part of a lesson, and then press F4 or come back here to add it. Drawings \
@@ -139,10 +147,14 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
     let present_button = html! {
         <button type="button" class="boxed lecture-start" onclick={dispatch.reform(move |_| present_message.clone())}>{ format!("Present from step {number}") }</button>
     };
+    let thumbnail = cached(step.show.clone(), dispatch, |item, _| {
+        html! { if let Some(picture) = step_thumbnail(item) { <div class="lecture-thumbnail">{ inline_svg(&picture) }</div> } }
+    });
     if !is_own {
         let minutes = counted(step.minutes.into(), "minute", "minutes");
         return html! {
             <li key={index}>
+                { thumbnail }
                 <b>{ title }</b><small>{ format!("{kind} · {minutes}") }</small>
                 if !step.ask.is_empty() { <p>{ step.ask.clone() }</p> }
                 { for note_sections(&step.note).into_iter().map(|(label, text)| html! { <p class="lecture-note"><b>{ label }{ ": " }</b>{ text }</p> }) }
@@ -156,6 +168,7 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
     };
     html! {
         <li key={index}>
+            { thumbnail }
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
                 { icon_button(LectureMessage::MoveStep(index, -1), format!("Move step {number} up"), GlyphKind::IconPrev, index == 0) }

@@ -68,7 +68,8 @@ impl App {
             // Labs and the drawing editor have keys of their own.
             let works_here = match &message {
                 SessionMessage::Panel(PanelMessage::Show(Panel::Search)) => true,
-                SessionMessage::Panel(PanelMessage::Show(Panel::Keys)) => page == Page::Home,
+                SessionMessage::Panel(PanelMessage::Show(Panel::Keys)) => matches!(page, Page::Home | Page::TitleSlide),
+                SessionMessage::Present(_) if page == Page::TitleSlide => true,
                 SessionMessage::Lecture(LectureMessage::AddShown) if page == Page::Lab => true,
                 SessionMessage::Present(PresentMessage::Toggle) if page == Page::Lab => {
                     session.workspace.lectures.is_at_paused_lecture(&session)

@@ -176,7 +176,9 @@ fn run_fragment(session: &Session) -> String {
 pub fn audience_url(session: &Session) -> String {
     let lectures = &session.workspace.lectures;
     if let Some(link) = lectures.lecture_drawing_link().or(lectures.lecture_page_link()) {
-        return format!("{}{link}", base_url());
+        // A step uses only its first parameter, and the audience should get what the speaker sees.
+        let (query, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
+        return format!("{}{}{fragment}", base_url(), query.split('&').next().unwrap_or_default());
     }
     match session
         .linkable_question()

@@ -42,7 +42,12 @@ fn load(algorithm: &str, scenario: Option<&str>) -> Input {
 
 fn scenarios(session: &Session, id: &str, all: &[BuiltinScenario], dispatch: &Callback<Input>) -> Html {
     let starter = starter_among(id, all);
-    let open = session.run.shipped.as_ref().filter(|_| session.card().id == id).map(|scenario| scenario.id);
+    let open = session
+        .run
+        .shipped
+        .as_ref()
+        .filter(|_| session.has_opened_run() && session.card().id == id)
+        .map(|scenario| scenario.id);
     let row = |scenario: &BuiltinScenario| {
         let fact = (Some(scenario.id) == starter).then_some("start here");
         html! {

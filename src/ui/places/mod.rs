@@ -24,7 +24,7 @@ use crate::session::{Input, Session};
 pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let session = &*app.session.borrow();
     let contents = match route.page {
-        Page::Run | Page::Home => html! {},
+        Page::Run | Page::Home | Page::TitleSlide => return html! {},
         Page::Scenarios | Page::Code => algorithm::page(session, route, dispatch),
         Page::Practice => practice::page(session, route.algorithm.as_deref(), link, dispatch),
         Page::Idea => learn::idea_page(session, dispatch).unwrap_or_default(),
@@ -55,6 +55,7 @@ pub fn title(session: &Session, route: &Route) -> Option<String> {
         Page::Summary => workspace.learning.lesson_end().map(|end| format!("Results: {}", end.title)),
         Page::Lab => workspace.labs.open.as_ref().map(|lab| lab.kind.title().to_owned()),
         Page::Lecture => workspace.lectures.selected_lecture(&workspace.learning).map(|lecture| lecture.title),
+        Page::TitleSlide => workspace.lectures.current_lecture().map(|lecture| lecture.title.clone()),
         Page::Scenarios => Some("Scenarios".to_owned()),
         Page::Code => Some("Code".to_owned()),
         Page::Grades => Some("Grades".to_owned()),

@@ -12,7 +12,7 @@ use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::scores::Score;
 use crate::session::route::Page;
-use crate::session::{ChallengeMessage, Input, LabMessage, LessonMessage, QuestionMessage, Session};
+use crate::session::{ChallengeMessage, Input, LabMessage, LessonMessage, QuestionMessage, Session, Sight};
 use crate::ui::app::App;
 use crate::ui::browser::address;
 use crate::ui::challenge::act_count_text;
@@ -27,6 +27,7 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
     let algorithm = algorithm.filter(|id| name_and_purpose(id).is_some());
     let lessons = learning.homework_and_lessons().filter(|lesson| algorithm.is_none_or(|id| runs(lesson, id)));
     let lessons: Vec<Scored<'_>> = lessons.map(|lesson| (lesson, learning.score(lesson, session))).collect();
+    let labs = column("Labs", lab_rows(session, algorithm, dispatch));
     let has_progress = learning.homework_and_lessons().any(|lesson| learning.has_started(lesson));
     html! {
         <>
@@ -40,7 +41,11 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
                     { column("Lessons", lessons.iter().map(|scored| lesson_row(session, scored, link, dispatch)).collect()) }
                 }
                 { challenges(session, algorithm, dispatch) }
-                { column("Labs", lab_rows(session, algorithm, dispatch)) }
+                if algorithm.is_none() {
+                    <div class="stacked-columns">{ labs }{ column("Tools to try", sight_rows(dispatch)) }</div>
+                } else {
+                    { labs }
+                }
                 if let Some(algorithm) = algorithm { { column("Questions", question_rows(session, algorithm, dispatch)) } }
             </div>
             if has_progress {
@@ -186,6 +191,14 @@ fn lab_rows(session: &Session, algorithm: Option<&str>, dispatch: &Callback<Inpu
     let too_late =
         algorithm.is_none().then(|| lab_row("When was it too late?", late, open_late, badges & TOO_LATE_BADGE != 0));
     rows.chain(too_late).collect()
+}
+
+fn sight_rows(dispatch: &Callback<Input>) -> Vec<Html> {
+    let sight_row = |sight: Sight| {
+        let onclick = on_click_send(dispatch, Input::Show { sight, is_run_on_screen: false });
+        row(html! { <button type="button" class="row-link" {onclick}>{ sight.title() }</button> }, "")
+    };
+    Sight::ALL.map(sight_row).into()
 }
 
 /// A row for each scenario that asks questions.

@@ -5,16 +5,18 @@ use yew::prelude::*;
 
 use super::{copy_button, file_button, heading, missing_list};
 use crate::lesson::Lesson;
+use crate::session::route::{Page, Route};
 use crate::session::{Input, LectureId, LectureMessage, Panel, PanelMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::address;
 use crate::ui::learn::{gradebook, lectures};
-use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::buttons::{on_click_send, on_follow_send};
 
 pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let lessons = session.workspace.learning.homework_and_lessons();
     let rows: Vec<Html> = lessons.map(|lesson| lesson_row(session, lesson, link, dispatch)).collect();
     let load_lesson = link.callback(|files: Vec<_>| AppMessage::OpenFile(files.into_iter().next()));
+    let (advice, first_step) = own_questions(session, dispatch);
     html! {
         <>
             { heading("Teach", "You don't need a server or accounts.", html! {}) }
@@ -25,10 +27,9 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                     <h2>{ "Assign homework" }</h2>
                     <div class="tile">
                         <h3>{ "Send a link" }</h3>
-                        <p>{ format!("Choose a lesson below, or write your own questions about the run “{}”. To ask about another run, open it first. \
-                                      Each student sends a link back.", session.run.title) }</p>
+                        <p>{ format!("Choose a lesson below, or {advice} Each student sends a link back.") }</p>
                         <div class="lesson-doors">
-                            <button type="button" class="boxed" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Exercise))}>{ "Write a question" }</button>
+                            { first_step }
                             { file_button("Load a lesson from a file", false, load_lesson) }
                         </div>
                     </div>
@@ -41,6 +42,19 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
             </div>
         </>
     }
+}
+
+/// How to write questions, and the control to start with. A question needs a run.
+fn own_questions(session: &Session, dispatch: &Callback<Input>) -> (String, Html) {
+    if !session.has_opened_run() {
+        let route = Route::from(Page::Scenarios);
+        let (href, onclick) = (route.query(), on_follow_send(dispatch, Input::Go(route)));
+        let advice = "open a run and come back here to write your own questions about it.";
+        return (advice.to_owned(), html! { <a class="boxed" {href} {onclick}>{ "Choose a run" }</a> });
+    }
+    let (title, onclick) = (&session.run.title, on_click_send(dispatch, PanelMessage::Show(Panel::Exercise)));
+    let advice = format!("write your own questions about the run “{title}”. To ask about another run, open it first.");
+    (advice, html! { <button type="button" class="boxed" {onclick}>{ "Write a question" }</button> })
 }
 
 /// A lesson with its link. Its title unfolds into what it teaches.

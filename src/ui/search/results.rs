@@ -12,6 +12,7 @@ use crate::session::{
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::{address, browser};
+use crate::ui::own_page;
 use crate::ui::widgets::buttons::is_plain_click;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
@@ -89,7 +90,7 @@ fn result_row(result: ResultRow, is_chosen: bool, shared: &SharedSession, dispat
         Destination::InApp(SearchTarget::Scenario(..)) => GlyphKind::IconPlay,
         Destination::InApp(SearchTarget::Concept(_)) => GlyphKind::IconHelp,
         Destination::InApp(SearchTarget::Property(_)) => GlyphKind::LampOk,
-        Destination::InApp(SearchTarget::Command(_)) => GlyphKind::IconTurn,
+        Destination::InApp(SearchTarget::Command(_)) | Destination::Sight(_) => GlyphKind::IconTurn,
         Destination::Page(_) | Destination::List(_) => GlyphKind::IconList,
     };
     let is_key = matches!(destination, Destination::InApp(SearchTarget::Command(_))) && !about.is_empty();
@@ -113,6 +114,9 @@ fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<I
     let mut inputs = match destination {
         Destination::InApp(target) => shared.borrow().workspace.explore.inputs_to_open(*target, &shared.borrow()),
         Destination::List(page) => vec![ExploreMessage::Show(*page).into()],
+        Destination::Sight(sight) => {
+            vec![Input::Show { sight: *sight, is_run_on_screen: own_page::is_at_run(&shared.borrow()) }]
+        }
         Destination::Page(page) => match address::input_for(page) {
             Some(input) => vec![PanelMessage::Close.into(), input],
             None => return browser::follow_link(page).unwrap_or_default(),
@@ -124,10 +128,9 @@ fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<I
         match needs_no_run(command) {
             true => *first = PanelMessage::Close.into(),
             false => {
-                let was_home = shared.borrow().current_route().page == Page::Home;
-                shared.borrow_mut().under_home = None;
-                if was_home && *command != QuestionMessage::Next.into() {
-                    // The question under the home page would withhold the tools.
+                *first = Input::Go(Page::Run.into());
+                if !shared.borrow().has_opened_run() && *command != QuestionMessage::Next.into() {
+                    // The opening question would withhold the tools.
                     dispatch.emit(QuestionMessage::Leave.into());
                 }
             }

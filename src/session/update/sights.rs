@@ -1,0 +1,44 @@
+//! Leads from any page straight to vector timestamps, a cut, or the checker.
+
+use crate::scene::input::timestamps::TimestampKind;
+use crate::session::message::{
+    CausalityMessage, Input, Panel, PanelMessage, PlaybackMessage, RunMessage, Sight, Tool, ViewMessage,
+};
+use crate::session::session::Session;
+
+/// A run at its start has no events to stamp or cut, so it moves on by this many.
+const FIRST_EVENTS: i32 = 5;
+/// The example is cut at an event after which a message is in flight, and shown up to its last event.
+const EXAMPLE_CUT: u32 = 3;
+const EXAMPLE_END: u32 = 6;
+
+impl Session {
+    pub(in crate::session) fn show_sight(&mut self, sight: Sight, is_run_on_screen: bool) {
+        let needs_example = !is_run_on_screen || self.withholds_tools() || self.lens.process.is_some();
+        if needs_example {
+            let (algorithm, scenario) = match sight {
+                Sight::VectorTimestamps | Sight::Cut => ("vector-clock", "six-events"),
+                Sight::Checker => ("two-phase-commit", "cohort-timeout-abort"),
+            };
+            self.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+        }
+        if sight == Sight::Checker {
+            return self.update(PanelMessage::Show(Panel::Check));
+        }
+        self.update(PanelMessage::Show(Panel::None));
+        self.handle(Input::Tool(Tool::Causality));
+        if needs_example {
+            self.update(PlaybackMessage::Seek(EXAMPLE_CUT));
+        } else if self.playback.event == 0 {
+            self.update(PlaybackMessage::Step(FIRST_EVENTS));
+        }
+        if sight == Sight::VectorTimestamps {
+            self.update(ViewMessage::SetTimestamps(TimestampKind::Vector));
+        } else if self.causality.cut.is_none() {
+            self.update(CausalityMessage::CutHere);
+        }
+        if needs_example {
+            self.update(PlaybackMessage::Seek(EXAMPLE_END));
+        }
+    }
+}

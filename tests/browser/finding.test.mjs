@@ -1,0 +1,106 @@
+// A visitor reaches a tool without opening a run first, keeps it after Back, and never meets a run that they didn't open.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { axe, backTo, goTo, open, orrery, painted, press, ready, reload, start } from "./harness.mjs";
+import { clickButton } from "./live.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const cut = (/** @type {Page} */ page) => page.getByText(/^Events inside the cut/);
+
+async function visit(/** @type {import("node:test").TestContext} */ t, /** @type {string} */ path, options = {}) {
+  const { page, context, faults } = await open(site, { path, view: null, height: 657, ...options });
+  t.after(async () => {
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+  return page;
+}
+
+/** Opens the first result of a search. */
+async function find(/** @type {Page} */ page, /** @type {string} */ text) {
+  await page.getByRole("banner").getByLabel("Search", { exact: true }).click();
+  await page.getByRole("combobox", { name: "Search" }).fill(text);
+  await press(page, "Enter");
+}
+
+test("Teach and a title slide don't name a run that nobody opened", async (t) => {
+  const page = await visit(t, "/?page=teach");
+  assert.doesNotMatch(await page.getByRole("main").innerHTML(), /coordinator crashes after/);
+  await clickButton(page, "Present: Consensus");
+  const entries = await page.evaluate(() => history.length);
+  await page.reload();
+  await page.locator(".room-slide").waitFor();
+  await painted(page);
+  assert.deepEqual([await page.title(), new URL(page.url()).hash], ["Consensus · Orrery", ""]);
+  assert.equal(await page.evaluate(() => history.length), entries);
+  await press(page, "Escape");
+  await page.getByRole("link", { name: "Choose a run" }).click();
+  await page.getByLabel("Algorithm", { exact: true }).waitFor();
+});
+
+test("search leads from a guide to a cut, and from a place to timestamps, the checker, and any other tool", async (t) => {
+  const page = await visit(t, "/guides/raft/", { wait: false });
+  await find(page, "cut");
+  await cut(page).waitFor();
+  await goTo(page, "Create");
+  await find(page, "checker");
+  await page.getByRole("region", { name: "Check", exact: true }).waitFor();
+  await find(page, "vector timestamps");
+  await page.getByRole("group", { name: "Timestamps" }).getByRole("button", { name: "Vector", pressed: true }).waitFor();
+  const [notice, search] = await Promise.all([".notice", ".top-search"].map((selector) => page.locator(selector).boundingBox()));
+  assert.ok(notice.x + notice.width <= search.x, "the notice leaves Search uncovered");
+  assert.equal((await orrery(page, "scenario")).algorithm, "two-phase-commit", "the run on screen stays");
+  await page.getByRole("link", { name: "Orrery", exact: true }).click();
+  await goTo(page, "Teach");
+  await find(page, "Open the Check tool");
+  await page.getByRole("region", { name: "Check", exact: true }).waitFor();
+});
+
+test("a cut is two clicks from the home page, and it survives the guide and a reload", async (t) => {
+  const page = await visit(t, "/");
+  await goTo(page, "Practice");
+  await clickButton(page, "Draw a cut");
+  await clickButton(page, /^Earlier at/);
+  const events = await cut(page).textContent();
+  await page.getByRole("link", { name: "Guide", exact: true }).click();
+  await page.waitForURL(/guides\//);
+  await backTo(page, /#s=/);
+  assert.equal(await cut(page).textContent(), events);
+  await reload(page);
+  assert.equal(await cut(page).textContent(), events);
+  await page.goto(page.url().replace(/cut=[\d.]+/, "cut=0.999999.1"));
+  assert.match(await cut(page).textContent(), /A0 B2 C0/);
+});
+
+test("search offers the playground of the algorithm on screen, and the editor has a title", async (t) => {
+  const page = await visit(t, "/#question=two-phase-commit/both-voted-yes/1");
+  await find(page, "playground");
+  assert.equal(await page.title(), "Playground: Two-phase commit · Orrery");
+  await page.getByRole("navigation", { name: "Two-phase commit" }).getByRole("link", { name: "Practice" }).click();
+  await page.getByLabel("Algorithm", { exact: true }).selectOption("paxos");
+  await page.getByRole("region", { name: "Questions" }).waitFor();
+  assert.deepEqual(await axe(page), []);
+  await find(page, "playground");
+  assert.equal(await page.title(), "Playground: Paxos (single decree) · Orrery");
+  await find(page, "editor");
+  assert.equal(await page.title(), "Editor: Greeting · Orrery");
+});
+
+test("without the Navigation API, Close leaves a comparison that is first in its tab's history", async (t) => {
+  const opener = await visit(t, "/guides/", { wait: false });
+  await opener.context().addInitScript(() => Object.defineProperty(globalThis, "navigation", { value: undefined }));
+  const address = `${site.base}?compare=commit-no-failure`;
+  const [page] = await Promise.all([opener.waitForEvent("popup"), opener.evaluate((address) => void window.open(address), address)]);
+  await page.getByRole("link", { name: "Algorithms" }).click();
+  await page.waitForURL(/guides\/$/);
+  await backTo(page, /compare=/);
+  await ready(page);
+  await page.getByRole("button", { name: "Close" }).click();
+  await page.waitForURL(/guides\/$/);
+});
