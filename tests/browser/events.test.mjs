@@ -19,7 +19,7 @@ test("events are found by a word, by a process and as a request with its reply",
   const found = await rows();
   const { events } = await orrery(page, "summary");
   assert.ok(found.length > 0);
-  assert.equal(await steps.getByText(/so far match/).textContent(), `${found.length} of the ${events} events so far match.`);
+  assert.equal(await steps.getByText(/so far match/).textContent(), `${found.length} of the ${events} steps so far match.`);
   assert.ok(found.every((row) => /^\d+A/.test(row)), found.join("\n"));
   assert.ok(found.every((row) => /RequestVote/.test(row)), found.join("\n"));
   await press(page, "Enter");

@@ -119,3 +119,23 @@ test("a link keeps the lens", async () => {
   await again.context.close();
   await context.close();
 });
+
+test("the menus in a process's view don't reveal a crash or a partition that it hasn't heard of", async () => {
+  const { page, context } = await open(site);
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await orrery(page, "seek", 14);
+  const menus = async () => {
+    await choose(page, "A");
+    await page.locator("#mark-process-3").press("Enter");
+    await painted(page);
+    const choices = await page.locator(".popover button, .what-if-list button").allTextContents();
+    await choose(page, "All");
+    return choices;
+  };
+  const before = await menus();
+  assert.match(before.join(), /Crash D/);
+  await orrery(page, "act", { fault: { crash: { process: 3 } } });
+  await orrery(page, "act", { fault: { isolate: { group: [4] } } });
+  assert.deepEqual(await menus(), before);
+  await context.close();
+});

@@ -315,3 +315,25 @@ fn a_disc_has_the_initial_of_a_word_unless_another_word_shares_it() {
         assert_eq!([0, 1].map(|process| name(process).expect("it has a name").text.as_str()), expected);
     }
 }
+
+#[test]
+fn in_a_tight_column_each_name_is_nearest_to_its_own_disc() {
+    let recording = playground("cascading-failure", 1);
+    let outline = Outline::of(&recording, &ColumnChoice { is_live: true, ..ColumnChoice::default() }, 0);
+    let options = RunOptions { screen: Screen::Room, ..RunOptions::default() };
+    for size in [(860.0, 484.0), (1280.0, 484.0), (1280.0, 420.0)] {
+        let picture = network_view(&SceneInput::at(&recording, 0, &FontTable), &outline, &options, size);
+        for replica in 1..=4 {
+            let name = words(&picture.list).into_iter().find(|word| word.text == format!("Replica {replica}"));
+            let area = name.expect("it is named").area;
+            let in_network = discs(&picture.list).into_iter().filter(|(at, ..)| at.x < picture.geometry.now - 1.0);
+            let nearest = in_network.min_by(|a, b| area.distance(a.0).total_cmp(&area.distance(b.0)));
+            assert_eq!(nearest.map(|(.., process)| process), Some(replica), "{size:?}");
+        }
+    }
+}
+
+#[test]
+fn kinds_of_message_that_share_a_color_differ_in_shape() {
+    golden("network_many_kinds.svg", &as_svg(&newest(&playground("hyparview", 60)).list, Theme::Light));
+}

@@ -311,3 +311,24 @@ fn the_words_of_two_forks_neither_overlap_nor_leave_the_picture() {
         }
     }
 }
+
+#[test]
+fn no_label_covers_a_timestamp_while_a_playground_scrolls() {
+    let (recording, cache) = (eventful(60), RefCell::default());
+    let outline = Outline::of(&recording, &ColumnChoice::default(), recording.last());
+    let marks = CausalMarks { has_timestamps: true, ..CausalMarks::default() };
+    let tools = TimelineTools { marks, ..TimelineTools::default() };
+    let mut stamp_count = 0;
+    for now in (12..130).step_by(3).map(|millis| Time(millis * MILLISECOND)) {
+        let mut input = SceneInput::at(&recording, recording.last_event_before(now.after(1)), &FontTable);
+        input.stamps = Some((TimestampKind::Vector, &cache));
+        let options = RunOptions { clock: Some(LiveClock { now, micros_per_second: 20_000 }), ..RunOptions::default() };
+        let all = words(&timeline_view(&input, &outline, &options, &tools, (1002.0, 430.0)).list);
+        let (stamps, others): (Vec<_>, Vec<_>) = all.iter().partition(|word| word.text.starts_with('('));
+        stamp_count += stamps.len();
+        for other in others {
+            assert!(!stamps.iter().any(|stamp| stamp.area.intersects(&other.area)), "{} at {now}", other.text);
+        }
+    }
+    assert!(stamp_count > 100, "{stamp_count}");
+}

@@ -93,7 +93,9 @@ fn actions(session: &Session) -> Vec<Vec<MenuChoice>> {
     if !session.offers_moves() {
         return Some(lesson_moves(session)).filter(|moves| !moves.is_empty()).into_iter().collect();
     }
-    let mut menu = if session.is_in_challenge() { session.challenge_selection_menu() } else { selection_menu(session) };
+    // The choices depend on the state, so in one process's view they must come from what that process knows.
+    let shown = session.calm_run();
+    let mut menu = if session.is_in_challenge() { session.challenge_selection_menu() } else { selection_menu(shown) };
     if matches!(session.selection.selection, Selection::Link(..)) && session.picture() == Picture::Network {
         // Only between two lanes does a link say where to split the processes.
         let is_split = |choice: &MenuChoice| {

@@ -51,12 +51,26 @@ impl Chip {
     }
 }
 
-/// At most `room` groups of chips, each with its label. If the chips don't fit, those of one kind are merged, and then
-/// the last group takes all that are left.
-pub(crate) fn fitted(chips: &[Chip], room: usize) -> Vec<(String, Vec<&Chip>)> {
-    let mut groups: Vec<(String, Vec<&Chip>)> = Vec::new();
+/// Chips under one label.
+pub(crate) type ChipGroup<'a> = (String, Vec<&'a Chip>);
+
+/// The groups in the row, and the chips that are folded away. If the chips don't fit, those of one kind are merged, and
+/// then groups are folded from the end. `fits` is also told whether any are folded.
+pub(crate) fn fitted<'a>(
+    chips: &'a [Chip],
+    fits: &dyn Fn(&[ChipGroup<'a>], bool) -> bool,
+) -> (Vec<ChipGroup<'a>>, Vec<&'a Chip>) {
+    let mut groups =
+        Some(grouped(chips, false)).filter(|groups| fits(groups, false)).unwrap_or_else(|| grouped(chips, true));
+    let count = (2..=groups.len()).rfind(|count| fits(&groups[..*count], *count < groups.len())).unwrap_or(1);
+    let folded = groups.drain(count.min(groups.len())..).flat_map(|(_, group)| group).collect();
+    (groups, folded)
+}
+
+fn grouped(chips: &[Chip], merges: bool) -> Vec<ChipGroup<'_>> {
+    let mut groups: Vec<ChipGroup<'_>> = Vec::new();
     for chip in chips {
-        let plural = chip.plural().filter(|_| chips.len() > room);
+        let plural = chip.plural().filter(|_| merges);
         match plural.zip(groups.iter_mut().find(|(_, group)| group[0].plural() == plural)) {
             Some((plural, (label, group))) => {
                 group.push(chip);
@@ -64,10 +78,6 @@ pub(crate) fn fitted(chips: &[Chip], room: usize) -> Vec<(String, Vec<&Chip>)> {
             }
             None => groups.push((chip.label.clone(), vec![chip])),
         }
-    }
-    if groups.len() > room {
-        let rest: Vec<&Chip> = groups.drain(room.saturating_sub(1)..).flat_map(|(_, group)| group).collect();
-        groups.push((format!("+{}", rest.len()), rest));
     }
     groups
 }

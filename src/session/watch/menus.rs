@@ -9,7 +9,7 @@ use crate::model::{FailureModel, MILLISECOND, ProcessId};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
-use crate::session::interfere::quick_action::DELAY_STEP_US;
+use crate::session::interfere::quick_action::{DELAY_STEP_US, crash_action};
 use crate::session::interfere::sides::{has_partition, other_side};
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::{ActMessage, LensMessage, Panel, PanelMessage, QuickAction, SessionMessage};
@@ -53,8 +53,8 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     let host = world.host(process);
     let status = host.map_or(ProcessStatus::Up, |host| host.status());
     let fault = |verb: &str, icon, key, fault| fault_choice(shown, format!("{verb} {process}"), icon, key, fault);
-    let crash = fault("Crash", GlyphKind::Crash, "x", Fault::Crash { process });
-    let crash = MenuChoice { effect: crash_loss_text(shown, process), ..crash };
+    let crash = action_choice(shown, format!("Crash {process}"), GlyphKind::Crash, crash_action(shown, process));
+    let crash = MenuChoice { effect: crash_loss_text(shown, process), ..with_shortcut(shown, crash, "x") };
     let mut faults = match status {
         ProcessStatus::Crashed => vec![fault("Restart", GlyphKind::Recover, "r", Fault::Recover { process })],
         ProcessStatus::Paused => vec![fault("Resume", GlyphKind::Resume, "r", Fault::Resume { process }), crash],
@@ -81,7 +81,8 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     faults.retain(|choice| choice.refusal.is_none());
     let see_as = SessionMessage::Lens(LensMessage::SeeAs(Some(process)));
     let see_as = MenuChoice::new(format!("Show only what {process} knows"), GlyphKind::IconEye, see_as);
-    let requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
+    let mut requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
+    requests.retain(|request| faults.iter().all(|fault| fault.message != request.message));
     let groups = [requests, faults, vec![more_faults(shown), with_shortcut(shown, see_as, "Shift+e")]];
     SelectionMenu {
         name: process.to_string(),
@@ -134,8 +135,8 @@ fn byzantine_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoice> {
 
 /// What a crash would lose besides the memory of the process.
 fn crash_loss_text(shown: &Shown, process: ProcessId) -> Option<String> {
-    // In a playground, the number would change faster than anyone can read it.
-    let world = Some(shown.world()).filter(|_| !shown.is_live())?;
+    // In a playground, the number would change faster than anyone can read it. A single process can't know it.
+    let world = Some(shown.world()).filter(|_| !shown.is_live() && shown.lens.viewpoint().is_none())?;
     match messages_in_flight(&world).filter(|message| message.id.to == process).count() {
         0 => None,
         1 => Some(format!("Crashing it would lose 1 message that is in flight to {process}.")),

@@ -1,26 +1,61 @@
-//! Preferences that outlive the page: theme, keys, presentation mode.
+//! Preferences that outlive the page: theme, keys, speeds, presentation mode.
 
 use super::browser;
-use crate::session::{PresentMessage, Session, SessionMessage, ViewMessage};
+use crate::session::watch::playground::clock::LIVE_SPEEDS;
+use crate::session::{Input, PlayMessage, PlaybackMessage, PresentMessage, Session, SessionMessage, ViewMessage};
 use crate::ui::audience::screen;
+
+const SPEED_KEY: &str = "orrery.speed";
+/// The index of the fastest speed that is remembered for scenarios. Faster ones skip the key events.
+const MAX_STORED_SPEED: usize = 4;
+
+/// Each algorithm has its own pace, so each playground remembers its own speed.
+fn live_speed_key(session: &Session) -> String {
+    format!("{SPEED_KEY}.{}", session.card().id)
+}
+
+fn stored_number(key: &str) -> Option<u64> {
+    browser::read_storage(key).filter(|_| !browser::is_embedded())?.parse().ok()
+}
+
+/// Gives a new session the speeds of the last visit.
+pub fn restore_speeds(session: &mut Session) {
+    if let Some(index) = stored_number(SPEED_KEY) {
+        session.view.speed = MAX_STORED_SPEED.min(index as usize);
+    }
+    restore_live_speed(session);
+}
+
+/// Gives a playground the speed that was last chosen for it, unless it has one already.
+pub fn restore_live_speed(session: &mut Session) {
+    if session.live.as_ref().is_some_and(|live| live.chosen_speed.is_none()) {
+        let speed = stored_number(&live_speed_key(session)).filter(|speed| LIVE_SPEEDS.contains(speed));
+        session.live.iter_mut().for_each(|live| live.chosen_speed = speed);
+    }
+}
 
 /// Preferences before a message, to find out afterwards which of them it changed.
 pub struct PreferenceChanges {
     sets_theme: bool,
     sets_keys: bool,
+    sets_speed: bool,
     was_presenting: bool,
     /// Whether the message moves the presentation forward.
     advances_presentation: bool,
 }
 
 impl PreferenceChanges {
-    pub fn before(message: Option<&SessionMessage>, session: &Session) -> PreferenceChanges {
+    pub fn before(input: &Input, session: &Session) -> PreferenceChanges {
+        use PlaybackMessage::{Faster, SetSpeed, Slower};
+        let message = input.released();
         PreferenceChanges {
             sets_theme: matches!(
                 message,
                 Some(SessionMessage::View(ViewMessage::SetTheme(_) | ViewMessage::NextTheme))
             ),
             sets_keys: matches!(message, Some(SessionMessage::Keymap(_))),
+            sets_speed: matches!(input, Input::Play(PlayMessage::SetSpeed(_)))
+                || matches!(message, Some(SessionMessage::Playback(Faster | Slower | SetSpeed(_)))),
             was_presenting: session.view.presenting.is_some(),
             advances_presentation: matches!(message, Some(SessionMessage::Present(PresentMessage::On))),
         }
@@ -31,6 +66,12 @@ impl PreferenceChanges {
         // A theme chosen for a presentation is not stored.
         if self.sets_theme && !is_presenting {
             browser::store_theme(session.view.looks.theme);
+        }
+        if self.sets_speed {
+            match session.live.as_ref().and_then(|live| live.chosen_speed).filter(|_| session.is_live()) {
+                Some(speed) => browser::write_storage(&live_speed_key(session), &speed.to_string()),
+                None => browser::write_storage(SPEED_KEY, &session.view.speed.to_string()),
+            }
         }
         if self.sets_keys {
             browser::store_keymap(&session.view.keymap.write());

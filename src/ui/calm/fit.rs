@@ -8,6 +8,7 @@ use crate::ui::browser::browser;
 
 /// Id of the area beside the heading, which holds the answers or the parameters.
 pub const BESIDE_ID: &str = "beside";
+/// Id of the scrubber. Its `data-stops` lists the steps, or in a playground the times, that divide it evenly.
 pub const TIMELINE_ID: &str = "timeline";
 
 /// The values of `--fit` to try. `static/calm.css` multiplies font sizes by it, down to a minimum for each screen.

@@ -37,6 +37,9 @@ const POPOVER_GAP: f32 = 36.0;
 const POPOVER_MARGIN: f32 = 6.0;
 /// A lane counts as visible when it is this far from the edge of a picture that scrolls, in pixels.
 const LANE_MARGIN: f32 = 32.0;
+/// Beside the drawer, a live table leaves this many pixels to the picture and its discs, within these shares of the width.
+const WIDTH_BESIDE_TABLE: f32 = 640.0;
+const TABLE_SHARES: (f32, f32) = (0.36, 0.5);
 
 /// Id of the element that describes the picture for screen readers.
 pub const DESCRIPTION_ID: &str = "run-so-far";
@@ -191,6 +194,8 @@ impl CalmPicture {
         }
         let Some(watching) = tools::watching() else { return run_view(&input, &outline(shown), &options, size) };
         if shown.is_live() {
+            let share = (1.0 - WIDTH_BESIDE_TABLE / size.0).max(TABLE_SHARES.0).min(TABLE_SHARES.1);
+            options.table_share = shown.open_tool().map(|_| share);
             let clock = (watching.live_clock)(shown);
             // With reduced motion, the picture jumps from one event to the next.
             options.clock =

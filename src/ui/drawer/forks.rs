@@ -41,9 +41,9 @@ fn row(session: &Session, forks: &[BranchView], index: usize, dispatch: &Callbac
     let (fork, max_events) = (&forks[index], forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1));
     let origin = match fork.parent.zip(fork.from) {
         Some((parent, from)) => {
-            format!("{} events, forked from “{}” after step {from}", fork.events, forks[parent].name)
+            format!("{} steps, forked from “{}” after step {from}", fork.events, forks[parent].name)
         }
-        None => format!("{} events", fork.events),
+        None => format!("{} steps", fork.events),
     };
     let rename = on_change(dispatch, move |name| BranchMessage::Rename(index, name));
     html! {

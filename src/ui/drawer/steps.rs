@@ -50,7 +50,7 @@ fn matches(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>) -> H
     let found = event_list(shown, filter, MAX_MATCHES);
     let count = found.found.unwrap_or_default();
     let status = match found.searched {
-        None => format!("{count} of the {} events so far match.", shown.recording().last() + 1),
+        None => format!("{count} of the {} steps so far match.", shown.recording().last() + 1),
         Some((from, to)) => format!("{count} found between step {from} and step {to}."),
     };
     let button = |name: &'static str, message: EventFilterMessage| {

@@ -9,7 +9,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::session::page::timeline::{extent_of, timeline_with_tools};
 use crate::session::{CausalityMessage, DiagramMessage, Input, Picture, Shown, Zoom};
 use crate::ui::browser::browser;
-use crate::ui::calm::cut_handle_id;
+use crate::ui::calm::{TIMELINE_ID, cut_handle_id};
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The id of the text that says how much of the run is in view.
@@ -37,7 +37,12 @@ pub fn draw_picture(
     }
     if options.has_zoom_control {
         let first = picture.geometry.span.first;
-        let micros = input.world.now().since(input.recording.row(first).map_or(Time::ZERO, |row| row.at));
+        let start = input.recording.row(first).map_or(Time::ZERO, |row| row.at);
+        frame_on_scrubber(match options.clock {
+            Some(clock) => [if first > 1 { start.0 } else { 0 }, clock.now.0],
+            None => [first.saturating_sub(1), input.event].map(u64::from),
+        });
+        let micros = input.world.now().since(start);
         let duration = match micros / 1_000 {
             millis @ ..1_000 => format!("{millis} ms"),
             millis @ ..10_000 => format!("{}.{} s", millis / 1_000, millis % 1_000 / 100),
@@ -47,6 +52,19 @@ pub fn draw_picture(
         browser::set_text(SPAN_ID, &format!("{duration}, {}", counted(steps as usize, "step", "steps")));
     }
     picture
+}
+
+/// Moves the scrubber's frame to the part of the run that is in view.
+fn frame_on_scrubber([from, to]: [u64; 2]) -> Option<()> {
+    let stops = browser::element(TIMELINE_ID)?.get_attribute("data-stops")?;
+    let stops: Vec<u64> = stops.split(' ').filter_map(|stop| stop.parse().ok()).collect();
+    let thousandths = |at: u64| {
+        let passed =
+            |ends: &[u64]| (1_000 * at.saturating_sub(ends[0]) / ends[1].saturating_sub(ends[0]).max(1)).min(1_000);
+        (stops.windows(2).map(passed).sum::<u64>() / stops.windows(2).len().max(1) as u64).to_string()
+    };
+    browser::set_style(TIMELINE_ID, &[("--from", thousandths(from)), ("--to", thousandths(to))]);
+    Some(())
 }
 
 fn is_stacked(shown: &Shown) -> bool {

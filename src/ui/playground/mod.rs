@@ -26,7 +26,7 @@ pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchP
     WatchParts {
         heading: hub::run_heading(session, &text, html! {}, dispatch),
         beside: Some(settings::settings(session, dispatch)),
-        overlay: watch::chip_bar(session, &chips, html! {}, dispatch),
+        overlay: watch::chip_bar(session, chips, false, dispatch),
         footer: foot::footer(session, dispatch),
         announcement: text.spoken(),
     }

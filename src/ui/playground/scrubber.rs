@@ -6,6 +6,7 @@ use crate::model::{MILLISECOND, SECOND, Time};
 use crate::session::watch::playground::scrubber::{self, Dot, TRACK};
 use crate::session::{Input, PlayMessage, Shown};
 use crate::ui::browser::browser;
+use crate::ui::calm::TIMELINE_ID;
 use crate::ui::widgets::buttons::on_click_send;
 
 pub fn scrubber(shown: &Shown, dispatch: &Callback<Input>) -> Html {
@@ -26,7 +27,7 @@ pub fn scrubber(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     };
     let time = time_text(view.now);
     html! {
-        <div class="play-track">
+        <div id={TIMELINE_ID} class="play-track" data-stops={format!("0 {end}")}>
             <svg aria-hidden="true">
                 for (from, to) in view.bands.iter() { <rect class="is-fault" x={percent(*from)} y="8" width={percent((to - from).max(2))} height="12" rx="3" /> }
                 <rect class="is-ahead" y="12.5" width="100%" height="3" />

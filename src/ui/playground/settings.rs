@@ -9,7 +9,7 @@ use crate::session::labels::rule_name;
 use crate::session::page::parameters::playground_steppers;
 use crate::session::watch::live::violated_property;
 use crate::session::watch::playground::assumptions::broken_assumption;
-use crate::session::{Input, Shown, Tool};
+use crate::session::{Input, Panel, PanelMessage, Shown, Tool};
 use crate::ui::calm::tools_button;
 use crate::ui::watch;
 use crate::ui::widgets::buttons::on_click_send;
@@ -24,7 +24,12 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             <div class="play-views">
                 { status(shown, dispatch) }
                 // A presentation has no top bar.
-                if shown.view.presenting.is_some() { { tools_button(None, is_drawer_open, false, dispatch) } }
+                if shown.view.presenting.is_some() {
+                    <button type="button" class="boxed play-share" aria-label="Share" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Share))}>
+                        { sized_icon(GlyphKind::IconShare, 22, "") }if !is_drawer_open { { "Share" } }
+                    </button>
+                    { tools_button(None, is_drawer_open, false, dispatch) }
+                }
             </div>
             // The open drawer has all settings, and the headline needs the room.
             if !is_drawer_open {

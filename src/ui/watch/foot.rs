@@ -43,7 +43,7 @@ pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> 
                 if let Some(choice) = too_late {
                     <button type="button" class="wide boxed suggested" onclick={on_choose(dispatch, choice)}>{ choice.name.clone() }</button>
                 }
-                { what_if_menu(shown, &changes, dispatch) }
+                { what_if_menu(shown.calm_run(), &changes, dispatch) }
                 { continue_button(shown, view, onward.first().copied(), dispatch) }
             </div>
             <div class="foot-time">{ playback_controls(shown, dispatch) }</div>
@@ -147,7 +147,8 @@ pub fn story_timeline(shown: &Session, view: &WatchView, dispatch: &Callback<Inp
             </li>
         }
     };
-    html! { <ol id={TIMELINE_ID} class="story" aria-label="Key events">{ for view.milestones.iter().enumerate().map(stop) }</ol> }
+    let stops: Vec<String> = view.milestones.iter().map(|stop| stop.event.to_string()).collect();
+    html! { <ol id={TIMELINE_ID} data-stops={stops.join(" ")} class="story" aria-label="Key events">{ for view.milestones.iter().enumerate().map(stop) }</ol> }
 }
 
 /// The menu of changes to the run. Where there is room, the first suggestion is a button of its own beside it.

@@ -20,6 +20,7 @@ pub struct Props {
     pub view: TooLateView,
     /// Whether the run is presented. When this changes the slider takes the focus, because the pressed button is gone.
     pub is_presenting: bool,
+    pub is_in_lecture: bool,
     pub dispatch: Callback<Input>,
 }
 
@@ -45,11 +46,12 @@ impl Component for TooLateStrip {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { view, is_presenting, dispatch } = ctx.props();
+        let Props { view, is_presenting, is_in_lecture, dispatch } = ctx.props();
         let onkeydown = {
             let (view, is_presenting, dispatch) = (view.clone(), *is_presenting, dispatch.clone());
+            let is_in_lecture = *is_in_lecture;
             Callback::from(move |event: KeyboardEvent| {
-                if let Some(message) = key_message(&view, &event, is_presenting) {
+                if let Some(message) = key_message(&view, &event, is_presenting, is_in_lecture) {
                     event.prevent_default();
                     dispatch.emit(message.into());
                 }
@@ -91,11 +93,20 @@ fn focus_slider() {
 
 /// Message for a key. Page Up and Page Down, the keys of a presenter's remote control, are enough to guess and to go
 /// on.
-fn key_message(view: &TooLateView, event: &KeyboardEvent, is_presenting: bool) -> Option<SessionMessage> {
+fn key_message(
+    view: &TooLateView,
+    event: &KeyboardEvent,
+    is_presenting: bool,
+    is_in_lecture: bool,
+) -> Option<SessionMessage> {
     let choice = |index: usize| view.choices.get(index).map(|(_, message)| message.clone());
+    let awaits_curve = view.playhead >= view.event_range.1 && view.violation_percents.is_empty();
     match event.key().as_str() {
         _ if event.alt_key() || event.ctrl_key() || event.meta_key() => None,
         "Enter" => event.target_dyn_into::<HtmlInputElement>().and_then(|_| choice(0)),
+        // A lecture keeps the remote control, except for the press that shows the curve.
+        "PageDown" if is_in_lecture => choice(1).filter(|_| awaits_curve),
+        "PageUp" if is_in_lecture => None,
         "PageDown" if is_presenting => choice(0),
         "PageUp" if is_presenting => Some(PlaybackMessage::Step(-1).into()),
         _ if !browser::uses_single_keys() => None,

@@ -84,7 +84,7 @@ fn faults() -> Vec<Entry> {
 }
 
 fn network() -> Vec<Entry> {
-    let capsule = |is_dot| Symbol::Capsule { hue: Hue::Blue, is_dot, is_hollow: false, name: String::new() };
+    let capsule = |is_dot| Symbol::Capsule { hue: Hue::Blue, repeat: 0, is_dot, is_hollow: false, name: String::new() };
     vec![
         (
             capsule(false),

@@ -9,7 +9,7 @@ mod parameters;
 mod popover;
 mod terms;
 
-pub use chips::chip_bar;
+pub use chips::{CHIPS_ID, chip_bar};
 pub use foot::{playback_controls, speed_slider, story_timeline};
 pub use legend::legend_panel;
 pub use moves::move_menu;
@@ -30,7 +30,7 @@ use crate::session::{
 use crate::ui::calm::WatchParts;
 use crate::ui::hub;
 use crate::ui::widgets::buttons::on_click_send;
-use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::widgets::icon::sized_icon;
 
 /// The parts of the page for a run without a question, a lesson, or a challenge.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
@@ -69,7 +69,8 @@ fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> H
             if let Some(purpose) = view.introduction.first().filter(|_| session.open_tool().is_none()) { { introduction(session, purpose, dispatch) } }
             if let Some(summary) = &view.summary { { self::summary(session, summary, dispatch) } }
             if let Some(too_late_view) = session.workspace.labs.too_late_view(session) {
-                <late::TooLateStrip key="late" view={too_late_view} is_presenting={session.view.presenting.is_some()} dispatch={dispatch.clone()} />
+                <late::TooLateStrip key="late" view={too_late_view} is_in_lecture={session.workspace.lectures.lecture_progress().is_some()}
+                    is_presenting={session.view.presenting.is_some()} dispatch={dispatch.clone()} />
             }
         </>
     }
@@ -88,12 +89,7 @@ fn scenario_chips(session: &Session, view: &WatchView, dispatch: &Callback<Input
     if all.is_empty() && !session.is_changed() {
         return html! {};
     }
-    let undo = html! {
-        if session.view.presenting.is_some() && view.can_undo {
-            <button type="button" class="fault-chip" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
-        }
-    };
-    chip_bar(session, &all, undo, dispatch)
+    chip_bar(session, all, session.view.presenting.is_some() && view.can_undo, dispatch)
 }
 
 /// What the algorithm is for, and which rules are disabled. It lies over the diagram, which is still empty.

@@ -20,6 +20,8 @@ struct KindStyle {
     is_reply: bool,
     is_heartbeat: bool,
     hue: Option<Hue>,
+    /// How many earlier kinds have the same color.
+    repeat: usize,
 }
 
 #[derive(Clone)]
@@ -76,6 +78,7 @@ impl<'a> Palette<'a> {
                 is_reply: label.map_or(kind.family == MessageFamily::Answer, |label| label.is_reply),
                 is_heartbeat: label.is_some_and(|label| label.is_heartbeat),
                 hue: (kind.layer > 0 && label.is_none()).then_some(Hue::Slate),
+                repeat: 0,
             }
         };
         let mut kinds: Vec<KindStyle> = algorithm.kinds().iter().enumerate().map(style).collect();
@@ -88,14 +91,15 @@ impl<'a> Palette<'a> {
             let requests = kinds.iter_mut().filter(|style| style.is_heartbeat && !style.is_reply);
             requests.for_each(|style| style.hue = Some(Hue::Slate));
         }
-        let mut hues = HUES.into_iter().cycle();
+        let mut colored = 0;
         let sent = |(run, last): (&'a Recording, u32)| {
             run.sent_between(0, last).take(MAX_READ as usize).filter_map(|serial| run.message(serial))
         };
         for row in [(recording, event)].into_iter().chain(fork).flat_map(sent) {
             let Some(index) = kinds.get(usize::from(row.kind)).map(|style| style.colored_like) else { continue };
             if kinds[index].hue.is_none() && !kinds[index].is_reply {
-                kinds[index].hue = hues.next();
+                (kinds[index].hue, kinds[index].repeat) = (Some(HUES[colored % HUES.len()]), colored / HUES.len());
+                colored += 1;
             }
         }
         Palette { recording, kinds }
@@ -129,6 +133,18 @@ impl<'a> Palette<'a> {
         match row.sign {
             Some(ReplyVerdict::No) => Hue::Magenta,
             _ => own(row).or_else(|| own(self.request_of(row)?)).unwrap_or(Hue::Slate),
+        }
+    }
+
+    /// How many other kinds got this message's color first. Network gives each of them another shape.
+    pub(crate) fn repeat(&self, row: &MessageRow) -> usize {
+        match self.style(row).map(|style| &self.kinds[style.colored_like]) {
+            // This kind first appeared after all those that were read.
+            Some(style) if style.hue.is_none() && !style.is_reply => {
+                let hue = Some(self.hue(row));
+                self.kinds.iter().filter(|other| other.hue == hue).count()
+            }
+            style => style.map_or(0, |style| style.repeat),
         }
     }
 

@@ -52,8 +52,7 @@ impl TimestampKind {
             "Timestamps are hidden.",
             "Each event shows its Lamport timestamp, which is one more than the highest timestamp in its causal \
              past.",
-            "Each event shows its vector timestamp, which counts the events in its causal past at each process. \
-             The process's own entry is boxed.",
+            "Each event shows its vector timestamp, which counts the events in its causal past at each process.",
             "Each event shows its hybrid logical timestamp: the highest physical time in its causal past (in \
              milliseconds) and a counter.",
             "Each event shows the time on its process's physical clock, in milliseconds. The clock may be wrong.",

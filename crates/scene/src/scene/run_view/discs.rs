@@ -217,8 +217,11 @@ pub fn draw_disc(
     let question = options.open_question().filter(|question| question.stop <= input.event);
     let (is_highlighted, sizes) = (question.is_some_and(|it| it.about == Some(process)), Sizes::of(options.screen));
     let is_down = host.status() == ProcessStatus::Crashed;
+    let has_declared_role = input.world.algorithm().declared_role(process).is_some();
     let (fill, edge) = match input.world.style(process) {
         _ if is_down => (Tone::Raised, Stroke::new(Tone::Ink2, 1.75).dash(Dash::Of(3.0, 3.0))),
+        // Built-in algorithms also use this style for processes that only wait, which mustn't look dead.
+        RoleStyle::Retired if tint.is_none() && has_declared_role => (Tone::Raised, Stroke::new(Tone::Ink2, 1.25)),
         RoleStyle::Leader => (Tone::Tint(Hue::Amber), Stroke::new(Tone::Hue(Hue::Amber), 2.5)),
         RoleStyle::Holder => (Tone::Tint(Hue::Magenta), Stroke::new(Tone::Hue(Hue::Magenta), 2.5)),
         _ => tint.map_or((Tone::Canvas, Stroke::new(Tone::Ink0, 1.75)), |hue| {

@@ -11,7 +11,7 @@ use super::table::plan::TablePlan;
 use super::table::strips::{ItemForm, is_committed, tint_of};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::draw::path::{Point, Rect, pt, zigzag};
+use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
 
@@ -43,6 +43,8 @@ pub enum Symbol {
     /// A message in the Network picture.
     Capsule {
         hue: Hue,
+        /// How many other kinds got this color first.
+        repeat: usize,
         is_dot: bool,
         is_hollow: bool,
         name: String,
@@ -145,10 +147,10 @@ impl Symbol {
                 list.circle(center, 7.0, None, Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Of(2.5, 2.0))))
             }
             Symbol::OnDisk => draw_disk(list, center, scale),
-            Symbol::Capsule { hue, is_dot, is_hollow, .. } => {
+            Symbol::Capsule { hue, repeat, is_dot, is_hollow, .. } => {
                 let area = Rect::centred(center, if *is_dot { 9.0 } else { 18.0 } * scale, 9.0 * scale);
                 let fill = Fill::Solid(if *is_hollow { Tone::Canvas } else { Tone::Hue(*hue) });
-                list.rect(area, 0.5 * area.h, Some(fill), Some(Stroke::new(Tone::Hue(*hue), 1.25)));
+                draw_capsule(list, area, *repeat, fill, Stroke::new(Tone::Hue(*hue), 1.25));
             }
             Symbol::Timer(hue, _) => {
                 list.arc(center, 5.5 * scale, 0.0, 0.75, Stroke::new(Tone::Hue(*hue), 2.5).round())
@@ -165,6 +167,19 @@ impl Symbol {
             arrow.draw(list, scale);
             length
         })
+    }
+}
+
+/// Draws the shape of a message. Kinds that share a color have round, square, and pointed ends in turn.
+pub(super) fn draw_capsule(list: &mut DisplayList, area: Rect, repeat: usize, fill: Fill, edge: Stroke) {
+    match repeat % 3 {
+        0 => list.rect(area, 0.5 * area.h, Some(fill), Some(edge)),
+        1 => list.rect(area, 0.0, Some(fill), Some(edge)),
+        _ => {
+            let (tip, x, y) = (0.5 * area.w + 0.2 * area.h, 0.5 * area.w - 0.4 * area.h, 0.5 * area.h);
+            let corners = [pt(-tip, 0.0), pt(-x, -y), pt(x, -y), pt(tip, 0.0), pt(x, y), pt(-x, y)];
+            list.path(Path::polygon(&corners.map(|corner| area.centre() + corner)), Some(fill), Some(edge));
+        }
     }
 }
 

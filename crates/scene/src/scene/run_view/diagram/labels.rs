@@ -57,14 +57,18 @@ fn middle(arrow: &Arrow) -> Point {
 }
 
 impl Label {
-    /// Draws the label where its arrow or event is right now.
-    pub fn draw(&self, list: &mut DisplayList, (arrows, marks): (&[Arrow], &[Mark]), geometry: &Geometry) {
+    /// The label's area where its arrow or event is right now.
+    pub fn moved_area(&self, (arrows, marks): (&[Arrow], &[Mark]), geometry: &Geometry) -> Option<Rect> {
         let on_arrow = arrows.iter().find(|arrow| HitTarget::Message(arrow.serial) == self.target).map(middle);
         let at_event = marks.iter().find(|mark| HitTarget::Event(mark.event) == self.target).map(|mark| mark.at);
-        let Some(anchor) = on_arrow.or(at_event) else { return };
+        let anchor = on_arrow.or(at_event)?;
         let mut area = self.area.moved(anchor - self.anchor);
         area.x = area.x.min(geometry.plot.right() - area.w).max(geometry.plot.x.min(self.area.x));
         area.y = area.y.min(geometry.plot.bottom() - area.h).max(geometry.plot.y.min(self.area.y));
+        Some(area)
+    }
+
+    pub fn draw(&self, list: &mut DisplayList, area: Rect) {
         if let Frame::Highlighted(_) = self.frame {
             list.rect(area.inflate(2.5), 7.0, Some(Fill::Solid(Tone::Selection)), None);
         }
@@ -78,7 +82,8 @@ impl Label {
                 self.text.draw(list, pt(area.x, area.y) + BOX_PADDING, Anchor::Start);
             }
         }
-        if let Some(description) = list.label(self.target).filter(|_| on_arrow.is_some()).map(str::to_owned) {
+        let is_on_arrow = matches!(self.target, HitTarget::Message(_));
+        if let Some(description) = list.label(self.target).filter(|_| is_on_arrow).map(str::to_owned) {
             list.hit(HitShape::Rect(area), self.target, description);
         }
     }

@@ -8,7 +8,7 @@ use crate::model::Value;
 use crate::scene::run_view::outline::{Fields, Outline, declared_label};
 use crate::scene::words::generic::message_name;
 use crate::scene::words::telling::payload_in_flight;
-use crate::sim::Effect;
+use crate::sim::{ColumnStyle, Effect, StateCell};
 use crate::trace::Recording;
 
 /// A label cuts a value that is longer than this. The popover shows all of it.
@@ -74,7 +74,8 @@ fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) 
         return Vec::new();
     }
     let Some(label) = declared_label(recording, kind) else {
-        let part = |(name, value): &(&str, Value)| vec![(format!("{name} "), false), (value_text(value), true)];
+        let part =
+            |(name, value): &(&str, Value)| vec![(format!("{name} "), false), (value_text(recording, value), true)];
         return fields.iter().take(DEFAULT_FIELD_COUNT).map(part).collect();
     };
     let fill = |template: &str| {
@@ -83,7 +84,7 @@ fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) 
         for piece in pieces {
             let (name, after) = piece.split_once('}')?;
             let (_, value) = fields.iter().find(|(field, _)| *field == name)?;
-            part.extend([(value_text(value), true), (after.to_owned(), false)]);
+            part.extend([(value_text(recording, value), true), (after.to_owned(), false)]);
         }
         part.retain(|(text, _)| !text.is_empty());
         (!part.is_empty()).then_some(part)
@@ -91,8 +92,21 @@ fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) 
     label.fields.split(" · ").filter_map(fill).collect()
 }
 
-fn value_text(value: &Value) -> String {
-    let text = if let Value::Truth(truth) = value { truth.to_string() } else { value.to_string() };
+fn value_text(recording: &Recording, value: &Value) -> String {
+    let has_vectors =
+        || recording.algorithm().view_spec().columns.iter().any(|column| matches!(column.style, ColumnStyle::Slots));
+    let is_vector = |items: &[Value]| {
+        items.len() == usize::from(recording.plan().processes)
+            && items.iter().all(|item| matches!(item, Value::Number(_)))
+    };
+    let text = match value {
+        Value::Truth(truth) => truth.to_string(),
+        // A vector is written as in the table.
+        Value::List(items) if is_vector(items) && has_vectors() => {
+            StateCell::of_variable(value, ColumnStyle::Slots).to_string()
+        }
+        _ => value.to_string(),
+    };
     match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", text[..end].trim_end()),
         None => text,

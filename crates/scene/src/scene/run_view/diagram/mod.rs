@@ -113,7 +113,9 @@ pub(super) fn draw_layered(
         );
     }
     cuts::draw(list, input, options, &geometry, &mut placer);
+    let earlier_texts = placer.texts().len();
     added.extend(overlay.map(|overlay| overlay.draw_over(list, &geometry, &marks, &mut placer)).unwrap_or_default());
+    let mut timestamps = placer.texts()[earlier_texts..].to_vec();
     choices::draw(list, options, (&arrows, &marks), &geometry, &mut placer);
     // Labels are placed for the picture at rest and then move with it, so that they don't jump during a step.
     let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0 || geometry.time.is_some();
@@ -123,10 +125,17 @@ pub(super) fn draw_layered(
     let (resting_arrows, resting_marks) = resting.as_ref().map_or((&arrows, &marks), |(arrows, marks)| (arrows, marks));
     let placed =
         labels::Labeler { input, outline, options, geometry: at_rest, placer }.place(resting_arrows, resting_marks);
+    let area_of = |label: &labels::Label| label.moved_area((&arrows, &marks), &geometry);
+    let is_timestamp = |label: &&labels::Label| matches!(label.target, HitTarget::Event(event) if outline.step(event).is_some_and(|step| step.is_timestamp));
+    timestamps.extend(placed.iter().filter(is_timestamp).filter_map(area_of));
     let mut starts = Vec::new();
     for label in &placed {
         starts.push((label.target, list.items.len()));
-        label.draw(list, (&arrows, &marks), &geometry);
+        let Some(area) = area_of(label) else { continue };
+        // A label that has moved onto a timestamp gives way to it.
+        if !is_moving || is_timestamp(&label) || !timestamps.iter().any(|other| other.intersects(&area)) {
+            label.draw(list, area);
+        }
     }
     let uncaptioned =
         marks.iter().filter(|mark| !placed.iter().any(|label| label.target == HitTarget::Event(mark.event)));

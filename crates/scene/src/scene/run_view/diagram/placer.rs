@@ -29,6 +29,11 @@ impl Placer {
         self.bounds
     }
 
+    /// The areas of the texts so far, the oldest first.
+    pub fn texts(&self) -> &[Rect] {
+        &self.labels
+    }
+
     /// Keeps labels off a text.
     pub fn block(&mut self, area: Rect) {
         self.taken.push(area);

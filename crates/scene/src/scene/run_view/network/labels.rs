@@ -19,6 +19,8 @@ pub struct Labels {
     discs: Vec<(Point, f32)>,
     /// Lines that labels avoid if they can.
     lines: Vec<(Point, Point)>,
+    /// Whether a disc's caption is left out if its only place is nearer to another disc.
+    keeps_captions_close: bool,
 }
 
 /// Where a label should go.
@@ -35,8 +37,8 @@ pub struct Beside {
 }
 
 impl Labels {
-    pub fn within(bounds: Rect) -> Labels {
-        Labels { bounds, taken: Vec::new(), discs: Vec::new(), lines: Vec::new() }
+    pub fn within(bounds: Rect, keeps_captions_close: bool) -> Labels {
+        Labels { bounds, taken: Vec::new(), discs: Vec::new(), lines: Vec::new(), keeps_captions_close }
     }
 
     pub fn block(&mut self, area: Rect) {
@@ -66,6 +68,15 @@ impl Labels {
         self.has_room(area, overlap) && !self.taken.iter().any(|taken| taken.intersects(area))
     }
 
+    /// Whether the caption of the disc at `own` would seem to belong to another disc.
+    fn is_misleading(&self, area: &Rect, own: Point) -> bool {
+        let centers = || self.discs.iter().map(|(center, _)| *center);
+        let start = pt(own.x.max(area.x).min(area.right()), area.centre().y);
+        let is_nearer =
+            |other: Point| area.distance(other) < area.distance(own) || start.distance(other) < start.distance(own);
+        self.keeps_captions_close && centers().any(|center| center == own) && centers().any(is_nearer)
+    }
+
     /// Writes a label in the free place that crosses the fewest lines. Returns whether there was one.
     pub fn draw(&mut self, list: &mut DisplayList, label: &TextBlock, beside: Beside) -> bool {
         let (width, height, mut best) = (label.width(), label.height(), None);
@@ -82,7 +93,7 @@ impl Labels {
             let count = |area: Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count();
             // Messages travel beside their links, so a label also keeps its distance if it can.
             let cost = CROSSING_COST * count(area) + count(area.inflate(10.0)).min(1);
-            if cost < lowest && self.is_free(&area, 0.0) {
+            if cost < lowest && self.is_free(&area, 0.0) && !self.is_misleading(&area, beside.center) {
                 (best, lowest) = (Some(area), cost);
             }
         }

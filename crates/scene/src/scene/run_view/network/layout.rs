@@ -232,6 +232,14 @@ impl Layout {
         self.tiers.get(process.index()).copied().flatten()
     }
 
+    /// The vertical distance to the nearest process of the same column that is less than `width` to the side.
+    pub fn row_height(&self, process: ProcessId, width: f32) -> f32 {
+        let (tier, own) = (self.tier(process), self.place(process));
+        let column = self.tiers.iter().zip(&self.places).filter(|(other, _)| tier.is_some() && **other == tier);
+        let offsets = column.map(|(_, at)| *at - own).filter(|offset| offset.x.abs() < width && offset.y.abs() > 1.0);
+        offsets.map(|offset| offset.y.abs()).fold(f32::MAX, f32::min)
+    }
+
     /// How much larger than on a laptop the marks around the discs are.
     pub fn scale(&self) -> f32 {
         (self.radius / FULL_RADIUS).max(0.6)

@@ -10,7 +10,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::diagram::message_text::{LabelPart, key_fields, known_fields};
-use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::legend::{Symbol, draw_capsule};
 use crate::scene::run_view::network::flight_path::FlightPath;
 use crate::scene::run_view::outline::declared_label;
 use crate::scene::run_view::rich_text::{Span, TextBlock, text_width};
@@ -241,12 +241,15 @@ impl Network<'_> {
             None => Tone::Hue(hue),
         };
         // A message that has just arrived must not look like one in flight, or a ring would seem to have two tokens.
-        let (fill, edge, tone, corners) = match flight.stage {
-            Stage::Arrived(_) => (Tone::Selection, Stroke::new(Tone::Canvas, 1.0), Tone::Ink0, 0.15),
-            _ if is_hollow => (Tone::Canvas, Stroke::new(Tone::Hue(hue), 1.75), solid, 0.5),
-            _ => (solid, Stroke::new(Tone::Canvas, 1.0), Tone::Canvas, 0.5),
+        let (fill, edge, tone) = match flight.stage {
+            Stage::Arrived(_) => (Tone::Selection, Stroke::new(Tone::Canvas, 1.0), Tone::Ink0),
+            _ if is_hollow => (Tone::Canvas, Stroke::new(Tone::Hue(hue), 1.75), solid),
+            _ => (solid, Stroke::new(Tone::Canvas, 1.0), Tone::Canvas),
         };
-        list.rect(area, corners * area.h, Some(Fill::Solid(fill)), Some(edge));
+        match flight.stage {
+            Stage::Arrived(_) => list.rect(area, 0.15 * area.h, Some(Fill::Solid(fill)), Some(edge)),
+            _ => draw_capsule(list, area, self.palette.repeat(row), Fill::Solid(fill), edge),
+        }
         if let Some(text) = text {
             list.text(Text::new(text, at + pt(0.0, font.baseline_offset()), font, tone).middle());
         }
@@ -302,10 +305,12 @@ impl Network<'_> {
             // A heartbeat may go by the name of another kind, from which the legend has to tell it apart.
             let own_name = recording.algorithm().kinds().get(usize::from(row.kind)).map_or(name, |kind| kind.name);
             let name = if is_heartbeat { own_name } else { name }.to_owned();
-            self.explain(Symbol::Capsule { hue: self.hue(row), is_dot: is_heartbeat, is_hollow: false, name });
+            let (hue, repeat) = (self.hue(row), self.palette.repeat(row));
+            self.explain(Symbol::Capsule { hue, repeat, is_dot: is_heartbeat, is_hollow: false, name });
         }
         if kinds.iter().any(|row| self.palette.is_reply(row)) && !self.layout.is_crowd {
-            self.explain(Symbol::Capsule { hue: Hue::Slate, is_dot: false, is_hollow: true, name: "reply".to_owned() });
+            let name = "reply".to_owned();
+            self.explain(Symbol::Capsule { hue: Hue::Slate, repeat: 0, is_dot: false, is_hollow: true, name });
         }
         if self.options.clock.is_none() && flights.iter().any(|flight| matches!(flight.stage, Stage::Lost(_))) {
             self.explain(Symbol::Event(GlyphKind::Lost, Tone::Hue(Hue::Red), "lost"));

@@ -129,7 +129,7 @@ impl<'a> Network<'a> {
         let sizes = Sizes::of(options.screen);
         let shape = input.viewpoint().is_none().then(|| input.world.shape(input.acting_process())).flatten();
         let layout = Layout::new(input, shape.as_ref(), (area, sizes), is_whole);
-        let (palette, labels) = (Palette::of(input), Labels::within(area.inflate(2.0)));
+        let (palette, labels) = (Palette::of(input), Labels::within(area.inflate(2.0), shape.is_none()));
         Network { input, outline, options, sizes, palette, shape, layout, is_whole, labels, symbols: Vec::new() }
     }
 

@@ -73,6 +73,10 @@ impl Network<'_> {
             let is_needed = !is_usual || abbreviation(process, input.process_count()) != process.to_string();
             for count in (1..=lines.len()).rev() {
                 let caption = lines[..count].iter().cloned().fold(TextBlock::default(), TextBlock::above);
+                // A caption that is higher than its row would push the next one away from its disc.
+                if count > 1 && caption.height() + 4.0 > self.layout.row_height(process, caption.width()) {
+                    continue;
+                }
                 let may_cross = count == 1 && (is_needed || self.shape.is_some());
                 if self.labels.draw(
                     list,

@@ -2,7 +2,7 @@
 //!
 //! When space is short, logs lose their commands first, then headings are shortened, then logs show fewer entries, and
 //! only then are columns dropped from the end. A live table has a fixed width, and its logs fill what the other columns
-//! leave, so that nothing moves as they grow.
+//! leave, so that nothing moves as they grow. Its logs keep short commands, because those are what the user has sent.
 
 use super::cells::{PADDING, Room, cell_picture, pairs_picture};
 use super::model::TableCell;
@@ -20,6 +20,8 @@ const MAX_STRIP_LENGTH: u32 = 13;
 /// In a live table, the least number of boxes in a log, and the greatest width of a column of text.
 const LIVE_STRIP_LENGTH: u32 = 4;
 const LIVE_TEXT_WIDTH: f32 = 180.0;
+/// A value with at most this many characters takes so little room that a live table holds on to it.
+const MAX_SHORT_CHARS: usize = 6;
 /// On a phone, the heights of a heading, of an entry in a log, and of a process's role.
 pub const HEADING_HEIGHT: f32 = 18.0;
 pub const ENTRY_HEIGHT: f32 = 24.0;
@@ -105,6 +107,10 @@ impl Planner<'_> {
         order.sort_by_key(|index| match &self.columns[*index] {
             samples if is_needed(samples) => 4_u8,
             samples if samples.relevance == Relevance::ChangedByLatestMove => 3,
+            samples if self.is_live && *index == 0 && has_short_values(samples) => 3,
+            // Network also shows the timers as arcs, but only the table has the logs.
+            samples if is_changed && self.is_live && samples.can_grow() => 2,
+            samples if is_changed && self.is_live && matches!(samples.column.style, ColumnStyle::Timer(_)) => 1,
             samples if is_changed && (*index == 0 || matches!(samples.column.style, ColumnStyle::Timer(_))) => 2,
             samples => u8::from(samples.relevance == Relevance::Affected),
         });
@@ -139,7 +145,12 @@ impl Planner<'_> {
             let is_long = self.is_live || kept.iter().any(|index| self.columns[*index].max_length > 4);
             let squeezes = SQUEEZES.iter().filter(|squeeze| is_long || kept.len() <= 2 || !squeeze.is_compact);
             let plan = |squeeze: &Squeeze| {
-                let column = |index: &usize| self.column_beside(&self.columns[*index], text_widths[*index], *squeeze);
+                let column = |index: &usize| {
+                    // The notes in a live table's first column matter more than a third column.
+                    let keeps_notes = self.is_live && *index == 0 && kept.len() > 2;
+                    let squeeze = Squeeze { is_compact: squeeze.is_compact && !keeps_notes, ..*squeeze };
+                    self.column_beside(&self.columns[*index], text_widths[*index], squeeze)
+                };
                 let columns: Vec<ColumnPlan> = kept.iter().map(column).collect();
                 let extent = columns.iter().map(|column| column.extent + column_gap(self.sizes)).sum();
                 TablePlan { columns, pair_lines: Vec::new(), extent }
@@ -208,6 +219,7 @@ impl Planner<'_> {
         let strip = has_boxes.then(|| {
             let has_room = self.pitch >= 1.2 * (sizes.small().size + sizes.label().size) + 16.0;
             let form = match samples.items.iter().any(|item| !item.note.is_empty()) {
+                true if squeeze.is_compact && self.is_live && has_short_values(samples) => ItemForm::Value,
                 true if squeeze.is_compact => ItemForm::Compact,
                 true if has_room => ItemForm::TwoLines,
                 _ => ItemForm::OneLine,
@@ -284,6 +296,12 @@ impl Planner<'_> {
         let extent = strip.map_or(text_height, |(_, height, length)| height * length as f32 + 4.0);
         ColumnPlan { column: samples.column, heading: samples.column.heading, extent, strip, anchor: Anchor::Middle }
     }
+}
+
+fn has_short_values(samples: &ColumnSamples) -> bool {
+    let single =
+        samples.cells.iter().filter_map(|(cell, _)| if let StateCell::Value(item) = cell { Some(item) } else { None });
+    samples.items.iter().chain(single).all(|item| item.value.chars().count() <= MAX_SHORT_CHARS)
 }
 
 fn unchanged(pairs: &Pairs) -> Vec<(&'static str, TableCell)> {

@@ -20,6 +20,8 @@ pub enum ItemForm {
     /// The note over the value.
     TwoLines,
     OneLine,
+    /// Only the value, on the tint of its term.
+    Value,
     /// Only the term, or only the value if there is no term.
     Compact,
 }

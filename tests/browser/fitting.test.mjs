@@ -1,0 +1,136 @@
+// A playground where space is short, beside the drawer or on a projector, and what its playback bar shows and remembers.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { open, openTool, orrery, painted, press, reload, start } from "./harness.mjs";
+import { clickButton, playgroundPath } from "./live.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+/** Opens a playground, which stands still because of reduced motion. */
+const openPaused = (/** @type {string} */ algorithm, width = 1366, height = 657) => open(site, { path: playgroundPath(algorithm), view: null, width, height });
+
+async function skip(/** @type {Page} */ page, /** @type {number} */ steps) {
+  const event = (await orrery(page, "event")) + steps;
+  await orrery(page, "record", event + 1);
+  await orrery(page, "seek", event);
+  await painted(page);
+}
+
+/** The texts that the canvas shows after this many more steps. */
+async function paintedAfter(/** @type {Page} */ page, /** @type {number} */ steps) {
+  await skip(page, steps - 1);
+  const texts = await page.locator("#picture canvas").evaluateHandle((/** @type {HTMLCanvasElement} */ canvas) => {
+    const [context, texts] = [canvas.getContext("2d"), []];
+    const fillText = context.fillText.bind(context);
+    context.fillText = (text, x, y) => (texts.push(text.trim()), fillText(text, x, y));
+    return texts;
+  });
+  await skip(page, 1);
+  return texts.jsonValue();
+}
+
+/** The chips and hints that are cut off or that leave their row. */
+const cutOff = (/** @type {Page} */ page) =>
+  page.locator(".fault-chips").evaluate((row) => {
+    const isCut = (/** @type {Element} */ text) => text.scrollWidth > text.clientWidth || text.getBoundingClientRect().right > row.getBoundingClientRect().right + 1;
+    return [...row.querySelectorAll("span, p, summary")].filter((text) => text.checkVisibility() && isCut(text)).map((text) => text.textContent);
+  });
+
+test("six presented Raft servers show their values and whole chips, and the run can be shared", async () => {
+  const { page, context, faults } = await openPaused("raft", 1280, 720);
+  await clickButton(page, "Present");
+  assert.deepEqual(await cutOff(page), []);
+  await clickButton(page, "Increase processes");
+  await skip(page, 30);
+  await clickButton(page, "Write x=1");
+  assert.ok((await paintedAfter(page, 40)).filter((text) => text === "x=1").length >= 6);
+  await orrery(page, "act", { fault: { slow: { process: 5, percent: 300 } } });
+  await clickButton(page, "Partition");
+  await clickButton(page, /^Crash/);
+  assert.deepEqual(await cutOff(page), []);
+  await page.locator(".fault-chips summary", { hasText: /^\+\d$/ }).click();
+  await clickButton(page, /^F slow/);
+  await clickButton(page, /^Share$/);
+  assert.ok(await page.getByRole("dialog").getByRole("button", { name: /^Copy/ }).first().isVisible());
+  await press(page, "Escape");
+  assert.deepEqual([await page.getByRole("dialog").count(), await page.locator(".is-presenting").count()], [0, 1]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("on a phone, Raft's log keeps its values after a later move", async () => {
+  const { page, context } = await openPaused("raft", 390, 844);
+  await skip(page, 20);
+  await clickButton(page, "Write x=1");
+  await skip(page, 24);
+  await clickButton(page, "Partition");
+  assert.ok((await paintedAfter(page, 2)).filter((text) => text === "x=1").length >= 5);
+  assert.deepEqual(await cutOff(page), []);
+  await context.close();
+});
+
+test("presented RGA replicas that hold operations back still show the IDs of their characters", async () => {
+  const { page, context } = await openPaused("crdt-rga", 1280, 720);
+  await clickButton(page, "Present");
+  await skip(page, 40);
+  await clickButton(page, "Partition");
+  await skip(page, 20);
+  await clickButton(page, /^Heal$/);
+  assert.ok((await paintedAfter(page, 100)).filter((text) => /^\d+[A-F]$/.test(text)).length >= 6);
+  await context.close();
+});
+
+test("beside the drawer, the picture keeps 600 px and Causality offers a cut at once", async () => {
+  const { page, context } = await openPaused("raft");
+  await skip(page, 20);
+  const tool = await openTool(page, "Causality");
+  await clickButton(page, /^Vector$/);
+  assert.ok((await page.locator("#sheet").evaluate((sheet) => parseFloat(sheet.style.getPropertyValue("--now")))) >= 600);
+  assert.deepEqual(await cutOff(page), []);
+  const [cut, panel] = [await tool.getByRole("switch", { name: "Cut" }).boundingBox(), await tool.boundingBox()];
+  assert.ok(cut.y + cut.height <= panel.y + panel.height);
+  await context.close();
+});
+
+test("a frame on the scrubber marks the part of the run that the Timeline shows", async () => {
+  const { page, context } = await openPaused("raft");
+  const frame = () => page.locator(".play-track, .story").evaluate((track) => parseFloat(getComputedStyle(track, "::before").width) / track.clientWidth);
+  const fitsTheFrame = async () => {
+    await openTool(page, "Causality");
+    const usual = await frame();
+    await clickButton(page, /^Fit$/);
+    assert.ok(usual > 0 && usual < 0.7 && (await frame()) > 0.9, `${usual}, and then ${await frame()}`);
+    await clickButton(page, /Go back to the usual zoom/);
+    await clickButton(page, /^Network$/);
+    assert.equal(await frame(), NaN);
+    await clickButton(page, "Close the tools");
+  };
+  await skip(page, 200);
+  await fitsTheFrame();
+  await orrery(page, "load", { algorithm: "raft", scenario: "two-crowns" });
+  await painted(page);
+  await page.locator(".story button").last().click();
+  await fitsTheFrame();
+  await context.close();
+});
+
+test("the speeds of a playground and of scenarios are remembered", async () => {
+  const { page, context } = await openPaused("raft");
+  const slider = page.getByRole("slider", { name: "Speed" });
+  const afterReload = async (/** @type {string} */ position) => {
+    await slider.fill(position);
+    await reload(page);
+    return slider.getAttribute("aria-valuetext");
+  };
+  await clickButton(page, "Partition");
+  assert.equal(await afterReload("9"), "Real time");
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await openTool(page, "Steps");
+  assert.equal(await afterReload("3"), "2× speed");
+  await context.close();
+});
