@@ -24,7 +24,6 @@ fn main() -> Result<(), Box<dyn Error>> {
             if let Some(program) = &algorithm.program {
                 let Program { text, takeaway, next, playground, network, settings, .. } = program;
                 let (card, former) = (card(id, program), former_programs(program));
-                let playground = format!("PlaygroundSpec::new(){playground}");
                 let view = format!("ViewSpec::new(){network}.settings({settings:?}).playground({playground})");
                 writeln!(programs, "    {module} = ({card}, {text:?}, {takeaway:?}, {next:?}, {former}, {view});")?;
                 let parts = format!("programs::{module}::ENTRY, Some(&programs::{module}::PROGRAM)");

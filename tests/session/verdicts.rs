@@ -45,14 +45,13 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
             if headline.starts_with(&capital(&why)))
     };
     let comes_true = || prediction(headline, &world).is_some_and(|claim| achieved_at(&world, claim).is_none());
-    let reached_names = property_names(&world, |index| world.progress(index) == Some(LivenessProgress::Reached));
-    let quoted = headline.split(['“', '”']).nth(1).map(capital).unwrap_or_default();
     if (moved..=event).any(|step| headline == narrate(recording, step)) {
         ("step", true)
     } else if !property_names(&world, is_reason).is_empty() {
         ("stuck", true)
-    } else if headline.starts_with("The property “") {
-        ("property", reached_names.contains(&quoted) == says("” is now true."))
+    } else if headline.starts_with("The run is stuck") {
+        let is_unreached = |index| world.progress(index).is_some_and(|it| it != LivenessProgress::Reached);
+        ("property", world.next_event_time().is_none() && !property_names(&world, is_unreached).is_empty())
     } else if let Some((count, _)) = headline.split_once(" messages are waiting for ") {
         let is_paused =
             |to| says(&format!(" {to}, ")) && world.host(to).is_some_and(|it| it.status() == ProcessStatus::Paused);
@@ -66,6 +65,10 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
         ("everyone", comes_true() && reached.is_some_and(|reached| reached < all().count()))
     } else if says(" restarts with an empty disk") {
         ("disk", matches!(recording.act(moved), Some(Action::Fault(Fault::NewDisk { .. }))))
+    } else if says(" restarts ") {
+        let restart = subject.map(|process| Action::Fault(Fault::Recover { process }));
+        let has_restarted = recording.acts(moved, event).iter().any(|(_, action)| Some(action) == restart.as_ref());
+        ("restart", has_restarted && subject.is_some_and(|it| world.algorithm().uses_storage(it) == says(" disk")))
     } else if says(" overwritten.") {
         ("overwritten", (moved..=event).any(|step| recording.row(step).is_some_and(|row| row.badge > 0)))
     } else if says(" lost because the link") || says(" lost on the way") || says(" never sent") {

@@ -1,10 +1,18 @@
 //! Reads the line `playground:` in the front matter of a program's guide.
 
-/// The calls on `PlaygroundSpec` that the line stands for, as Rust. Its clauses are separated by semicolons.
+/// The `PlaygroundSpec` that the line stands for, as Rust. Its clauses are separated by semicolons.
 pub(crate) fn builder_calls(line: &str) -> Result<String, String> {
-    let clauses = line.split(';').map(str::trim).filter(|clause| !clause.is_empty());
+    let mut clauses = line.split(';').map(str::trim).filter(|clause| !clause.is_empty());
     let invalid = |clause| format!("invalid clause \"{clause}\" in \"playground:\"; see docs/adding-an-algorithm.md");
-    clauses.map(|clause| builder_call(clause).ok_or_else(|| invalid(clause))).collect()
+    clauses.try_fold("PlaygroundSpec::new()".to_owned(), |spec, clause| {
+        let (kind, name) = match clause.split_once(' ') {
+            Some(("successes", name)) => ("Successes", name),
+            Some(("queue", name)) => ("Queue", name),
+            Some(("crash", name)) => ("Crash", name),
+            _ => return builder_call(clause).map(|call| spec + &call).ok_or_else(|| invalid(clause)),
+        };
+        Ok(format!("orrery_core::internal::LoadName::{kind}.declare({name:?}, {spec})"))
+    })
 }
 
 fn builder_call(clause: &str) -> Option<String> {
@@ -46,7 +54,8 @@ mod tests {
     #[test]
     fn clauses_become_calls_and_an_unknown_one_is_named() {
         let calls = builder_calls("manual; set period = 100; open 5 ms elect at B");
-        let expected = r#".manual().parameters(&[("period", 100)]).opening(&[(5, ProcessId(1), "elect")])"#;
+        let expected =
+            r#"PlaygroundSpec::new().manual().parameters(&[("period", 100)]).opening(&[(5, ProcessId(1), "elect")])"#;
         assert_eq!(calls.as_deref(), Ok(expected));
         assert!(builder_calls("manual; often").is_err_and(|error| error.contains("\"often\"")));
     }

@@ -20,7 +20,7 @@ pub struct Program {
     pub takeaway: String,
     /// The id of the algorithm to look at next.
     pub next: String,
-    /// The calls on `PlaygroundSpec` that declare its playground, as Rust.
+    /// The `PlaygroundSpec` of its playground, as Rust.
     pub playground: String,
     /// The call on `ViewSpec` that declares its Network picture, if there is one.
     pub network: String,

@@ -19,6 +19,7 @@ pub use crate::scene::run_view::moments::{StatePanel, moments, state_legend, sta
 pub use crate::scene::run_view::network::partition::partition_sides;
 pub use crate::scene::run_view::network::{MAX_CAPTIONED, network_view};
 pub use crate::scene::run_view::news::outcome::outcome_of_move;
+pub use crate::scene::run_view::news::overtaken::is_overtaken;
 pub use crate::scene::run_view::options::{Cut, CutKind, LiveClock, Picture, QuestionMarks, RunOptions, Screen};
 pub use crate::scene::run_view::outline::{ColumnChoice, Outline, PhaseStrip};
 pub use crate::scene::run_view::stacked::clock::SharedClock;

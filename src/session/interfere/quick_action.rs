@@ -1,5 +1,7 @@
 //! Quick actions, and what each means for the selection.
 
+use orrery_core::internal::LoadName;
+
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, MessageId, ProcessId};
 use crate::scene::input::scene_input::Selection;
@@ -9,6 +11,16 @@ use crate::sim::{Action, ProcessStatus};
 
 /// Delay that one press adds to a message, µs.
 pub const DELAY_STEP_US: u64 = 20 * MILLISECOND;
+
+/// The action that crashes this process. A playground prefers the crash that its algorithm models itself.
+pub(in crate::session) fn crash_action(shown: &Shown, process: ProcessId) -> Action {
+    let world = shown.world();
+    let declared = LoadName::Crash.of(&**world.algorithm()).filter(|_| shown.is_live());
+    match world.offers_at(process).find(|(_, kind)| Some(kind.name) == declared) {
+        Some((offer, _)) => Action::Request { process, offer, argument: world.fresh_argument(offer) },
+        None => Action::Fault(Fault::Crash { process }),
+    }
+}
 
 impl Shown {
     /// The action that a quick action means for the selection, or why it means none.
@@ -27,7 +39,7 @@ impl Shown {
                 fault(Fault::Isolate { group: group.into_iter().collect() })
             }
             (QuickAction::Kill, Target::Message(message)) => fault(Fault::Drop { message }),
-            (QuickAction::Kill, Target::Process(process)) => fault(Fault::Crash { process }),
+            (QuickAction::Kill, Target::Process(process)) => Ok(crash_action(self, process)),
             (QuickAction::Kill, Target::Link(from, to)) => fault(Fault::Cut { from, to, both: true }),
             (QuickAction::Revive, Target::Message(message)) => fault(Fault::Release { message }),
             (QuickAction::Revive, Target::Process(process)) => match self.process_status(process) {

@@ -134,7 +134,8 @@ impl Plan {
         let first = algorithm.unmet_assumption();
         let declared = algorithm.unmet_settings().iter().map(|assumption| assumption.clause);
         let settings = first.into_iter().chain(declared.filter(|clause| Some(*clause) != first));
-        let of_card = self.unmet_by_card(algorithm.card(), &|process| algorithm.uses_storage(process));
+        let of_card =
+            self.unmet_by_card(algorithm.card(), &self.scripted_actions(), &|process| algorithm.uses_storage(process));
         settings.chain(self.unmet_by_role(algorithm)).map(UnmetAssumption::Settings).chain(of_card).collect()
     }
 
@@ -231,10 +232,19 @@ impl Plan {
     /// Assumptions of this card that the plan does not meet, worst first. A card doesn't say which processes use
     /// their disks, so this assumes that all of them do; [`Plan::all_unmet_assumptions`] asks the algorithm.
     pub fn unmet_assumptions(&self, card: &CardOf<'_>) -> Vec<UnmetAssumption> {
-        self.unmet_by_card(card, &|_| true)
+        self.unmet_by_card(card, &self.scripted_actions(), &|_| true)
     }
 
-    fn unmet_by_card(&self, card: &CardOf<'_>, uses_storage: &dyn Fn(ProcessId) -> bool) -> Vec<UnmetAssumption> {
+    fn scripted_actions(&self) -> Vec<&Action> {
+        self.script.iter().map(|entry| &entry.act).collect()
+    }
+
+    fn unmet_by_card(
+        &self,
+        card: &CardOf<'_>,
+        script: &[&Action],
+        uses_storage: &dyn Fn(ProcessId) -> bool,
+    ) -> Vec<UnmetAssumption> {
         let mut unmet = Vec::new();
         for (which, network) in self.networks() {
             self.add_unmet_by_network(card, which, network, &mut unmet);
@@ -256,7 +266,7 @@ impl Plan {
                      the last sync",
             ));
         }
-        self.add_unmet_by_script(card, uses_storage, &mut unmet);
+        self.add_unmet_by_script(card, script, uses_storage, &mut unmet);
         unmet
     }
 
@@ -317,10 +327,11 @@ impl Plan {
     fn add_unmet_by_script(
         &self,
         card: &CardOf<'_>,
+        script: &[&Action],
         uses_storage: &dyn Fn(ProcessId) -> bool,
         unmet: &mut Vec<UnmetAssumption>,
     ) {
-        let faults = (1..).zip(&self.script).filter_map(|(entry, scripted)| match &scripted.act {
+        let faults = (1..).zip(script).filter_map(|(entry, action)| match action {
             Action::Fault(fault) => Some((entry, fault)),
             _ => None,
         });
@@ -338,7 +349,7 @@ impl Plan {
             ));
         }
         let first = |clause: fn(Act<'_>) -> Option<&'static str>| {
-            (1..).zip(&self.script).find_map(|(entry, scripted)| Some((entry, clause(Act::of(&scripted.act))?)))
+            (1..).zip(script).find_map(|(entry, action)| Some((entry, clause(Act::of(action))?)))
         };
         let first_loss = first(loss_clause);
         if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
@@ -349,6 +360,11 @@ impl Plan {
             unmet.extend(first_delay.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
         }
     }
+}
+
+/// Like [`Plan::unmet_assumptions`], with these actions in place of the plan's script.
+pub fn unmet_by_actions(plan: &Plan, card: &CardOf<'_>, actions: &[&Action]) -> Vec<UnmetAssumption> {
+    plan.unmet_by_card(card, actions, &|_| true)
 }
 
 /// Clause that says how a fault loses messages; `None` if it loses none.

@@ -18,7 +18,7 @@ mod action;
 mod adapter;
 mod appearance;
 pub(crate) mod arguments;
-mod assumptions;
+pub(crate) mod assumptions;
 mod automatic;
 pub(crate) mod budget;
 mod byzantine;

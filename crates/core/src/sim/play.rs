@@ -48,6 +48,29 @@ pub struct PlaygroundSpec {
     /// Whether the lesson is in the load, which takes hundreds of messages to build up. The run is then faster, and
     /// it opens with its charts.
     pub shows_load: bool,
+    load_names: [&'static str; 3],
+}
+
+/// The names that an algorithm about load can declare for its playground.
+#[derive(Clone, Copy)]
+pub enum LoadName {
+    /// The measure that has one sample for each request that succeeds.
+    Successes,
+    /// The gauge of a queue's length.
+    Queue,
+    /// The request with which the algorithm models a crash itself.
+    Crash,
+}
+
+impl LoadName {
+    pub const fn declare(self, name: &'static str, mut spec: PlaygroundSpec) -> PlaygroundSpec {
+        spec.load_names[self as usize] = name;
+        spec
+    }
+
+    pub fn of(self, algorithm: &dyn DynAlgorithm) -> Option<&'static str> {
+        Some(algorithm.view_spec().playground.load_names[self as usize]).filter(|name| !name.is_empty())
+    }
 }
 
 /// How the argument of a request changes from one request to the next.
@@ -78,6 +101,7 @@ impl PlaygroundSpec {
             has_constant_delay: false,
             delay_ms: 10,
             shows_load: false,
+            load_names: [""; 3],
         }
     }
 

@@ -4,8 +4,9 @@ use orrery_core::internal::{Directive, default_interval_ms, main_offer, main_req
 
 use super::clock::{is_full, is_quiet};
 use crate::faults::Fault;
-use crate::model::{FailureModel, ProcessId, RoleStyle};
+use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::interfere::quick_action::crash_action;
 use crate::session::message::PlayButton;
 use crate::session::shown::Shown;
 use crate::session::watch::touch::{MenuChoice, action_choice, request_name};
@@ -18,9 +19,6 @@ pub(crate) const INTERVALS_MS: [u32; 11] = [5, 10, 20, 50, 100, 200, 400, 1_000,
 const MAX_RIVALS: usize = 3;
 /// It looks for other requests at this many processes.
 const MAX_ASKED: u16 = 12;
-
-/// The request with which an algorithm that assumes no failures models a crash itself.
-const CRASH_REQUEST: &str = "kill";
 
 /// The leader, or whichever process matters most now. It stays the same while the pointer is on the buttons.
 pub(crate) fn target(shown: &Shown) -> ProcessId {
@@ -69,7 +67,8 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             // Where processes have different jobs, a minority of all of them would be an arbitrary mix.
             let view = world.algorithm().view_spec();
             let is_alone = view.playground.target.is_some() || !view.tiers.is_empty();
-            let group = if is_alone { vec![target(shown)] } else { minority_with(target(shown), process_count) };
+            let target = modeled_crash(shown).map_or_else(|| target(shown), |(process, _)| process);
+            let group = if is_alone { vec![target] } else { minority_with(target, process_count) };
             fault("Partition".to_owned(), GlyphKind::IconKnife, Fault::Isolate { group })
         }
         PlayButton::CrashOrRestart => {
@@ -105,16 +104,10 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
 
 /// The algorithm's own crash, at the target or else at the first process that is still in service.
 fn modeled_crash(shown: &Shown) -> Option<(ProcessId, Action)> {
-    if shown.card().failures != FailureModel::None {
-        return None;
-    }
     let world = shown.world();
     let candidates = [target(shown)].into_iter().chain(ProcessId::all(world.plan().processes.min(MAX_ASKED)));
-    candidates.filter(|process| world.style(*process) != RoleStyle::Retired).find_map(|process| {
-        let (offer, _) = world.offers_at(process).find(|(_, kind)| kind.name == CRASH_REQUEST)?;
-        let request = Action::Request { process, offer, argument: world.fresh_argument(offer) };
-        world.refusal(&request).is_none().then_some((process, request))
-    })
+    let mut crashes = candidates.map(|process| (process, crash_action(shown, process)));
+    crashes.find(|(_, crash)| matches!(crash, Action::Request { .. }) && world.refusal(crash).is_none())
 }
 
 /// Whether a process may yet accept the main request, if none does now.

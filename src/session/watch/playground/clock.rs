@@ -9,8 +9,8 @@ use crate::session::lookup::{messages_in_flight, time_of};
 use crate::session::message::PlayButton;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::session::watch::live::{is_news, live_text, queue_with, sequel};
-use crate::session::watch::view::is_violated_at;
+use crate::session::watch::live::{current_text, is_claim, is_news, notable_steps, queue_with, sequel};
+use crate::session::watch::view::{is_violated_at, step_text};
 use crate::sim::flags;
 
 /// The speeds on offer, in simulated microseconds for each second: from 1,000× slower to 10× faster.
@@ -42,6 +42,8 @@ const LOAD_SPEEDUP: u64 = 10;
 const SETTLE_SECONDS: u64 = 2;
 /// The least time for which a headline stays, in real microseconds.
 const NEWS_MICROS: u64 = 2_500_000;
+/// The headline is compared with the current state this often.
+const RECHECK_MICROS: u64 = NEWS_MICROS / 2;
 /// After a jump, the headline tells the latest key event among this many events.
 pub(in crate::session::watch) const NEWS_LOOKBACK: u32 = 300;
 
@@ -146,17 +148,33 @@ pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> 
             return true;
         }
     }
+    update_headline(stage, real_micros)
+}
+
+/// Moves on to the next news when it's due, and keeps the headline true until then. Returns whether it has changed.
+fn update_headline(stage: &mut Stage<'_>, real_micros: u64) -> bool {
     let sequel = due_sequel(stage, real_micros);
     let Some(live) = &mut stage.live else { return false };
     live.waiting_news.extend(sequel);
     live.text_age += real_micros;
-    let is_due = live.text_age >= NEWS_MICROS && !live.waiting_news.is_empty();
-    if is_due {
-        let (event, later) = (live.waiting_news.remove(0), std::mem::take(&mut live.waiting_news));
-        tell(stage, event);
-        stage.live.iter_mut().for_each(|live| live.waiting_news.clone_from(&later));
+    let (told, age, mut waiting) = (live.told_event, live.text_age, std::mem::take(&mut live.waiting_news));
+    let can_change = !live.tells_move && age % RECHECK_MICROS < real_micros;
+    let rechecks = can_change && (age >= NEWS_MICROS || is_claim(stage, told) || is_quiet(stage));
+    let current = rechecks.then(|| current_text(stage, told));
+    let has_ended = current == Some(None);
+    let mut next = has_ended.then_some(told);
+    if has_ended || age >= NEWS_MICROS {
+        waiting.retain(|event| !is_claim(stage, *event) || current_text(stage, *event).is_some());
+        next = (!waiting.is_empty()).then(|| waiting.remove(0)).or(next);
     }
-    is_due
+    let stops_at_news = stage.live.as_ref().is_some_and(|live| live.stops_at_news);
+    next.into_iter().for_each(|event| tell(stage, event));
+    let Some(live) = &mut stage.live else { return false };
+    (live.waiting_news, live.stops_at_news) = (waiting, stops_at_news);
+    match current.flatten() {
+        Some(text) if next.is_none() => std::mem::replace(&mut live.text, text) != live.text,
+        _ => next.is_some(),
+    }
 }
 
 /// While there is no news, checks now and then whether the headline's process has moved on.
@@ -208,11 +226,16 @@ pub(super) fn latest_news(shown: &Shown, event: u32) -> Option<u32> {
     (event.saturating_sub(NEWS_LOOKBACK)..=event).rfind(|event| is_news(shown, *event))
 }
 
-/// Puts this event into the headline.
+/// Puts this event into the headline, or a later one if its news is no longer true.
 pub(super) fn tell(stage: &mut Stage<'_>, event: u32) {
     let text = match event {
         0 => ("Watch the system run, and break it whenever you like.".to_owned(), stage.card().purpose.to_owned()),
-        _ => live_text(stage, event),
+        _ if let Some(text) = current_text(stage, event) => text,
+        _ if event < stage.playback.event => {
+            let latest = notable_steps(stage, event).first().copied();
+            return tell(stage, latest.unwrap_or(stage.playback.event));
+        }
+        _ => step_text(stage),
     };
     let tells_move = event == 0 || stage.recording().row(event).is_some_and(|row| row.has(flags::USER));
     // The greeting gives way to the first news at once.

@@ -1,6 +1,7 @@
 //! Tests of the playground, with a clock that they run by hand.
 
 mod edits;
+mod headlines;
 
 use super::buttons::{button, requesters, rivals, target};
 use super::clock::{self, LAST_LIVE_EVENT, is_quiet, is_ticking, now};

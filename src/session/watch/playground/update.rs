@@ -59,8 +59,13 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMess
             stage.playback.playing = !stage.playback.playing;
             stage.live.iter_mut().for_each(|live| live.stops_at_news = false);
             // A picture that stands still should have the headline that belongs to it.
-            let newest = stage.live.as_ref().and_then(|live| live.waiting_news.last().copied());
-            newest.into_iter().for_each(|event| tell(stage, event));
+            let newest = stage
+                .live
+                .as_ref()
+                .and_then(|live| live.waiting_news.last().copied().or((!live.tells_move).then_some(live.told_event)));
+            if let Some(event) = newest.filter(|_| !stage.playback.playing) {
+                tell(stage, event);
+            }
         }
         SessionMessage::Playback(PlaybackMessage::Faster) => {
             set_speed(stage, LIVE_SPEEDS[(speed_index(stage) + 1).min(LIVE_SPEEDS.len() - 1)]);

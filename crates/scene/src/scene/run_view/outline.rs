@@ -242,7 +242,7 @@ impl Outline {
         let (before, after) = (before.as_ref(), after.as_ref());
         let key = news_of(recording, row, &step).map(|(_, label)| label);
         let read = ReadStep { recording, event, replayed: &replayed, narration: &narration, before, after, key };
-        step.news = self.reporter.read(&read, self.choice.follows_moves).map(Rc::new);
+        step.news = self.reporter.read(&read, &self.choice).map(Rc::new);
         if let (Some(moved), Some(before), Some(after)) = (self.reporter.latest_move, before, after)
             && self.choice.follows_moves
             && (event == moved || !is_routine && event <= moved + CONSEQUENCE_EVENTS)

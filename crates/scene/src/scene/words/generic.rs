@@ -37,7 +37,12 @@ pub(in crate::scene) fn noun_of_kind(recording: &Recording, kind: u16) -> String
     message_noun(message_name(&**recording.algorithm(), kind))
 }
 
-pub(super) fn narrate(recording: &Recording, event: u32, row: &EventRow, replayed: &ReplayedEvent) -> Narration {
+pub(in crate::scene) fn narrate(
+    recording: &Recording,
+    event: u32,
+    row: &EventRow,
+    replayed: &ReplayedEvent,
+) -> Narration {
     let specific = match row.kind {
         _ if row.has(flags::CRASHED) => Some(crash_in_handler(recording, row)),
         EventKind::Cut | EventKind::Heal => network_fault(recording, event),

@@ -41,7 +41,8 @@ impl Deliveries {
     /// Violation of “no creation”, if any.
     pub fn creation(&self) -> Option<Violation> {
         let (process, key) = self.first_invented?;
-        let sentence = format!("{process} delivered {}, which {} never broadcast", broadcast_name(key), key.0);
+        let sentence =
+            format!("{process} delivered {}, which {} has no record of broadcasting", broadcast_name(key), key.0);
         Some(Violation { process: Some(process), variable: "delivered", sentence })
     }
 

@@ -115,7 +115,7 @@ fn replicas_catch_up(global: &Global<'_>) -> LivenessProgress {
     let committed_count = global.ghost().committed.len() as u32;
     let behind =
         live_replicas(global).find(|replica| replica.status == Status::Recovering || replica.commit < committed_count);
-    liveness_progress(global, behind.map(|replica| replica.me), "is behind")
+    liveness_progress(global, behind.map(|replica| replica.me), "hasn’t caught up with the committed log")
 }
 
 fn liveness_progress(global: &Global<'_>, waiting: Option<ProcessId>, reason: &str) -> LivenessProgress {

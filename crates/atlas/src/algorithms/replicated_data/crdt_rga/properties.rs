@@ -64,6 +64,9 @@ fn inserted_where_typed(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "text", sentence })
 }
 
+/// One sentence has room for two texts with this many characters in all.
+const MAX_COMPARED_CHARS: usize = 32;
+
 fn agreement(view: &Global<'_>) -> LivenessProgress {
     let Some((first, ours)) = view.live().next() else {
         return LivenessProgress::Blocked("every replica has crashed".to_owned());
@@ -72,7 +75,11 @@ fn agreement(view: &Global<'_>) -> LivenessProgress {
     else {
         return LivenessProgress::Reached;
     };
-    let difference = format!("{first} has {} and {other} has {}", ours.quoted_text(), theirs.quoted_text());
+    let (ours, theirs) = (ours.quoted_text(), theirs.quoted_text());
+    let difference = match ours.chars().chain(theirs.chars()).count() {
+        ..=MAX_COMPARED_CHARS => format!("the replicas differ, with {ours} at {first} and {theirs} at {other}"),
+        _ => format!("{first} and {other} have different texts"),
+    };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
         Some(down) => LivenessProgress::Blocked(format!("{difference}, and {down} is down")),
         None => LivenessProgress::NotYet(difference),

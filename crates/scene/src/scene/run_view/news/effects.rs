@@ -1,12 +1,14 @@
 //! Sentences about what a fault does to any algorithm: a quorum is out of reach, a message or a disk is lost, or a log
 //! entry is overwritten. They are derived from the algorithm's declarations.
 
-use super::{News, ReadStep, Weight, fits};
+use super::overtaken::changed_cells;
+use super::{Claim, News, ReadStep, Weight, fits};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::forged::{ForgedText, lie_in};
-use crate::scene::words::generic::{listed, names, noun_of_kind};
+use crate::scene::words::generic::{self, listed, names, noun_of_kind};
 use crate::scene::words::short::short_duration;
+use crate::scene::words::telling::has_new_disk;
 use crate::sim::{CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, World, flags};
 use crate::trace::MessageRow;
 
@@ -63,7 +65,12 @@ pub(super) fn obstacle(world: &World, process: ProcessId, reading: &Reading) -> 
             format!("It needs to hear from every one of the {noun}."),
         ),
     };
-    fits(&headline).then_some(News { headline, reason, weight: Weight::Obstacle })
+    fits(&headline).then_some(News {
+        headline,
+        reason,
+        weight: Weight::Obstacle,
+        claim: Some(Claim::Obstacle(process)),
+    })
 }
 
 /// Says that messages of this step were lost as they were sent. With `needs_all`, none of them may have got through.
@@ -132,7 +139,40 @@ pub(super) fn backlog(world: &World) -> Option<News> {
     let count = arrived.filter(|it| matches!(&it.what, PendingEvent::Message(it) if !it.held && !it.waits)).count();
     let headline = format!("{count} messages are waiting for {paused}, which is paused.");
     let reason = "It will handle them when it resumes, even if they are out of date by then.".to_owned();
-    (count > 1).then_some(News { headline, reason, weight: Weight::Passing })
+    (count > 1).then_some(News::new(headline, reason, Weight::Passing))
+}
+
+/// If this is the news of a restart that the algorithm has no words for, adds what the process lost in its crash.
+pub(super) fn with_lost_memory(step: &ReadStep<'_>, mut news: News) -> News {
+    let (recording, row, world) = (step.recording, &step.replayed.step.row, &step.replayed.after);
+    if row.kind != EventKind::Recover || row.has(flags::CRASHED) || has_new_disk(recording, step.event) {
+        return news;
+    }
+    let (process, generic) = (row.process, generic::narrate(recording, step.event, row, step.replayed));
+    if news.headline != generic.headline {
+        return news;
+    }
+    let is_crash = |event: &&u32| {
+        let own = recording.row(**event).filter(|row| **event < step.event && row.process == process);
+        own.is_some_and(|row| row.kind == EventKind::Crash || row.has(flags::CRASHED))
+    };
+    let crash = recording.interesting().iter().rfind(is_crash);
+    let old = crash.and_then(|at| Reading::of(&recording.world_at(at.saturating_sub(1)), process, world.true_time()));
+    let changed = old.zip(step.after).map_or(Vec::new(), |(old, new)| changed_cells(world, &old, new));
+    let has_disk = world.algorithm().uses_storage(process);
+    let what = if has_disk { "what wasn’t on disk" } else { "its state" };
+    let lost = changed.iter().filter(|(name, cell)| !name.is_empty() && *cell != StateCell::Blank);
+    let with_value = lost.clone().filter_map(|(name, cell)| match cell {
+        StateCell::Value(item) => Some(format!("{name} = {}", item.value)),
+        _ => None,
+    });
+    let examples = with_value.chain(lost.map(|(name, _)| format!("“{name}”")));
+    let mut headlines = examples.map(|example| format!("{process} restarts and has lost {what}, including {example}."));
+    news.headline = headlines.find(|headline| fits(headline)).unwrap_or_else(|| match has_disk {
+        true => format!("{process} restarts with the data on its disk."),
+        false => format!("{process} restarts with no memory of what happened before its crash."),
+    });
+    news
 }
 
 /// Says what a process that restarts with an empty disk had stored on the old one.
@@ -157,7 +197,7 @@ pub(super) fn forgotten(step: &ReadStep<'_>) -> Option<News> {
     };
     let headline = format!("{process} restarts with an empty disk and has forgotten {what}.");
     let headline = if fits(&headline) { headline } else { step.narration.headline.clone() };
-    Some(News { headline, reason, weight: Weight::Loss })
+    Some(News::new(headline, reason, Weight::Loss))
 }
 
 /// Says that entries of the process's log were replaced by those of another term or ballot.

@@ -2,7 +2,7 @@
 
 use orrery_core::internal::typical_delay;
 
-use super::{News, ReadStep, Weight, effects, fits, is_new};
+use super::{Claim, News, ReadStep, Weight, effects, fits, is_new};
 use crate::model::Time;
 use crate::scene::words::narration::{MAX_REASON_CHARS, is_program};
 use crate::scene::words::sentence::{capital, with_full_stop};
@@ -12,6 +12,8 @@ use crate::sim::{EventKind, LivenessProgress, ProcessStatus, PropertyKind, Prope
 const LULL_DELAYS: u64 = 6;
 /// An ordinary step becomes the headline once this many others have gone untold.
 const MAX_UNTOLD_STEPS: u32 = 3;
+
+const STOPPED: &str = "The run is stuck, because no message is in flight and no timer is running.";
 
 /// A liveness property that isn't true.
 #[derive(Clone)]
@@ -23,24 +25,36 @@ pub(super) struct Unreached {
 
 impl Unreached {
     pub fn all(world: &World) -> Vec<Unreached> {
-        let has_sentences = !is_program(world);
-        let unreached = |(index, _)| match world.progress(index)? {
-            LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why) => Some(Unreached {
-                index,
-                why: (has_sentences && !why.is_empty()).then(|| with_full_stop(capital(&why))),
-            }),
-            LivenessProgress::Reached => None,
-        };
         let properties = (0..=u8::MAX).zip(world.algorithm().properties());
-        properties.filter(|(_, property)| property.kind != PropertyKind::Always).filter_map(unreached).collect()
+        let liveness = properties.filter(|(_, property)| property.kind != PropertyKind::Always);
+        liveness.filter_map(|(index, _)| Unreached::of(world, index)).collect()
+    }
+
+    pub fn of(world: &World, index: u8) -> Option<Unreached> {
+        let (LivenessProgress::NotYet(why) | LivenessProgress::Blocked(why)) = world.progress(index)? else {
+            return None;
+        };
+        Some(Unreached { index, why: (!is_program(world) && !why.is_empty()).then(|| with_full_stop(capital(&why))) })
     }
 
     pub fn name<'a>(&self, world: &'a World) -> &'a str {
         world.algorithm().properties().get(usize::from(self.index)).map_or("", |property| property.name)
     }
 
-    fn verdict(&self, world: &World) -> String {
-        format!("The property “{}” isn’t true yet.", self.name(world))
+    /// Says what is missing. Without a sentence for that, it's only news once the run has stopped.
+    pub fn news(&self, world: &World) -> Option<News> {
+        let verdict = format!("The property “{}” isn’t true yet.", self.name(world));
+        let stopped = || world.next_event_time().is_none().then(|| STOPPED.to_owned());
+        let headline = self.why.clone().or_else(stopped).filter(|headline| fits(headline))?;
+        let (reason, claim) = (self.with_promise(verdict, world), Some(Claim::Unreached(self.index)));
+        Some(News { headline, reason, weight: Weight::Passing, claim })
+    }
+
+    /// The verdict, followed by the exact statement of the property if there is room.
+    fn with_promise(&self, verdict: String, world: &World) -> String {
+        let property = world.algorithm().properties().get(usize::from(self.index)).filter(|_| !is_program(world));
+        let both = property.map(|property| format!("{verdict} It says, “{}”", property.promise));
+        both.filter(|both| both.chars().count() <= MAX_REASON_CHARS).unwrap_or(verdict)
     }
 }
 
@@ -57,6 +71,8 @@ pub(super) struct Lulls {
     unreached: Vec<Unreached>,
     /// The properties whose coming true is news.
     awaited: Vec<Unreached>,
+    /// The properties that haven't been true since the move, if that ended a fault.
+    unrepaired: Vec<u8>,
 }
 
 impl Lulls {
@@ -72,9 +88,25 @@ impl Lulls {
             if row.kind == EventKind::Heal {
                 self.awaited.clone_from(&self.unreached);
             }
+            if matches!(row.kind, EventKind::Heal | EventKind::Recover) {
+                self.unrepaired = self.unreached.iter().map(|property| property.index).collect();
+            }
+        } else if !step.narration.is_routine {
+            self.unrepaired.retain(|index| Unreached::of(world, *index).is_some());
         }
+        // A steady stream of decisions mustn't hide this.
+        let has_lasting_damage = !self.unrepaired.is_empty() && is_long_ago(self.checked_at);
         let is_first_look = moved == Some(step.event) || moved.is_some() && self.awaited.is_empty();
         let is_idle = is_first_look && world.pending().is_empty();
+        if !step.narration.is_routine
+            && news.as_ref().is_none_or(|news| matches!(news.weight, Weight::Effect | Weight::KeyEvent))
+            && let Some(reason) = self.success(world)
+        {
+            let own = news.get_or_insert_with(|| step.own_news(Weight::Passing));
+            own.reason = Some(format!("{} {reason}", own.reason).trim_start().to_owned())
+                .filter(|both| both.chars().count() <= MAX_REASON_CHARS)
+                .unwrap_or(reason);
+        }
         if let Some(news) = &mut news {
             let is_reaction = row.has(flags::ROLE) || row.kind == EventKind::Fire && !step.narration.is_routine;
             if is_reaction || news.weight > Weight::KeyEvent || news.weight == Weight::Obstacle {
@@ -86,7 +118,10 @@ impl Lulls {
                 let reason = format!("{} {}", news.reason, stall.headline).trim_start().to_owned();
                 news.reason = if reason.chars().count() <= MAX_REASON_CHARS { reason } else { stall.headline };
             }
-        } else if !is_idle && self.major_at.is_some_and(|time| delays_since(time) < LULL_DELAYS / 2) {
+        } else if !is_idle
+            && !has_lasting_damage
+            && self.major_at.is_some_and(|time| delays_since(time) < LULL_DELAYS / 2)
+        {
             return None;
         } else if let Some(lie) =
             effects::forgery(step).filter(|lie| moved.is_some() && is_new(&mut self.told, &lie.headline))
@@ -94,7 +129,7 @@ impl Lulls {
             news = Some(News { weight: Weight::Passing, ..lie });
         } else if is_idle || moved.is_some() && is_long_ago(self.checked_at) {
             self.checked_at = row.at;
-            news = self.success(world).or_else(|| self.stall(world, has_fault));
+            news = self.stall(world, has_fault);
             news = news.or_else(|| effects::backlog(world).filter(|news| is_new(&mut self.told, &news.headline)));
         }
         if news.is_none() && !step.narration.is_routine {
@@ -116,29 +151,24 @@ impl Lulls {
         let earlier = std::mem::replace(&mut self.unreached, Unreached::all(world));
         for property in &self.unreached {
             // Without a fault, a different sentence means that the run is making progress.
+            let has_fault = has_fault || self.unrepaired.contains(&property.index);
             let is_same = |old: &Unreached| old.index == property.index && (has_fault || old.why == property.why);
             let is_stalled = world.pending().is_empty() || property.why.is_some() && earlier.iter().any(is_same);
             let is_violated = matches!(world.property_status(property.index), PropertyStatus::Broken { .. });
-            let (headline, reason) = match &property.why {
-                Some(why) => (why.clone(), property.verdict(world)),
-                None => (property.verdict(world), "No message is in flight, and no timer is running.".to_owned()),
-            };
-            if is_stalled && !is_violated && fits(&headline) && is_new(&mut self.told, &headline) {
+            let news = (is_stalled && !is_violated).then(|| property.news(world)).flatten();
+            if news.as_ref().is_some_and(|news| is_new(&mut self.told, &news.headline)) {
                 self.awaited.retain(|other| other.index != property.index);
                 self.awaited.push(property.clone());
-                return Some(News { headline, reason, weight: Weight::Passing });
+                return news;
             }
         }
         None
     }
 
     /// Says that an awaited property has come true.
-    fn success(&mut self, world: &World) -> Option<News> {
+    fn success(&mut self, world: &World) -> Option<String> {
         let is_reached = |property: &Unreached| world.progress(property.index) == Some(LivenessProgress::Reached);
         let property = self.awaited.remove(self.awaited.iter().position(is_reached)?);
-        let headline = format!("The property “{}” is now true.", property.name(world));
-        let promise = world.algorithm().properties().get(usize::from(property.index)).map(|it| it.promise);
-        let reason = promise.filter(|it| it.chars().count() <= MAX_REASON_CHARS).unwrap_or_default().to_owned();
-        fits(&headline).then_some(News { headline, reason, weight: Weight::Passing })
+        Some(property.with_promise(format!("The property “{}” is now true.", property.name(world)), world))
     }
 }

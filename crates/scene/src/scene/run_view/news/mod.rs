@@ -5,13 +5,17 @@
 mod effects;
 mod lulls;
 pub mod outcome;
+pub mod overtaken;
+mod totals;
 
 use std::ops::Range;
 use std::rc::Rc;
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::{Act, Directive, LoadName};
 
 use self::lulls::Lulls;
+use self::totals::{Flood, Load};
+use super::outline::ColumnChoice;
 use super::rows::Reading;
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::scene::words::consequence::consequence;
@@ -48,9 +52,22 @@ pub struct News {
     pub headline: String,
     pub reason: String,
     weight: Weight,
+    claim: Option<Claim>,
+}
+
+/// A state that a piece of news describes, and that can end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Claim {
+    /// The liveness property with this index isn't true.
+    Unreached(u8),
+    Obstacle(ProcessId),
 }
 
 impl News {
+    fn new(headline: String, reason: String, weight: Weight) -> News {
+        News { headline, reason, weight, claim: None }
+    }
+
     pub fn is_decision(&self) -> bool {
         self.weight == Weight::Decision
     }
@@ -93,26 +110,34 @@ pub(super) struct Reporter {
     told_obstacles: Vec<String>,
     deposed: Vec<ProcessId>,
     lulls: Lulls,
+    load: Load,
+    floods: Vec<Flood>,
 }
 
 impl ReadStep<'_> {
     fn own_news(&self, weight: Weight) -> News {
-        News { headline: self.narration.headline.clone(), reason: self.narration.reason.clone(), weight }
+        News::new(self.narration.headline.clone(), self.narration.reason.clone(), weight)
     }
 
     /// News with this headline, above the step's own. It's `None` if the headline is too long.
     fn news(&self, headline: String, weight: Weight) -> Option<News> {
-        fits(&headline).then(|| News { headline, reason: self.narration.headline.clone(), weight })
+        fits(&headline).then(|| News::new(headline, self.narration.headline.clone(), weight))
     }
 }
 
 impl Reporter {
-    pub fn read(&mut self, step: &ReadStep<'_>, fills_lulls: bool) -> Option<News> {
+    pub fn read(&mut self, step: &ReadStep<'_>, choice: &ColumnChoice) -> Option<News> {
         if is_wait(step.recording, step.event) && !step.replayed.step.row.has(flags::VIOLATION) {
             return None;
         }
-        let news = self.step_news(step);
-        if fills_lulls { self.lulls.fill(step, news, self.latest_move) } else { news }
+        let (mut news, algorithm) = (self.step_news(step), &**step.recording.algorithm());
+        if choice.is_live && LoadName::Successes.of(algorithm).is_some() {
+            return self.load.fill(step, news);
+        }
+        if choice.is_live && !algorithm.view_spec().overlay.is_empty() {
+            news = totals::reach(&mut self.floods, step, news.is_none()).or(news);
+        }
+        if choice.follows_moves { self.lulls.fill(step, news, self.latest_move) } else { news }
     }
 
     fn step_news(&mut self, step: &ReadStep<'_>) -> Option<News> {
@@ -136,7 +161,8 @@ impl Reporter {
         }
         let is_key = step.key.as_ref().is_some_and(|key| is_new(&mut self.told_keys, key));
         if step.event == 0 || row.has(flags::VIOLATION) {
-            return Some(step.own_news(if step.event == 0 { Weight::Move } else { Weight::Violation }));
+            let news = step.own_news(if step.event == 0 { Weight::Move } else { Weight::Violation });
+            return Some(effects::with_lost_memory(step, news));
         }
         if is_move {
             return Some(self.move_news(step));
@@ -171,6 +197,7 @@ impl Reporter {
         if has_new_disk(step.recording, step.event) {
             return effects::forgotten(step).unwrap_or(news);
         }
+        news = effects::with_lost_memory(step, news);
         let acting = row.at_process().filter(|_| !row.kind.is_fault() && row.kind != EventKind::Local);
         let obstacle = first_obstacle(world, &|process, news| match acting {
             Some(acting) => process == acting,
@@ -193,7 +220,7 @@ impl Reporter {
             news.reason = consequence.headline;
             return news;
         }
-        News { reason: news.headline, ..consequence }
+        News { reason: news.headline, claim: None, ..consequence }
     }
 }
 

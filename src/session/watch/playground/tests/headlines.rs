@@ -1,0 +1,118 @@
+//! Tests that a playground's headline and status say something, and that they agree with the state beside them.
+
+use super::super::assumptions::broken_assumption;
+use super::*;
+use crate::faults::When;
+use crate::sim::Plan;
+
+/// The headlines of the next seconds, each followed by its second line.
+fn told(session: &mut Session, seconds: u64) -> Vec<String> {
+    let mut lines = Vec::new();
+    for _ in 0..seconds {
+        lines.extend(session.live.iter().map(|live| format!("{} {}", live.text.0, live.text.1)));
+        run_for(session, 1);
+    }
+    lines.dedup();
+    lines
+}
+
+fn after(session: &mut Session, pressed: PlayButton, seconds: u64) -> Vec<String> {
+    play(session, PlayMessage::Press(pressed));
+    told(session, seconds)
+}
+
+#[track_caller]
+fn assert_says(lines: &[String], words: &str) {
+    assert!(lines.iter().any(|line| line.contains(words)), "no “{words}” in {lines:#?}");
+}
+
+#[test]
+fn a_headline_that_the_table_has_overtaken_is_dated() {
+    let (mut session, mut dated) = (playground("ricart-agrawala"), 0);
+    play(&mut session, PlayMessage::SetSpeed(50_000));
+    for _ in 0..400 {
+        let is_new = session.run_clock(FRAME_MICROS);
+        let event = session.live.as_ref().expect("a playground").told_event;
+        let row = *session.recording().row(event).expect("it is recorded");
+        if is_new && headline(&session).contains("enters the critical section") {
+            let has_left = session.world().style(row.process) != row.role;
+            assert_eq!(headline(&session).starts_with("Earlier: "), has_left, "{}", headline(&session));
+            dated += u32::from(has_left);
+        }
+    }
+    assert!(dated > 0);
+}
+
+#[test]
+fn a_property_that_comes_true_is_told_by_a_step() {
+    let mut session = playground("invitation");
+    run_for(&mut session, 14);
+    after(&mut session, PlayButton::PartitionOrHeal, 20);
+    let lines = after(&mut session, PlayButton::PartitionOrHeal, 20);
+    assert!(!lines.iter().any(|line| line.starts_with("The property")), "{lines:#?}");
+    assert_says(&lines, "“there is one group” is now true");
+}
+
+#[test]
+fn a_restart_says_what_was_lost_and_then_that_the_replicas_differ() {
+    let mut session = playground("crdt-rga");
+    run_for(&mut session, 8);
+    after(&mut session, PlayButton::CrashOrRestart, 1);
+    let lines = after(&mut session, PlayButton::CrashOrRestart, 20);
+    assert_says(&lines[..1], "restarts and has lost");
+    assert_says(&lines[..1], "text = “c”");
+    assert_says(&lines[1..], "The replicas differ");
+}
+
+#[test]
+fn under_load_the_news_is_about_goodput_and_queues() {
+    for id in ["cascading-failure", "retry-storm", "single-queue", "load-balancing"] {
+        let lines = told(&mut playground(id), 12);
+        assert_says(&lines, "succeeded in the last");
+        assert_says(&lines, "queue reached");
+        assert!(!lines.iter().any(|line| line.contains("finishes request")), "{lines:#?}");
+    }
+    for id in ["hedged-requests", "retry-amplification"] {
+        assert_says(&told(&mut playground(id), 14), " requests succeeded in the last");
+    }
+}
+
+#[test]
+fn the_menu_and_the_key_crash_a_replica_as_the_button_does() {
+    let mut session = playground("cascading-failure");
+    choose(&mut session, Selection::Process(ProcessId(2)), "Crash Replica 2");
+    assert_says(&told(&mut session, 4), "learns that Replica 2 is down");
+    session.update(SelectionMessage::Select(Selection::Process(ProcessId(3))));
+    session.update(ActMessage::Quick(QuickAction::Kill));
+    assert_says(&told(&mut session, 4), "learns that Replica 3 is down");
+}
+
+#[test]
+fn an_overlay_tells_how_far_a_broadcast_got() {
+    assert_says(&told(&mut playground("hyparview"), 8), "Node 1’s broadcast has reached 5 of the 6 processes");
+}
+
+#[test]
+fn a_message_from_a_process_that_has_since_crashed_is_told_as_such() {
+    let mut session = playground("hyparview");
+    session.update(PlaybackMessage::Step(2));
+    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    session.update(PlaybackMessage::Step(1));
+    assert_says(&told(&mut session, 1), "Node 1 sent this message before it crashed.");
+}
+
+#[test]
+fn a_move_in_a_finished_run_says_that_nothing_follows() {
+    let mut session = playground("paxos");
+    run_for(&mut session, 20);
+    assert_says(&after(&mut session, PlayButton::PartitionOrHeal, 1), "Nothing else will happen");
+}
+
+#[test]
+fn a_scripted_fault_breaks_an_assumption_only_once_it_has_happened() {
+    let entry = catalog::find("crdt-rga").expect("it is listed");
+    let cut = Action::Fault(Fault::Isolate { group: vec![ProcessId(0)] });
+    let plan = Plan::new(entry.card).then(When::At(Time(SECOND)), cut);
+    let at = |event| broken_assumption(&crate::session::Shown::with_plan(entry, plan.clone(), 2, event));
+    assert_eq!([at(0), at(1)], [None, Some("reliable links")]);
+}
