@@ -68,14 +68,14 @@ test("in a hand-written lecture, a step's code omits extra parameters, and the l
   const steps = ["?compare=commit-no-failure&embed=1", "#lab=late"].map((link) => ({ show: { own: { title: "A step", link } } }));
   const buffer = Buffer.from(JSON.stringify({ title: "Week 4", steps, remember: "The end" }));
   await page.locator("input[type=file]").first().setInputFiles({ name: "lecture.json", mimeType: "application/json", buffer });
-  await page.getByRole("button", { name: "Present from step 1" }).click();
+  await page.getByRole("button", { name: "Present from slide 1" }).click();
   await page.locator(".sbs-stage").waitFor();
   await press(page, "y");
   const link = await read(page.locator(".room-code"));
   await press(page, "PageDown", "PageDown");
   assert.deepEqual([link, (await orrery(page, "event")) > 0], ["http://orrery.example/?compare=commit-no-failure", true]);
   await press(page, "PageUp");
-  await page.getByRole("progressbar", { name: "Step 2 of 2" }).waitFor();
+  await page.getByRole("progressbar", { name: "Slide 2 of 2" }).waitFor();
   assert.equal(await orrery(page, "event"), 0);
   for (const selector of [".late-curve svg", ".room-slide"]) {
     for (let presses = 0; !(await page.locator(selector).isVisible()); presses++) {

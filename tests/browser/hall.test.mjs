@@ -58,7 +58,7 @@ test("the button, Shift F5 and the search lead there too; the buttons of the ban
   assert.equal(await presenting(page), 1);
   const event = await orrery(page, "event");
   await page.locator(".band-doors").hover();
-  await page.getByRole("button", { name: /Forward one step/ }).click();
+  await page.getByRole("button", { name: "Forward (Page Down)" }).click();
   const next = await orrery(page, "event");
   assert.ok(next > event);
   await press(page, "PageUp", "PageDown");

@@ -36,7 +36,7 @@ test("a lecture is given from Teach: its question, its steps, its votes", async 
   await page.waitForFunction((headline) => !headline.includes(document.querySelector("h1").textContent), consequence);
   await press(page, "Escape");
   await goTo(page, "Teach");
-  await button(page, "Continue at step 2").waitFor();
+  await button(page, "Continue at slide 2").waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -112,7 +112,7 @@ test("Back returns from whatever a place has opened, and then to the run at its 
     await heading(page, place);
   }
   await goTo(page, "Teach");
-  await page.getByRole("button", { name: "Steps and notes: Consensus" }).click();
+  await page.getByRole("button", { name: "Slides and notes: Consensus" }).click();
   await heading(page, "Consensus");
   await move(page, -1);
   await heading(page, "Teach");

@@ -139,7 +139,7 @@ test("a lesson is saved at the part that is open", async (t) => {
 test("a lecture that is saved in one browser plays in a fresh one", async (t) => {
   const { page } = await visit(t, site);
   await goTo(page, "Teach");
-  await button(page, "Steps and notes: Consensus").click();
+  await button(page, "Slides and notes: Consensus").click();
   const saved = await openFresh(t, await saveWith(page, "Save as a web page"));
   const slides = async (page) => {
     await page.locator(".answer").first().waitFor();
@@ -150,7 +150,7 @@ test("a lecture that is saved in one browser plays in a fresh one", async (t) =>
   const title = (page) => page.locator(".room-slide", { hasText: /^Consensus/ }).waitFor();
   await title(saved.page);
   await press(saved.page, "PageDown");
-  await button(page, "Present from step 1").click();
+  await button(page, "Present from slide 1").click();
   assert.deepEqual(await slides(saved.page), await slides(page));
   await press(saved.page, "Escape", "y");
   const again = await openFresh(t, await saveWith(saved.page, "Save the lecture as a web page"));

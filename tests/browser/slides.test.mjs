@@ -41,7 +41,7 @@ test("a step keeps the name that it was given, and a link with present=1 opens o
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await press(page, "F4");
   await page.getByLabel("Title", { exact: true }).fill("Week 3");
-  await page.getByLabel("Your own name for this step").fill("Why B wins");
+  await page.getByLabel("Your own name for this slide").fill("Why B wins");
   await page.getByLabel("Speaker notes").fill("Only for me");
   await painted(page);
   assert.equal(await page.locator(".lecture li > b").textContent(), "Why B wins");
@@ -67,7 +67,7 @@ test("a drawing goes into a lecture by its button and by F4", async () => {
   await button(page, "Add it to your lecture").click();
   await painted(page);
   await press(page, "Escape", "@", "F4");
-  await page.getByRole("alert").getByText(/^Step 2 of “My lecture”/).waitFor();
+  await page.getByRole("alert").getByText(/^Slide 2 of “My lecture”/).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -90,17 +90,17 @@ test("comparisons and charts are lecture steps like any other", async () => {
   const { page, context, faults } = await open(site, { path: "/?compare=commit-no-failure", view: null });
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await press(page, "Home", "ArrowRight", "F4");
-  await page.getByLabel("Your own name for this step").fill("Two or three phases");
+  await page.getByLabel("Your own name for this slide").fill("Two or three phases");
   await page.goto(`${site.base}?algorithm=retry-storm&scenario=storm`);
   await button(page, "Add to lecture").click();
-  await page.getByText(/^Step 2 of “My lecture”: Charts/).waitFor();
+  await page.getByText(/^Slide 2 of “My lecture”: Charts/).waitFor();
   await page.goto(`${site.base}?algorithm=raft&tool=steps`);
   await button(page, "Share").click();
   await button(page, "Add to lecture").click();
-  await page.getByText(/^Step 3 of “My lecture”/).waitFor();
+  await page.getByText(/^Slide 3 of “My lecture”/).waitFor();
   await press(page, "Escape");
   await goTo(page, "Teach");
-  await button(page, "Steps and notes: My lecture").click();
+  await button(page, "Slides and notes: My lecture").click();
   assert.equal(await page.locator(".lecture li > b").first().textContent(), "Two or three phases");
   await button(page, "Copy the link").click();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
@@ -113,7 +113,7 @@ test("comparisons and charts are lecture steps like any other", async () => {
   }
   assert.equal(await hall.page.getByRole("slider").inputValue(), "1");
   await hall.page.reload();
-  await hall.page.getByRole("progressbar", { name: "Step 1 of 3" }).waitFor();
+  await hall.page.getByRole("progressbar", { name: "Slide 1 of 3" }).waitFor();
   await showsOnly(hall.page, "comparison");
   await press(hall.page, "PageDown");
   await showsOnly(hall.page, "charts");
@@ -126,17 +126,17 @@ test("comparisons and charts are lecture steps like any other", async () => {
 test("a lab and a playground are lecture steps too", async () => {
   const { page, context, faults } = await open(site, { path: "/#lab=partition/a0w1w2", view: null });
   await press(page, "F4");
-  await button(page, "Present from step 1").waitFor();
+  await button(page, "Present from slide 1").waitFor();
   await page.goto(`${site.base}?algorithm=raft&page=playground`);
   await page.locator(".play-foot").waitFor();
   await press(page, "F4");
-  await page.getByText(/^Step 2 of “My lecture”/).waitFor();
+  await page.getByText(/^Slide 2 of “My lecture”/).waitFor();
   await goTo(page, "Teach");
   await button(page, "Present: My lecture").click();
   await press(page, "PageDown");
   await page.waitForURL(/#lab=partition\/a0w1w2/);
   await press(page, "Escape");
-  await page.getByText("The lecture is paused at step 1.").first().waitFor();
+  await page.getByText("The lecture is paused at slide 1.").first().waitFor();
   await press(page, "Shift+P");
   await page.locator(".lab.is-room").waitFor();
   await press(page, "PageDown");
@@ -152,7 +152,7 @@ test("a step with a damaged address says so and can be skipped", async () => {
   const steps = ["?compare=missing&embed=1", "?charts=time#run=é"].map((link) => ({ show: { own: { title: "Damaged", link } } }));
   const buffer = Buffer.from(JSON.stringify({ title: "Week 4", steps, remember: "The end" }));
   await page.locator("input[type=file]").first().setInputFiles({ name: "lecture.json", mimeType: "application/json", buffer });
-  await button(page, "Present from step 1").click();
+  await button(page, "Present from slide 1").click();
   for (const text of ["The comparison can’t be opened.", "The charts can’t be opened."]) {
     await page.getByText(text).waitFor();
     assert.doesNotMatch(page.url(), /embed/);

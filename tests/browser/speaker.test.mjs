@@ -36,7 +36,7 @@ test("a lecture is given with Page Down alone, with notes showing, and survives 
   await shows(notes, /^\d\d:\d\d$/);
   const notesText = () => notes.locator("body").innerText();
   for (const [index, step] of CONSENSUS.steps.entries()) {
-    const progress = `Step ${index + 1} of ${CONSENSUS.steps.length}`;
+    const progress = `Slide ${index + 1} of ${CONSENSUS.steps.length}`;
     // A run takes several presses, and everything else takes one.
     let presses = CONSENSUS.steps[index - 1]?.show.run ? 20 : 1;
     while (presses-- > 0 && !(await notesText()).includes(progress)) await press(page, "PageDown");
@@ -57,7 +57,7 @@ test("a lecture is given with Page Down alone, with notes showing, and survives 
       await reload(page);
     } else if (index === 4) {
       await press(page, "Escape");
-      await shows(notes, "Paused at step 5");
+      await shows(notes, "Paused at slide 5");
       await press(page, "Shift+P");
     }
     await page.getByRole("progressbar", { name: progress }).waitFor();
@@ -76,11 +76,11 @@ test("Teach starts at any step and continues a paused lecture, and the remote wo
   const { page, context, faults } = await open(site, PROJECTOR);
   const { ask, consequence } = question(CONSENSUS.steps[4].show.question);
   await goTo(page, "Teach");
-  await button(page, "Steps and notes: Consensus").click();
-  await button(page, "Present from step 5").click();
+  await button(page, "Slides and notes: Consensus").click();
+  await button(page, "Present from slide 5").click();
   await narrates(page, ask);
   const notes = await openNotes(page);
-  await shows(notes, "Step 5 of 8");
+  await shows(notes, "Slide 5 of 8");
   await notes.keyboard.press("PageDown");
   await notes.keyboard.press("PageDown");
   await narrates(page, consequence);
@@ -89,9 +89,9 @@ test("Teach starts at any step and continues a paused lecture, and the remote wo
   await press(page, "Escape");
   await reload(page);
   await goTo(page, "Teach");
-  await button(page, "Continue at step 5").waitFor();
+  await button(page, "Continue at slide 5").waitFor();
   assert.deepEqual(await axe(page), []);
-  await button(page, "Continue at step 5").click();
+  await button(page, "Continue at slide 5").click();
   await narrates(page, consequence);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -101,9 +101,9 @@ test("a step whose question can't be loaded says so and can be skipped", async (
   const prepare = (page) => page.route(/questions\/paxos\.json|texts[^/]*\.json/, (route) => route.abort());
   const { page, context } = await open(site, { ...PROJECTOR, prepare });
   await goTo(page, "Teach");
-  await button(page, "Steps and notes: Consensus").click();
-  await button(page, "Present from step 6").click();
-  await shows(page, "This step couldn't be loaded.");
+  await button(page, "Slides and notes: Consensus").click();
+  await button(page, "Present from slide 6").click();
+  await shows(page, "This slide couldn't be loaded.");
   await press(page, "PageDown");
   await narrates(page, question(CONSENSUS.steps[6].show.question).ask);
   await context.close();
@@ -118,7 +118,7 @@ test("a note is saved while it is typed, and its limit is shown", async () => {
   await press(page, "Escape");
   await reload(page);
   await goTo(page, "Teach");
-  await page.getByRole("button", { name: "Steps and notes" }).first().click();
+  await page.getByRole("button", { name: "Slides and notes" }).first().click();
   assert.equal(await note.inputValue(), "Let them vote.");
   await note.fill("n".repeat(1500));
   await note.blur();

@@ -133,13 +133,15 @@ impl LectureLibrary {
             lecture.steps.push(step);
             // A lecture that fails to parse again would be lost at the next visit.
             match LecturePlan::read(&lecture.to_json()) {
-                Ok(_) => success_notice = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
+                Ok(_) => {
+                    success_notice = Some(format!("Slide {} of “{}”: {title}", lecture.steps.len(), lecture.title))
+                }
                 Err(_) => _ = lecture.steps.pop(),
             }
         });
         match success_notice {
             Some(text) => Response::notify(text),
-            None => Response::refuse("This lecture is full. Remove a step, or start a new lecture.".to_owned()),
+            None => Response::refuse("This lecture is full. Remove a slide, or start a new lecture.".to_owned()),
         }
     }
 }

@@ -169,7 +169,7 @@ impl LectureLibrary {
         }
         if self.has_step_failed_to_load(shown, learning) {
             return Response::refuse(
-                "This step couldn't be loaded. Check your connection, or skip it with Page Down.".into(),
+                "This slide couldn't be loaded. Check your connection, or skip it with Page Down.".into(),
             );
         }
         if self.missing_questions(shown).is_some() {
@@ -291,7 +291,7 @@ fn show_item(item: &LectureItem, shown: &Shown) -> Response {
             Response::of(SessionChange::LeaveQuestion).and(PlaybackChange::SetPlaying(false))
         }
         LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => {
-            let refusal = "This step's drawing is corrupted. Add it to the lecture again.";
+            let refusal = "This slide's drawing is corrupted. Add it to the lecture again.";
             // The drawing covers the run, so digit keys must not answer the run's question.
             Response::of(SessionChange::LeaveQuestion)
                 .and(PlaybackChange::SetPlaying(false))

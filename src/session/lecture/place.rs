@@ -203,7 +203,7 @@ impl LectureLibrary {
         if !(1..=open.lecture.steps.len()).contains(&open.step_number) {
             return Response::default();
         }
-        let text = format!("The lecture is paused at step {}. Press Shift+P to continue.", open.step_number);
+        let text = format!("The lecture is paused at slide {}. Press Shift+P to continue.", open.step_number);
         let progress = step_progress(shown, &open);
         let run_serial = Some(shown.run.opened + u32::from(shown.run.is_placeholder));
         self.interrupted = Some(PausedLecture { open, progress, run_serial, shows_notes });

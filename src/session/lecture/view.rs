@@ -34,7 +34,7 @@ pub struct LectureView {
 /// What only the speaker sees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SpeakerView {
-    /// “Step 3 of 8, 2 minutes”.
+    /// “Slide 3 of 8, 2 minutes”.
     pub progress: String,
     pub title: String,
     pub note: String,
@@ -111,9 +111,9 @@ impl LectureLibrary {
         let step = self.lecture_step();
         let place = match step.map(|step| step.minutes) {
             None => format!("{}: {} minutes", lecture.title, lecture.total_minutes()),
-            Some(0) => format!("Step {} of {step_count}", open.step_number),
-            Some(1) => format!("Step {} of {step_count}, 1 minute", open.step_number),
-            Some(minutes) => format!("Step {} of {step_count}, {minutes} minutes", open.step_number),
+            Some(0) => format!("Slide {} of {step_count}", open.step_number),
+            Some(1) => format!("Slide {} of {step_count}, 1 minute", open.step_number),
+            Some(minutes) => format!("Slide {} of {step_count}, {minutes} minutes", open.step_number),
         };
         let note = step.map_or(String::new(), |step| step.note.clone());
         Some(SpeakerView {

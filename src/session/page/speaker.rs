@@ -13,7 +13,7 @@ const NOTE_LABELS: [&str; 3] = ["Say", "Common mistake", "Ask next"];
 /// The contents of the notes window.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SpeakerNotes {
-    /// “Step 3 of 8, 2 minutes”.
+    /// “Slide 3 of 8, 2 minutes”.
     pub progress: String,
     pub title: String,
     /// Paragraphs, each with its label.
@@ -47,7 +47,7 @@ impl SpeakerNotes {
             ("Correct answer", answer),
             ("Explanation", explanation),
             ("Page Down", next_press),
-            ("Next step", next),
+            ("Next slide", next),
         ]);
         sections.retain(|(_, text)| !text.is_empty());
         SpeakerNotes { progress, title, sections }
@@ -59,10 +59,10 @@ impl SpeakerNotes {
         };
         let advice = match session.workspace.lectures.is_at_paused_lecture(session) {
             true => "Press Shift+P.".to_owned(),
-            false => format!("Go to Teach and click “Continue at step {step_number}”."),
+            false => format!("Go to Teach and click “Continue at slide {step_number}”."),
         };
         SpeakerNotes {
-            progress: format!("Paused at step {step_number}"),
+            progress: format!("Paused at slide {step_number}"),
             title: title.to_owned(),
             sections: vec![("To continue", advice)],
         }
@@ -118,7 +118,7 @@ fn right_answer(session: &Session) -> Option<(String, String)> {
 }
 
 const TO_KEY_EVENT: &str = "Moves to the next key event in this run.";
-const MOVES_ON: &str = "Goes to the next step.";
+const MOVES_ON: &str = "Goes to the next slide.";
 
 /// What Page Down does in the run that is shown.
 fn next_press(session: &Session) -> &'static str {

@@ -30,7 +30,7 @@ pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(presenting) = session.view.presenting else { return html! {} };
     let lecture = session.workspace.lectures.lecture_progress();
     let (number, count) = lecture.unwrap_or_else(|| question_progress(session));
-    let progress_noun = if lecture.is_some() { "Step" } else { "Question" };
+    let progress_noun = if lecture.is_some() { "Slide" } else { "Question" };
     let slide = session.workspace.lectures.lecture_slide(session).map(|slide| {
         html! { <section class="room-slide" aria-live="polite"><p>{ slide.title }</p><h2>{ slide.sentence }</h2></section> }
     });
@@ -70,7 +70,7 @@ fn qr_figure(session: &Session) -> Html {
         (Some(code), _) if is_drawing => (Some(code), "Open this drawing on your phone"),
         (None, _) if is_drawing => (None, "This drawing is too large for a QR code. Share its link instead"),
         (None, _) if session.workspace.lectures.lecture_page_link().is_some() => {
-            (None, "This step is too large for a QR code. Share its link instead")
+            (None, "This slide is too large for a QR code. Share its link instead")
         }
         (Some(code), _) => (Some(code), "Open this run on your phone"),
         (None, Some(scenario_url)) => (
@@ -126,8 +126,8 @@ fn presenter_buttons(dispatch: &Callback<Input>) -> Html {
     };
     html! {
         <div class="band-doors">
-            { control_button(PresentMessage::Back, "Back one step (Page Up)", GlyphKind::IconPrev) }
-            { control_button(PresentMessage::On, "Forward one step (Page Down)", GlyphKind::IconNext) }
+            { control_button(PresentMessage::Back, "Back (Page Up)", GlyphKind::IconPrev) }
+            { control_button(PresentMessage::On, "Forward (Page Down)", GlyphKind::IconNext) }
             { control_button(PresentMessage::Code, "QR code (Y)", GlyphKind::IconShare) }
             { control_button(PresentMessage::ToggleVotes, "Count the votes (V)", GlyphKind::IconTick) }
             { control_button(PresentMessage::ToggleNotes, "Open the speaker notes (N)", GlyphKind::IconList) }

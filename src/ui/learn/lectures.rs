@@ -25,8 +25,8 @@ use crate::ui::widgets::text_field::{TextField, TextKind};
 pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (own, shipped) = session.workspace.lectures.lecture_list();
     let first_step = match session.has_opened_run() {
-        true => format!("Its first step is the run “{}”", session.run.title),
-        false => "Its first step is an example, which you can remove later".to_owned(),
+        true => format!("Its first slide is the run “{}”", session.run.title),
+        false => "Its first slide is an example, which you can remove later".to_owned(),
     };
     html! {
         <>
@@ -39,7 +39,7 @@ pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Restore the deleted lecture" }</button>
                 }
             </p>
-            <p class="hint">{ "Press Page Down to step through a whole lecture, including the answers. Press N to open your notes in a separate window." }</p>
+            <p class="hint">{ "Press Page Down to go through a whole lecture, including the answers. Press N to open your notes in a separate window." }</p>
         </>
     }
 }
@@ -50,7 +50,7 @@ pub fn continue_button(session: &Session, dispatch: &Callback<Input>) -> Html {
     html! {
         <p class="lecture-paused">
             <span>{ format!("The lecture “{title}” is paused.") }</span>
-            <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Resume)}>{ format!("Continue at step {step_number}") }</button>
+            <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::Resume)}>{ format!("Continue at slide {step_number}") }</button>
         </p>
     }
 }
@@ -67,7 +67,7 @@ fn row(lecture: &LectureRow, dispatch: &Callback<Input>) -> Html {
         (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
     html! {
         <li {key}>
-            <button type="button" class="row-link" aria-label={format!("Steps and notes: {}", lecture.title)} title={lecture.question.clone()}
+            <button type="button" class="row-link" aria-label={format!("Slides and notes: {}", lecture.title)} title={lecture.question.clone()}
                 onclick={on_click_send(dispatch, select_message)}>{ lecture.title.clone() }</button>
             <span class="row-fact">{ length }</span>
             <button type="button" aria-label={format!("Present: {}", lecture.title)} onclick={on_click_send(dispatch, present_message)}>{ icon(GlyphKind::IconPresent) }{ "Present" }</button>
@@ -95,7 +95,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
     let opens = move || Ok(Opens::lecture(&saved));
     html! {
         <section class="lecture">
-            { heading(if lecture.title.is_empty() { "Untitled lecture" } else { &lecture.title }, &counted(lecture.steps.len(), "step", "steps"), html! {}) }
+            { heading(if lecture.title.is_empty() { "Untitled lecture" } else { &lecture.title }, &counted(lecture.steps.len(), "slide", "slides"), html! {}) }
             { continue_button(session, dispatch) }
             <p class="lesson-doors">
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Go(Page::Teach.into()))}>{ icon(GlyphKind::IconBack) }{ "All lectures" }</button>
@@ -145,7 +145,7 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
     };
     let present_message = Input::Speaker(SpeakerMessage::PresentFrom(view.id.clone(), index));
     let present_button = html! {
-        <button type="button" class="boxed lecture-start" onclick={dispatch.reform(move |_| present_message.clone())}>{ format!("Present from step {number}") }</button>
+        <button type="button" class="boxed lecture-start" onclick={dispatch.reform(move |_| present_message.clone())}>{ format!("Present from slide {number}") }</button>
     };
     let thumbnail = cached(step.show.clone(), dispatch, |item, _| {
         html! { if let Some(picture) = step_thumbnail(item) { <div class="lecture-thumbnail">{ inline_svg(&picture) }</div> } }
@@ -171,11 +171,11 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
             { thumbnail }
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
-                { icon_button(LectureMessage::MoveStep(index, -1), format!("Move step {number} up"), GlyphKind::IconPrev, index == 0) }
-                { icon_button(LectureMessage::MoveStep(index, 1), format!("Move step {number} down"), GlyphKind::IconNext, index == last_index) }
-                { icon_button(LectureMessage::RemoveStep(index), format!("Remove step {number}"), GlyphKind::IconClose, last_index == 0) }
+                { icon_button(LectureMessage::MoveStep(index, -1), format!("Move slide {number} up"), GlyphKind::IconPrev, index == 0) }
+                { icon_button(LectureMessage::MoveStep(index, 1), format!("Move slide {number} down"), GlyphKind::IconNext, index == last_index) }
+                { icon_button(LectureMessage::RemoveStep(index), format!("Remove slide {number}"), GlyphKind::IconClose, last_index == 0) }
             </span>
-            <TextField label="Your own name for this step" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} kind={TextKind::Line} />
+            <TextField label="Your own name for this slide" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} kind={TextKind::Line} />
             if matches!(step.show, LectureItem::Run(_)) {
                 { text_field("Question to ask before it plays", &step.ask, LectureField::StepQuestion(index), dispatch) }
             }
