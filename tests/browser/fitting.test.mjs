@@ -125,6 +125,7 @@ test("the speeds of a playground and of scenarios are remembered", async () => {
   const afterReload = async (/** @type {string} */ position) => {
     await slider.fill(position);
     await reload(page);
+    await openTool(page, "Steps");
     return slider.getAttribute("aria-valuetext");
   };
   await clickButton(page, "Partition");

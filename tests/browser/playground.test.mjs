@@ -150,6 +150,7 @@ test("the class sends a message with a vector clock, and nothing else happens", 
     await clickButton(page, /^Automatic requests\./);
     await chooseAt(page, "A", /^Send/);
     assert.match(await headline(page), /^A sends .*\(1, 0, 0/);
+    assert.match((await stateTable(page)).A["vector clock"], /^\(1, 0, 0\)/, "the table writes a vector as the headline does");
     await elapse(page, 6);
     assert.match(await headline(page), /receives/);
     assert.equal(Object.values(await stateTable(page)).filter((row) => /[1-9]/.test(Object.values(row).join(" "))).length, 2);

@@ -24,12 +24,12 @@ fn vectors(svg: &str) -> Vec<&str> {
 fn a_drawing_has_the_timestamps_and_the_blanks_that_are_asked_for() {
     let path = file("stamps.txt", DRAWING);
     let cases: [(&[&str], &[&str]); 7] = [
-        (&[], &["(1,0)", "(0,1)", "(2,0)", "(1,2)"]),
-        (&["--counting", "fidge"], &["(1,0)", "(0,1)", "(2,0)", "(2,2)"]),
-        (&["--counting", "no-receipts"], &["(1,0)", "(0,1)", "(2,0)", "(1,1)"]),
-        (&["--counting", "sendings"], &["(1,0)", "(0,0)", "(1,0)", "(1,0)"]),
-        (&["--blank", "receipts"], &["(1,0)", "(0,1)", "(2,0)"]),
-        (&["--blank", "after-first"], &["(1,0)", "(0,1)"]),
+        (&[], &["(1, 0)", "(0, 1)", "(2, 0)", "(1, 2)"]),
+        (&["--counting", "fidge"], &["(1, 0)", "(0, 1)", "(2, 0)", "(2, 2)"]),
+        (&["--counting", "no-receipts"], &["(1, 0)", "(0, 1)", "(2, 0)", "(1, 1)"]),
+        (&["--counting", "sendings"], &["(1, 0)", "(0, 0)", "(1, 0)", "(1, 0)"]),
+        (&["--blank", "receipts"], &["(1, 0)", "(0, 1)", "(2, 0)"]),
+        (&["--blank", "after-first"], &["(1, 0)", "(0, 1)"]),
         (&["--blank", "all"], &[]),
     ];
     for (options, expected) in cases {
@@ -37,13 +37,13 @@ fn a_drawing_has_the_timestamps_and_the_blanks_that_are_asked_for() {
         assert_eq!(vectors(&picture), expected, "{options:?}");
     }
     assert!(answer(&["draw", &path, "--stamps", "matrix"]).contains(">(1,0 | 1,2)<"));
-    assert!(answer(&["draw", &path, "--form", "tikz", "--stamps", "vector"]).contains("1,2"));
+    assert!(answer(&["draw", &path, "--form", "tikz", "--stamps", "vector"]).contains("1, 2"));
 }
 
 #[test]
 fn a_worksheet_without_a_named_clock_has_vector_timestamps() {
     let path = file("worksheet.txt", DRAWING);
-    assert_eq!(vectors(&answer(&["draw", &path, "--blank", "after-first"])), ["(1,0)", "(0,1)"]);
+    assert_eq!(vectors(&answer(&["draw", &path, "--blank", "after-first"])), ["(1, 0)", "(0, 1)"]);
 }
 
 #[test]

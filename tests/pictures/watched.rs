@@ -129,8 +129,8 @@ fn the_proposals_that_end_a_round_of_ben_or_stay_in_the_table() {
         (cell.content.to_string(), cell.was.is_some())
     };
     assert!(narration(&run.recording, 16).headline.starts_with("A has received 3 PROPOSALs"));
-    assert_eq!(proposals_of_a(16), ("[1, –, 1, 1]".to_owned(), true));
-    assert_eq!(proposals_of_a(17), ("[1, –, 1, 1]".to_owned(), false));
+    assert_eq!(proposals_of_a(16), ("(1, –, 1, 1)".to_owned(), true));
+    assert_eq!(proposals_of_a(17), ("(1, –, 1, 1)".to_owned(), false));
 }
 
 #[test]

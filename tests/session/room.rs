@@ -121,7 +121,7 @@ fn a_drawing_is_one_step_of_a_lecture() {
     session.update(QuestionMessage::Arrive);
     session.update(PresentMessage::On);
     let (title, picture) = session.lecture_drawing().expect("the second step");
-    assert!(title == "Vector clocks" && texts(&picture).contains("(1,0,0)"));
+    assert!(title == "Vector clocks" && texts(&picture).contains("(1, 0, 0)"));
     assert!(session.workspace.drawing.run.events.is_empty(), "the desk stays as it is");
     session.update(PresentMessage::On);
     assert_eq!(session.lecture_progress(), Some((3, 3)));

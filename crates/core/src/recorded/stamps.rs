@@ -163,7 +163,7 @@ impl ClockRule {
         let row = |row: &[u64]| row.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
         match self.clock {
             LogicalClock::Lamport => row(stamp),
-            LogicalClock::Vector => format!("({})", row(stamp)),
+            LogicalClock::Vector => format!("({})", row(stamp).replace(',', ", ")),
             LogicalClock::Hybrid => format!("{}.{}", stamp[0], stamp[1]),
             LogicalClock::Matrix => {
                 format!("({})", stamp.chunks(process_count.max(1)).map(row).collect::<Vec<_>>().join(" | "))

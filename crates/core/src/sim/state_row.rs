@@ -253,7 +253,7 @@ impl Display for StateCell {
                 write!(f, "compacted up to {}", first - 1)
             }
             _ if self.items().is_empty() => f.write_str("empty"),
-            StateCell::Slots(_) => write!(f, "[{}]", items()),
+            StateCell::Slots(_) => write!(f, "({})", items()),
             StateCell::Log { committed: committed @ 1.., .. } => write!(f, "{} (committed up to {committed})", items()),
             _ => f.write_str(&items()),
         }

@@ -33,7 +33,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             origination(
                 key,
                 BROADCASTING,
-                format!("{me} broadcasts {m} in a DATA message with the vector {}.", after.v.to_value()),
+                format!("{me} broadcasts {m} in a DATA message with the vector {}.", StateCell::slots(after.v.iter())),
                 reason,
             )
         }
@@ -49,7 +49,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
 fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narration> {
     let (me, before, after) = (step.me, step.before?, step.after);
     let (origin, message) = (data.key.0, &data.payload);
-    let (m, vector) = (message.name(origin), message.stamp.to_value());
+    let (m, vector) = (message.name(origin), StateCell::slots(message.stamp.iter()));
     if step.ignore_reason().is_some() || origin == me {
         return Some(Narration::routine(format!("{me} ignores {carrier} because it already has {m}.")));
     }
@@ -87,7 +87,7 @@ fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narra
 fn held_back(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Narration {
     let (me, origin, message) = (step.me, data.key.0, &data.payload);
     let key = (origin, message.stamp[origin.index()]);
-    let (m, vector) = (broadcast_name(key), message.stamp.to_value());
+    let (m, vector) = (broadcast_name(key), StateCell::slots(message.stamp.iter()));
     let missing = step.after.first_missing(origin, message);
     let reason = match missing {
         Some(missing) => format!(
