@@ -166,6 +166,7 @@ impl Session {
     }
 
     /// A session for a caller that opens a run right away, so that no scenario has to be recorded first.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn blank() -> Session {
         let entry = &catalog::loaded()[0];
         Session::with_plan(entry, Plan::new(entry.card), 1, 0)

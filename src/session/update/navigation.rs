@@ -34,6 +34,7 @@ impl Session {
     }
 
     /// Makes the current run the user's own, which ends the home page.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn adopt_run(&mut self) {
         self.navigation.is_run_unopened = false;
         self.follow_with_route();
