@@ -97,11 +97,22 @@ test("beside the drawer, the picture keeps 600 px and Causality offers a cut at 
   await context.close();
 });
 
+test("a pinned event keeps its vector timestamp", async () => {
+  const { page, context } = await openPaused("vector-clock");
+  await skip(page, 7);
+  const tool = await openTool(page, "Causality");
+  await tool.getByRole("switch", { name: "Cut" }).click();
+  await clickButton(page, /^Pin this event/);
+  assert.ok((await paintedAfter(page, 3)).includes(await tool.locator(".picked code").first().textContent()));
+  await context.close();
+});
+
 test("a frame on the scrubber marks the part of the run that the Timeline shows", async () => {
   const { page, context } = await openPaused("raft");
   const frame = () => page.locator(".play-track, .story").evaluate((track) => parseFloat(getComputedStyle(track, "::before").width) / track.clientWidth);
   const fitsTheFrame = async () => {
     await openTool(page, "Causality");
+    await clickButton(page, /^Timeline$/);
     const usual = await frame();
     await clickButton(page, /^Fit$/);
     assert.ok(usual > 0 && usual < 0.7 && (await frame()) > 0.9, `${usual}, and then ${await frame()}`);

@@ -7,7 +7,8 @@ use orrery::catalog;
 use orrery::faults::Fault;
 use orrery::model::{ProcessId, Time, Value};
 use orrery::paint::svg::{SvgOptions, svg};
-use orrery::scene::draw::display_list::{DisplayList, HitTarget};
+use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
+use orrery::scene::draw::glyph::GlyphKind;
 use orrery::scene::draw::path::Point;
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::draw::theme::Theme;
@@ -336,4 +337,19 @@ fn in_a_tight_column_each_name_is_nearest_to_its_own_disc() {
 #[test]
 fn kinds_of_message_that_share_a_color_differ_in_shape() {
     golden("network_many_kinds.svg", &as_svg(&newest(&playground("hyparview", 60)).list, Theme::Light));
+}
+
+#[test]
+fn a_crash_that_a_program_models_itself_looks_like_a_crash() {
+    let has_cross = |recording: &Recording| {
+        newest(recording)
+            .list
+            .items
+            .iter()
+            .any(|item| matches!(item, DrawItem::Glyph(glyph) if glyph.kind == GlyphKind::Crash))
+    };
+    let healthy = playground("cascading-failure", 1);
+    let offer =
+        healthy.algorithm().offers().iter().position(|offer| offer.name == "kill").expect("it is offered") as u8;
+    assert!(!has_cross(&healthy) && has_cross(&after(&healthy, &Action::Request { process: B, offer, argument: 0 })));
 }

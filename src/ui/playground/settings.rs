@@ -25,8 +25,8 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 { status(shown, dispatch) }
                 // A presentation has no top bar.
                 if shown.view.presenting.is_some() {
-                    <button type="button" class="boxed play-share" aria-label="Share" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Share))}>
-                        { sized_icon(GlyphKind::IconShare, 22, "") }if !is_drawer_open { { "Share" } }
+                    <button type="button" class="boxed play-share" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Share))}>
+                        { sized_icon(GlyphKind::IconShare, 22, "") }{ "Share" }
                     </button>
                     { tools_button(None, is_drawer_open, false, dispatch) }
                 }

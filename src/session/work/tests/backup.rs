@@ -138,7 +138,7 @@ fn a_backup_carries_the_ticks_on_the_route_and_replaces_none() {
 }
 
 /// The keys that hold a preference or the state of one tab, and no work.
-const KEYS_WITHOUT_WORK: [&str; 9] = [
+const KEYS_WITHOUT_WORK: [&str; 10] = [
     "exported",
     "followed",
     "keys",
@@ -146,6 +146,7 @@ const KEYS_WITHOUT_WORK: [&str; 9] = [
     "open-program",
     "presenting",
     "single-keys",
+    "speed",
     "theme",
     "warned-of-expiry",
 ];

@@ -1,5 +1,7 @@
 //! Draws the now line, the process at the end of each lane, and each lane's name and role.
 
+use orrery_core::internal::LoadName;
+
 use super::geometry::Geometry;
 use super::options::RunOptions;
 use super::rich_text::{Span, TextBlock};
@@ -216,12 +218,13 @@ pub fn draw_disc(
     let Some(host) = input.world.host(process) else { return };
     let question = options.open_question().filter(|question| question.stop <= input.event);
     let (is_highlighted, sizes) = (question.is_some_and(|it| it.about == Some(process)), Sizes::of(options.screen));
-    let is_down = host.status() == ProcessStatus::Crashed;
-    let has_declared_role = input.world.algorithm().declared_role(process).is_some();
+    // An algorithm that models crashes itself shows a process that is down as retired.
+    let is_modeled_down = input.world.style(process) == RoleStyle::Retired
+        && LoadName::Crash.of(&**input.recording.algorithm()).is_some();
+    let status = if is_modeled_down { ProcessStatus::Crashed } else { host.status() };
+    let is_down = status == ProcessStatus::Crashed;
     let (fill, edge) = match input.world.style(process) {
         _ if is_down => (Tone::Raised, Stroke::new(Tone::Ink2, 1.75).dash(Dash::Of(3.0, 3.0))),
-        // Built-in algorithms also use this style for processes that only wait, which mustn't look dead.
-        RoleStyle::Retired if tint.is_none() && has_declared_role => (Tone::Raised, Stroke::new(Tone::Ink2, 1.25)),
         RoleStyle::Leader => (Tone::Tint(Hue::Amber), Stroke::new(Tone::Hue(Hue::Amber), 2.5)),
         RoleStyle::Holder => (Tone::Tint(Hue::Magenta), Stroke::new(Tone::Hue(Hue::Magenta), 2.5)),
         _ => tint.map_or((Tone::Canvas, Stroke::new(Tone::Ink0, 1.75)), |hue| {
@@ -236,7 +239,7 @@ pub fn draw_disc(
         let tone = if is_down { Tone::Ink1 } else { Tone::Ink0 };
         list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, tone).middle());
     }
-    let symbol = match host.status() {
+    let symbol = match status {
         ProcessStatus::Crashed => Some((GlyphKind::Crash, Hue::Red)),
         ProcessStatus::Paused => Some((GlyphKind::Pause, Hue::Amber)),
         ProcessStatus::Up => {

@@ -195,7 +195,12 @@ impl<'a> Labeler<'a> {
             let area = Rect::centred(mark.at + pt(x * reach.x, y * reach.y), width, height);
             (self.placer.inside(area), 0.08 * f32::from(order))
         };
-        let area = self.placer.best(sides.iter().zip(0..).map(candidate), max_cost)?;
+        // A timestamp also has to clear the letter that Causality puts on its event.
+        let farther = || {
+            let sides = sides.iter().filter(|_| step.is_some_and(|step| step.is_timestamp));
+            self.placer.best(sides.zip(0..).map(|((x, y), order)| candidate((&(1.3 * x, 1.3 * y), order))), max_cost)
+        };
+        let area = self.placer.best(sides.iter().zip(0..).map(candidate), max_cost).or_else(farther)?;
         self.placer.block(area);
         Some(Label { target: HitTarget::Event(mark.event), area, text, frame: Frame::None, anchor: mark.at })
     }
