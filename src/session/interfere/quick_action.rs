@@ -3,7 +3,7 @@
 use orrery_core::internal::LoadName;
 
 use crate::faults::Fault;
-use crate::model::{MILLISECOND, MessageId, ProcessId};
+use crate::model::{MILLISECOND, MessageId, ProcessId, RoleStyle};
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::QuickAction;
 use crate::session::shown::Shown;
@@ -16,10 +16,11 @@ pub const DELAY_STEP_US: u64 = 20 * MILLISECOND;
 pub(in crate::session) fn crash_action(shown: &Shown, process: ProcessId) -> Action {
     let world = shown.world();
     let declared = LoadName::Crash.of(&**world.algorithm()).filter(|_| shown.is_live());
-    match world.offers_at(process).find(|(_, kind)| Some(kind.name) == declared) {
-        Some((offer, _)) => Action::Request { process, offer, argument: world.fresh_argument(offer) },
-        None => Action::Fault(Fault::Crash { process }),
-    }
+    let offer = world.offers_at(process).find(|(_, kind)| Some(kind.name) == declared).map(|(offer, _)| offer);
+    let request = offer.map(|offer| Action::Request { process, offer, argument: world.fresh_argument(offer) });
+    // A process that refuses the request gets an ordinary crash, unless it's down already.
+    let applies = |request: &Action| world.refusal(request).is_none() || world.style(process) == RoleStyle::Retired;
+    request.filter(applies).unwrap_or(Action::Fault(Fault::Crash { process }))
 }
 
 impl Shown {

@@ -88,6 +88,13 @@ fn the_menu_and_the_key_crash_a_replica_as_the_button_does() {
 }
 
 #[test]
+fn a_process_without_a_modeled_crash_can_still_be_crashed() {
+    let mut session = playground("cascading-failure");
+    choose(&mut session, Selection::Process(ProcessId(0)), "Crash Balancer");
+    assert!(session.world().host(ProcessId(0)).is_some_and(|host| host.state.is_none()));
+}
+
+#[test]
 fn an_overlay_tells_how_far_a_broadcast_got() {
     assert_says(&told(&mut playground("hyparview"), 8), "Node 1’s broadcast has reached 5 of the 6 processes");
 }

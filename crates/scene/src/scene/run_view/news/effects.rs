@@ -158,7 +158,9 @@ pub(super) fn with_lost_memory(step: &ReadStep<'_>, mut news: News) -> News {
     };
     let crash = recording.interesting().iter().rfind(is_crash);
     let old = crash.and_then(|at| Reading::of(&recording.world_at(at.saturating_sub(1)), process, world.true_time()));
-    let changed = old.zip(step.after).map_or(Vec::new(), |(old, new)| changed_cells(world, &old, new));
+    let mut changed = old.zip(step.after).map_or(Vec::new(), |(old, new)| changed_cells(world, &old, new));
+    // Recovery may change a stored value, such as a count of restarts, but that isn't a loss.
+    changed.retain(|(heading, _)| !step.after.is_some_and(|new| is_on_disk(world, new, heading)));
     let has_disk = world.algorithm().uses_storage(process);
     let what = if has_disk { "what wasn’t on disk" } else { "its state" };
     let lost = changed.iter().filter(|(name, cell)| !name.is_empty() && *cell != StateCell::Blank);
@@ -173,6 +175,14 @@ pub(super) fn with_lost_memory(step: &ReadStep<'_>, mut news: News) -> News {
         false => format!("{process} restarts with no memory of what happened before its crash."),
     });
     news
+}
+
+/// Whether the cell with this heading survives a crash.
+fn is_on_disk(world: &World, reading: &Reading, heading: &'static str) -> bool {
+    let column = world.algorithm().view_spec().columns.iter().find(|column| column.heading == heading);
+    let name = column.map_or(heading, |column| column.name);
+    let is_declared = reading.row.on_disk.contains(&name) || column.is_some_and(|column| column.is_on_disk);
+    reading.variable(name).map_or(is_declared, |variable| variable.durable)
 }
 
 /// Says what a process that restarts with an empty disk had stored on the old one.
