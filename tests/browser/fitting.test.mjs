@@ -146,3 +146,16 @@ test("the speeds of a playground and of scenarios are remembered", async () => {
   assert.equal(await afterReload("3"), "2× speed");
   await context.close();
 });
+
+test("a step restyles only a small part of the page", async () => {
+  const { page, context } = await open(site);
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await skip(page, 100);
+  await site.browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await press(page, "ArrowRight");
+  const { traceEvents } = JSON.parse(await site.browser.stopTracing());
+  const restyled = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").reduce((sum, { args }) => sum + (args.elementCount ?? 0), 0);
+  const all = await page.locator("*").count();
+  assert.ok(restyled > 0 && restyled < all / 3, `${restyled} of ${all} elements`);
+  await context.close();
+});

@@ -294,15 +294,18 @@ pub fn element(id: &str) -> Option<Element> {
 /// Writes the text of the element with this id, if there is one. Only for elements that are drawn without any.
 pub fn set_text(id: &str, text: &str) {
     if let Some(element) = element(id) {
-        element.set_text_content(Some(text));
+        // Replacing the text's node would make the browser match the style rules again.
+        let node = element.first_child().filter(|node| node.node_type() == web_sys::Node::TEXT_NODE);
+        node.unwrap_or(element.into()).set_text_content(Some(text));
     }
 }
 
 /// Sets properties of an element's own style: the content security policy forbids the attribute.
 pub fn set_style(id: &str, properties: &[(&str, String)]) {
     if let Some(element) = element(id).and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+        let style = element.style();
         // These properties exist everywhere.
-        properties.iter().for_each(|(name, value)| _ = element.style().set_property(name, value));
+        properties.iter().for_each(|(name, value)| _ = style.set_property(name, value));
     }
 }
 

@@ -62,8 +62,11 @@ fn target_of(id: &str) -> Option<HitTarget> {
     }
 }
 
-/// The buttons that these hits need, by id, in the order of the Tab key.
-fn wanted_buttons(hits: &[Hit]) -> Vec<(String, Rect, &str)> {
+/// A button's id, area, and label.
+pub type MarkButton = (String, Rect, String);
+
+/// The buttons that these hits need, in the order of the Tab key.
+fn wanted_buttons(hits: &[Hit]) -> Vec<MarkButton> {
     let (mut processes, mut messages) = (Map::new(), Map::new());
     for hit in hits {
         match (hit.id, hit.shape) {
@@ -81,18 +84,24 @@ fn wanted_buttons(hits: &[Hit]) -> Vec<(String, Rect, &str)> {
     }
     let processes = processes.iter().take(MAX_PROCESS_BUTTONS).map(|(id, mark)| (format!("mark-process-{id}"), mark));
     let messages = messages.iter().map(|(id, mark)| (format!("mark-message-{id}"), mark));
-    processes.chain(messages).map(|(id, (area, label))| (id, *area, *label)).collect()
+    processes.chain(messages).map(|(id, (area, label))| (id, *area, (*label).to_owned())).collect()
 }
 
 /// Adds, moves, and removes buttons to match the picture. A button that stays keeps the focus.
-pub fn update(hits: &[Hit]) -> Option<()> {
+/// `placed` remembers the buttons between calls, because a step leaves most of them as they are.
+pub fn update(hits: &[Hit], placed: &mut Vec<MarkButton>) -> Option<()> {
     let (container, wanted) = (browser::element(CONTAINER_ID)?, wanted_buttons(hits));
     let children = container.children();
     let existing: Vec<Element> = (0..children.length()).filter_map(|index| children.item(index)).collect();
-    existing.iter().filter(|button| wanted.iter().all(|(id, ..)| *id != button.id())).for_each(Element::remove);
+    let is_wanted = |id: String| wanted.iter().any(|(wanted, ..)| *wanted == id);
+    existing.iter().filter(|button| !is_wanted(button.id())).for_each(Element::remove);
     let mut next: Option<Element> = None;
-    for (id, area, label) in wanted.iter().rev() {
+    for mark @ (id, area, label) in wanted.iter().rev() {
         let button = match browser::element(id) {
+            Some(button) if placed.contains(mark) => {
+                next = Some(button);
+                continue;
+            }
             Some(button) => button,
             None => {
                 let button = browser::document()?.create_element("button").ok()?;
@@ -106,6 +115,7 @@ pub fn update(hits: &[Hit]) -> Option<()> {
         place(id, *area);
         next = Some(button);
     }
+    *placed = wanted;
     let opener = container.get_attribute(OPENER).filter(|_| browser::element(POPOVER_ID).is_none())?;
     container.remove_attribute(OPENER).ok()?;
     (browser::has_lost_focus() && browser::focus(&opener)).then_some(())

@@ -56,6 +56,7 @@ pub struct CalmPicture {
     reduces_motion: bool,
     /// Text of the picture for screen readers, as it was last written.
     description: String,
+    mark_buttons: Vec<marks::MarkButton>,
     /// Position of the playhead along time, as it was painted last, px.
     playhead_px: f32,
     is_vertical: bool,
@@ -84,6 +85,7 @@ impl CalmPicture {
             colours: Rc::new(Colours::of(Theme::Light)),
             reduces_motion: false,
             description: String::new(),
+            mark_buttons: Vec::new(),
             playhead_px: 0.0,
             is_vertical: false,
             needs_fitting: true,
@@ -159,7 +161,7 @@ impl CalmPicture {
             return;
         }
         self.move_handles();
-        marks::update(&self.surface.list.hits);
+        marks::update(&self.surface.list.hits, &mut self.mark_buttons);
         let acting = shown.recording().row(shown.playback.event).and_then(|row| row.at_process());
         let lane = geometry.lanes.iter().find(|(process, _)| Some(*process) == acting).map(|(_, lane)| *lane);
         let event = Some(shown.playback.event);

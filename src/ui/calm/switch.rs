@@ -21,7 +21,7 @@ pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         html! {
             <button type="button" aria-label={name} aria-pressed={if picture == current { "true" } else { "false" }}
                 onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Picture(picture)))}>
-                <svg viewBox="0 0 16 16" aria-hidden="true"><path d={icon} /></svg><span>{ name }</span>
+                <svg viewBox="0 0 16 16" aria-hidden="true"><path d={icon} /></svg><span class="picture-name">{ name }</span>
             </button>
         }
     };
