@@ -9,6 +9,7 @@ import { PAGE } from "./folder.js";
 import { arrangeHead } from "./head.js";
 import { writeIisSettings } from "./iis.js";
 import { prepareForOffline } from "./offline.js";
+import { addressPreviews } from "./previews.js";
 import { writeSingleFile } from "./single-file.js";
 import { switchToXz } from "./xz.js";
 
@@ -23,6 +24,7 @@ function minify(/** @type {string} */ name) {
   if (extname(name) === ".css") rewrite((style) => transformSync(style, { minify: true, loader: "css" }).code);
 }
 
+if (process.env.ORRERY_URL) addressPreviews(folder, process.env.ORRERY_URL);
 if (!isQuick) readdirSync(folder).forEach(minify);
 switchToXz(folder);
 arrangeHead(folder);
