@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, backTo, goTo, open, orrery, painted, press, ready, reload, start } from "./harness.mjs";
+import { axe, backTo, goTo, open, openTool, orrery, painted, press, ready, reload, start } from "./harness.mjs";
 import { clickButton } from "./live.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -74,6 +74,11 @@ test("a cut is two clicks from the home page, and it survives the guide and a re
   assert.equal(await cut(page).textContent(), events);
   await reload(page);
   assert.equal(await cut(page).textContent(), events);
+  await find(page, "playground");
+  await page.waitForURL((address) => !address.searchParams.has("cut"));
+  await backTo(page, /cut=/);
+  await openTool(page, "Causality");
+  assert.equal(await cut(page).textContent(), events, "Back from another run restores the cut");
   await page.goto(page.url().replace(/cut=[\d.]+/, "cut=0.999999.1"));
   assert.match(await cut(page).textContent(), /A0 B2 C0/);
 });

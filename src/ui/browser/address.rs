@@ -121,9 +121,9 @@ pub fn named_cut() -> Option<Vec<u32>> {
 }
 
 /// The same address of a run, but it names the cut, which a run's link doesn't hold.
-fn with_cut(address: String, session: &Session) -> String {
-    let Some(cut) = session.causality.cut.as_ref().filter(|_| session.is_watched()) else { return address };
-    let counts: Vec<String> = cut.0.iter().map(u32::to_string).collect();
+fn with_cut(address: String, cut: Option<&[u32]>) -> String {
+    let Some(cut) = cut else { return address };
+    let counts: Vec<String> = cut.iter().map(u32::to_string).collect();
     let separator = if address.contains('?') { '&' } else { '?' };
     address.replacen('#', &format!("{separator}cut={}#", counts.join(".")), 1)
 }
@@ -211,7 +211,8 @@ impl Address {
         let is_unnamed = holds_run(&old_fragment) && !Attempt::is_link(&old_fragment);
         match self.route.page {
             Page::Run if is_new_run && is_unnamed && !session.run.left.is_empty() => {
-                write_entry(HistoryEntry::Current, &browser::address_with(&session.run.left), None);
+                let address = with_cut(browser::address_with(&session.run.left), named_cut().as_deref());
+                write_entry(HistoryEntry::Current, &address, None);
             }
             Page::Run if !is_new_run && !browser::has_own_page() => {
                 if is_unnamed {
@@ -289,7 +290,8 @@ impl Address {
             let entry = if fragment == browser::fragment() { HistoryEntry::Current } else { entry };
             // Whoever copies the address gives others the view that they see.
             let address = with_view(&browser::address_with(&fragment), session.pins.picture, session.open_tool());
-            write_entry(entry, &with_cut(address, session), None);
+            let cut = session.causality.cut.as_ref().filter(|_| session.is_watched());
+            write_entry(entry, &with_cut(address, cut.map(|cut| &cut.0[..])), None);
             return fragment;
         }
         if entry == HistoryEntry::New {
