@@ -100,7 +100,7 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Go(Page::Teach.into()),
         },
         InputCommand {
-            name: "Continue the lecture at its next step",
+            name: "Continue the lecture at its next slide",
             synonyms: &["next slide", "stop improvising"],
             input: Input::Speaker(SpeakerMessage::NextStep),
         },
