@@ -414,7 +414,8 @@ fn a_run_that_ends_short_of_its_goal_counts_as_a_violation() {
         .flat_map(|entry| (entry.scenarios)().into_iter().map(move |shipped| Session::shipped(entry, shipped)));
     let violates_only_liveness = |session: &Session| {
         let recording = session.recording();
-        recording.head().violations().is_empty() && session.narration(recording.last()).reason.contains("This violates")
+        recording.head().violations().is_empty()
+            && session.narration(recording.last()).reason.contains("which violates")
     };
     let mut session = scenarios.find(violates_only_liveness).expect("a scenario that gets stuck");
     let last = session.recording().last();

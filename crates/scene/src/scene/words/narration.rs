@@ -81,18 +81,22 @@ fn with_violation(
 ) -> Narration {
     let safety = replayed.after.violations().iter().find(|violated| violated.event == event);
     let safety = safety.map(|first| (first.property, first.violation.sentence.clone()));
-    let is_stuck_after_move = safety.is_none() && is_move;
+    let is_stuck = safety.is_none();
     let Some((index, what)) = safety.or_else(|| unreached_property(&replayed.after)) else { return narration };
     let property = property_label(&replayed.after, index, replayed.step.row.at_process());
     let what = sentence::with_full_stop(sentence::capital(&what));
     let step = std::mem::take(&mut narration.headline);
-    let verdict = format!("This violates the property “{property}.”");
+    let verdict = match is_stuck {
+        // The last step of a run that gets stuck is usually not to blame.
+        true => format!("Nothing else will happen, which violates “{property}.”"),
+        false => format!("This violates the property “{property}.”"),
+    };
     // The step's own reason often explains the disabled rule, so it stays if there is room.
     let with_reason = format!("{step} {} {verdict}", narration.reason);
     let keeps_reason = !narration.reason.is_empty() && with_reason.chars().count() <= MAX_REASON_CHARS;
     (narration.headline, narration.reason) = match fits(&what) {
         // The move stays in the headline, and another one may still get the run going again.
-        _ if is_stuck_after_move => {
+        _ if is_stuck && is_move => {
             let is_sentence = fits(&what) && !is_program(&replayed.after);
             let what = if is_sentence { what + " " } else { String::new() };
             (step, format!("{what}Nothing else will happen by itself, so the property “{property}” stays false."))

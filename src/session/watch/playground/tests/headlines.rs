@@ -123,3 +123,30 @@ fn a_scripted_fault_breaks_an_assumption_only_once_it_has_happened() {
     let at = |event| broken_assumption(&crate::session::Shown::with_plan(entry, plan.clone(), 2, event));
     assert_eq!([at(0), at(1)], [None, Some("reliable links")]);
 }
+
+#[test]
+fn a_follower_isnt_blamed_while_its_leader_lacks_a_quorum() {
+    let mut session = playground("raft");
+    run_for(&mut session, 8);
+    after(&mut session, PlayButton::PartitionOrHeal, 0);
+    let lines = after(&mut session, PlayButton::MainRequest, 12);
+    assert_says(&lines, "can’t commit x=1");
+    assert!(!lines.iter().any(|line| line.contains("hasn’t applied")), "{lines:#?}");
+}
+
+#[test]
+fn the_last_step_isnt_blamed_for_a_deadlock() {
+    let mut session = playground("ricart-agrawala");
+    run_for(&mut session, 3);
+    choose(&mut session, Selection::Process(ProcessId(0)), "Crash A");
+    run_for(&mut session, 8);
+    assert_says(&after(&mut session, PlayButton::CrashOrRestart, 10), "Nothing else will happen, which violates");
+}
+
+#[test]
+fn a_summary_of_the_load_counts_lost_messages() {
+    let mut session = playground("load-balancing");
+    run_for(&mut session, 3);
+    choose(&mut session, Selection::Process(ProcessId(1)), "Crash Server 1");
+    assert_says(&told(&mut session, 12), "One message was lost.");
+}

@@ -2,8 +2,8 @@
 
 use orrery_core::internal::typical_delay;
 
-use super::{Claim, News, ReadStep, Weight, effects, fits, is_new};
-use crate::model::Time;
+use super::{Claim, News, ReadStep, Weight, effects, fits, is_new, obstacles};
+use crate::model::{RoleStyle, Time};
 use crate::scene::words::narration::{MAX_REASON_CHARS, is_program};
 use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::sim::{EventKind, LivenessProgress, ProcessStatus, PropertyKind, PropertyStatus, World, flags};
@@ -129,7 +129,9 @@ impl Lulls {
             news = Some(News { weight: Weight::Passing, ..lie });
         } else if is_idle || moved.is_some() && is_long_ago(self.checked_at) {
             self.checked_at = row.at;
-            news = self.stall(world, has_fault);
+            // A leader's obstacle has been told, and it explains a stall better than what its followers lack.
+            let is_explained = obstacles(world).any(|(process, _)| world.style(process) == RoleStyle::Leader);
+            news = self.stall(world, has_fault).filter(|_| is_idle || !is_explained);
             news = news.or_else(|| effects::backlog(world).filter(|news| is_new(&mut self.told, &news.headline)));
         }
         if news.is_none() && !step.narration.is_routine {

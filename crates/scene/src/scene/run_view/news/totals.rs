@@ -18,6 +18,7 @@ const REACTION_DELAYS: u64 = 3;
 pub(super) struct Load {
     since: Option<Time>,
     successes: u32,
+    lost_messages: u32,
     longest_queue: i64,
     earlier_successes: Option<u32>,
     /// The latest step that gave a reason, which may explain why nothing succeeds.
@@ -31,6 +32,9 @@ impl Load {
         if matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request) {
             self.measure(world, row.process);
         }
+        let sent = step.recording.sent_between(step.event, step.event).filter_map(|it| step.recording.message(it));
+        self.lost_messages += sent.filter(|message| message.ended == step.event).count() as u32;
+        self.lost_messages += u32::from(row.kind.is_lost_arrival());
         if self.successes == 0 && !step.narration.reason.is_empty() && !row.kind.is_injected_fault() {
             self.example = Some(format!("{} {}", step.narration.headline, step.narration.reason));
         }
@@ -77,8 +81,14 @@ impl Load {
         let verb = if down.len() == 1 { "is" } else { "are" };
         let earlier =
             self.earlier_successes.map(|count| format!("In the period before, {} succeeded.", requests(count)));
+        let lost = match self.lost_messages {
+            0 => None,
+            1 => Some("One message was lost.".to_owned()),
+            count => Some(format!("{count} messages were lost.")),
+        };
         let sentences = [
             (!down.is_empty()).then(|| format!("{} {verb} down.", names(&down))),
+            lost.filter(|_| self.successes > 0),
             self.example.clone().filter(|_| self.successes == 0).or(earlier),
         ];
         News::new(headline, sentences.into_iter().flatten().collect::<Vec<_>>().join(" "), Weight::Passing)
