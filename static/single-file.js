@@ -57,6 +57,12 @@ globalThis.orreryFiles = (() => {
   /** This page as it was built, without anything to open. */
   const blankPage = () => textOf("single-file/before") + content("orrery-files") + textOf("single-file/after");
 
+  /** A title slide's address doesn't name its lecture. After a reload the tab remembers it, but a bookmark needs the saved one. */
+  function isLinkToTitleSlide() {
+    const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+    return arrival?.type === "navigate" && new URLSearchParams(location.search).get("page") === "title-slide";
+  }
+
   /**
    * Goes to the address that the page was saved with, and returns the files that it is to open.
    * After a reload, or if someone followed a link into this file, the address has a run already, and that one counts.
@@ -64,7 +70,7 @@ globalThis.orreryFiles = (() => {
    */
   function applyOpens() {
     if (content("orrery-opens") === "" || location.hash.length > 1 || history.state !== null) return null;
-    if (/[?&](guide|page)=/.test(location.search)) return null;
+    if (/[?&](guide|page)=/.test(location.search) && !isLinkToTitleSlide()) return null;
     try {
       /** @type {{ address?: string, run?: string | null, files?: { name: string, text: string }[] }} */
       const { address = "", run = null, files = [] } = JSON.parse(decoder.decode(fromBase64(content("orrery-opens"))));

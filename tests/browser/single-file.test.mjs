@@ -155,6 +155,10 @@ test("a lecture that is saved in one browser plays in a fresh one", async (t) =>
   await press(saved.page, "Escape", "y");
   const again = await openFresh(t, await saveWith(saved.page, "Save the lecture as a web page"));
   await title(again.page);
+  await again.page.waitForURL(/page=title-slide/);
+  const bookmarked = await again.context.newPage();
+  await bookmarked.goto(again.page.url());
+  await title(bookmarked);
   assert.deepEqual(await saved.faults(), []);
 });
 
