@@ -51,6 +51,7 @@ test("search leads from a guide to a cut, and from a place to timestamps, the ch
   await goTo(page, "Create");
   await find(page, "checker");
   await page.getByRole("region", { name: "Check", exact: true }).waitFor();
+  await page.getByRole("heading", { name: "Properties in this run" }).waitFor();
   await find(page, "vector timestamps");
   await page.getByRole("group", { name: "Timestamps" }).getByRole("button", { name: "Vector", pressed: true }).waitFor();
   const [notice, search] = await Promise.all([".notice", ".top-search"].map((selector) => page.locator(selector).boundingBox()));
@@ -66,6 +67,7 @@ test("a cut is two clicks from the home page, and it survives the guide and a re
   const page = await visit(t, "/");
   await goTo(page, "Practice");
   await clickButton(page, "Draw a cut");
+  await page.getByText("Drag the cut's handles").waitFor();
   await clickButton(page, /^Earlier at/);
   const events = await cut(page).textContent();
   await page.getByRole("link", { name: "Guide", exact: true }).click();
@@ -108,4 +110,49 @@ test("without the Navigation API, Close leaves a comparison that is first in its
   await ready(page);
   await page.getByRole("button", { name: "Close" }).click();
   await page.waitForURL(/guides\/$/);
+});
+
+test("Back leads from a lecture to Teach, and then to the home page", async (t) => {
+  const page = await visit(t, "/");
+  await goTo(page, "Teach");
+  await clickButton(page, "Present: Consensus");
+  await page.locator(".room-slide").waitFor();
+  await press(page, "PageDown");
+  await page.locator(".answer").first().waitFor();
+  await press(page, "PageDown");
+  await page.goBack();
+  await page.getByRole("heading", { name: "Teach", exact: true }).waitFor();
+  await page.goBack();
+  assert.equal(new URL(page.url()).search, "");
+});
+
+test("Practice lists its lessons all at once, so that none moves under the pointer", async (t) => {
+  const page = await visit(t, "/?page=create");
+  const counts = await page.evaluateHandle(() => {
+    const seen = new Set([0]);
+    const count = () => seen.add(document.querySelectorAll("[aria-label=Lessons] li").length);
+    new MutationObserver(count).observe(document.body, { childList: true, subtree: true });
+    return seen;
+  });
+  await goTo(page, "Practice");
+  await page.locator('a[href="#lesson=snapshots"]').waitFor();
+  assert.equal(await counts.evaluate((seen) => seen.size), 2);
+});
+
+test("on a phone, tools come before challenges, and no buttons cover answers or examples", async (t) => {
+  const page = await visit(t, "/?page=practice", { width: 390, height: 844 });
+  const box = (/** @type {string} */ selector) => page.locator(selector).last().boundingBox();
+  await page.getByRole("region", { name: "Lessons" }).waitFor();
+  assert.ok((await box(".challenges")).y > (await box("[aria-label='Tools to try']")).y);
+  await find(page, "editor");
+  await page.locator(".programs").waitFor();
+  assert.equal(await page.locator(".picture-switch").isVisible(), false);
+  await goTo(page, "Teach");
+  await clickButton(page, "Present: Clocks and time");
+  await page.locator(".room-slide").waitFor();
+  await press(page, "PageDown");
+  await page.locator(".answer").first().waitFor();
+  await page.locator(".answers").evaluate((answers) => answers.scrollIntoView());
+  const answer = await box(".answer");
+  assert.ok(answer.y + answer.height <= (await box(".room-foot")).y);
 });

@@ -193,8 +193,10 @@ impl Address {
             self.route = route;
         } else if has_moved {
             self.complete_entry(session, is_new_run, route.page);
+            // Back ends a lecture, so an entry for its title slide would only show Teach a second time.
+            let entry = if self.route.page == Page::TitleSlide { HistoryEntry::Current } else { HistoryEntry::New };
             self.route = route;
-            self.write_if_loaded(session, HistoryEntry::New);
+            self.write_if_loaded(session, entry);
         }
         if has_moved && (is_new_run || !self.is_navigating) {
             browser::scroll_to_top();

@@ -93,6 +93,7 @@ fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>) -> Html {
         <section aria-label="Cut">
             <label class="switch">{ "Cut" }<input type="checkbox" role="switch" checked={cut.is_some()} onclick={on_click_send(dispatch, toggle)} /></label>
             if let Some(cut) = cut {
+                <p class="hint">{ "Drag the cut's handles to move it." }</p>
                 <p class={classes!("verdict-box", (!cut.consistent).then_some("is-violated"))}>{ cut.sentence.clone() }</p>
                 <div class="verbs">
                     if !cut.consistent {

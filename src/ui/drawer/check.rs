@@ -38,7 +38,7 @@ pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
         <>
             if let Some((index, view)) = shown.causality.explained.zip(explanation(shown)) { { explained(shown, index, &view, dispatch) } }
             if !properties.is_empty() {
-                <h3>{ "Properties" }</h3>
+                <h3>{ "Properties in this run" }</h3>
                 <ul class="property-list" aria-label="Properties">
                     for (index, view) in (0..).zip(&properties) { { property_row(shown, index, view, dispatch) } }
                 </ul>

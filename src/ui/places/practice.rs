@@ -7,7 +7,7 @@ use super::{algorithm_choice, column, copy_button, heading, missing_list, row};
 use crate::explore::name_and_purpose;
 use crate::history::counted;
 use crate::lab::{Lab, LabKind, TOO_LATE_BADGE, TOO_LATE_LINK};
-use crate::lesson::{Attempt, Grade, Lesson};
+use crate::lesson::{ALL_LESSON_IDS, Attempt, Grade, Lesson};
 use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::scores::Score;
@@ -29,13 +29,15 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
     let lessons: Vec<Scored<'_>> = lessons.map(|lesson| (lesson, learning.score(lesson, session))).collect();
     let labs = column("Labs", lab_rows(session, algorithm, dispatch));
     let has_progress = learning.homework_and_lessons().any(|lesson| learning.has_started(lesson));
+    // Lessons arrive in any order. Listing them one by one would move rows under the pointer.
+    let is_loading = session.wanted_lessons().iter().any(|id| ALL_LESSON_IDS.contains(id));
     html! {
         <>
             { heading("Practice", "Your progress is saved in this browser.", algorithm_choice(Page::Practice, algorithm, dispatch)) }
-            { next_lesson(session, &lessons, dispatch) }
+            if !is_loading { { next_lesson(session, &lessons, dispatch) } }
             { missed_questions(&lessons, dispatch) }
             <div class="cols">
-                if learning.lessons().iter().next().is_none() {
+                if is_loading || learning.lessons().iter().next().is_none() {
                     { missing_list(session, "lessons") }
                 } else {
                     { column("Lessons", lessons.iter().map(|scored| lesson_row(session, scored, link, dispatch)).collect()) }
@@ -162,7 +164,7 @@ fn challenges(session: &Session, algorithm: Option<&str>, dispatch: &Callback<In
     });
     html! {
         if count > 0 {
-            <section aria-label="Challenges">
+            <section class="challenge-column" aria-label="Challenges">
                 <h2>{ "Challenges" }<small>{ format!("{solved} of {count} solved") }</small></h2>
                 <ul class="rows challenges">{ for rows }</ul>
                 <p class="hint">{ "Some goals are impossible. For those, “Give up” is the correct answer, and Orrery explains why." }</p>
