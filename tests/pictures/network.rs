@@ -7,13 +7,13 @@ use orrery::catalog;
 use orrery::faults::Fault;
 use orrery::model::{ProcessId, Time, Value};
 use orrery::paint::svg::{SvgOptions, svg};
-use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
+use orrery::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitTarget};
 use orrery::scene::draw::glyph::GlyphKind;
 use orrery::scene::draw::path::Point;
 use orrery::scene::draw::text::FontTable;
-use orrery::scene::draw::theme::Theme;
+use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::scene::input::scene_input::{SceneInput, Selection};
-use orrery::sim::{Action, PendingEvent, Plan};
+use orrery::sim::{Action, PendingEvent, Plan, StateCell};
 use orrery::trace::Recording;
 use orrery_core::internal::{Directive, LinkChange, playground_plan};
 use orrery_scene::internal::{
@@ -352,4 +352,42 @@ fn a_crash_that_a_program_models_itself_looks_like_a_crash() {
     let offer =
         healthy.algorithm().offers().iter().position(|offer| offer.name == "kill").expect("it is offered") as u8;
     assert!(!has_cross(&healthy) && has_cross(&after(&healthy, &Action::Request { process: B, offer, argument: 0 })));
+}
+
+#[test]
+fn every_server_in_a_column_or_a_fan_has_its_own_queue_next_to_it() {
+    let mut total = 0;
+    for (processes, event) in [(3, 90), (4, 120), (6, 150), (7, 200), (9, 150), (9, 300)] {
+        let entry = catalog::find("load-balancing").expect("it is in the catalog");
+        let mut plan = Plan::new(entry.card).set("requests", 1_000);
+        plan.processes = processes;
+        let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
+        recording.record_to(event);
+        let outline = Outline::of(&recording, &ColumnChoice::default(), recording.last());
+        let input = SceneInput::at(&recording, recording.last(), &FontTable);
+        let table = network_view(&input, &outline, &RunOptions::default(), (1366.0, 900.0)).table;
+        for (screen, size) in [LAPTOP, (Screen::Laptop, (1002.0, 430.0)), PROJECTOR, PHONE] {
+            let picture = network_view(&input, &outline, &RunOptions { screen, ..RunOptions::default() }, size);
+            let distance = |process: u16, at: Point| {
+                let disc = picture.list.hits.iter().rfind(|hit| hit.id == HitTarget::Process(process));
+                disc.expect("it is drawn").shape.bounds().centre().distance(at)
+            };
+            let mut counts = vec![0; usize::from(processes)];
+            for item in &picture.list.items {
+                if let DrawItem::Rect { rect, radius: 1.0, fill: Some(Fill::Solid(Tone::Ink1)), .. } = item {
+                    let at = rect.centre();
+                    let nearest = (0..processes).min_by(|a, b| distance(*a, at).total_cmp(&distance(*b, at)));
+                    counts[usize::from(nearest.expect("there are processes"))] += 1;
+                }
+            }
+            for row in table.rows.iter().filter(|row| row.process != A) {
+                if let Some(StateCell::Queue(items)) = row.cells.first().map(|cell| &cell.content) {
+                    assert_eq!(counts[row.process.index()], items.len(), "{} of {processes}, {size:?}", row.process);
+                    total += items.len();
+                }
+            }
+            assert!(!as_svg(&picture.list, Theme::Light).contains("requests: empty<"));
+        }
+    }
+    assert!(total > 50, "only {total} requests were queued");
 }

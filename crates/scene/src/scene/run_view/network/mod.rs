@@ -25,6 +25,8 @@ mod links;
 
 mod processes;
 
+mod queues;
+
 mod crowd;
 
 mod flights;
@@ -75,6 +77,11 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
         false => table::draw(&mut list, input, outline, options, &geometry, &plan),
     };
     let mut network = Network::new(input, outline, options, geometry.plot, true);
+    let lacks_rows = captions.is_none() && table.rows.len() < input.lanes().len();
+    if lacks_rows && !network.layout.tiers.is_empty() && input.process_count() <= MAX_CAPTIONED {
+        let (mut geometry, mut plan) = table::lay_out(input, outline, options, &path, (width, height));
+        network.full_table = Some(table::hide(input, outline, options, &mut geometry, &mut plan));
+    }
     network.draw(&mut list, captions.as_ref().unwrap_or(&table), &path);
     if options.clock.is_none() && !options.hides_table {
         phases::draw(&mut list, &outline.phases(input.event), &geometry, options.has_switch, false);
@@ -114,6 +121,8 @@ struct Network<'a> {
     /// Whether this is the whole picture, and not an inset.
     is_whole: bool,
     labels: Labels,
+    /// A row for every process, if the visible table has fewer. The queues are then drawn from it.
+    full_table: Option<StateTable>,
     /// What the legend has to explain.
     symbols: Vec<Symbol>,
 }
@@ -130,7 +139,19 @@ impl<'a> Network<'a> {
         let shape = input.viewpoint().is_none().then(|| input.world.shape(input.acting_process())).flatten();
         let layout = Layout::new(input, shape.as_ref(), (area, sizes), is_whole);
         let (palette, labels) = (Palette::of(input), Labels::within(area.inflate(2.0), shape.is_none()));
-        Network { input, outline, options, sizes, palette, shape, layout, is_whole, labels, symbols: Vec::new() }
+        Network {
+            input,
+            outline,
+            options,
+            sizes,
+            palette,
+            shape,
+            layout,
+            is_whole,
+            labels,
+            full_table: None,
+            symbols: Vec::new(),
+        }
     }
 
     /// Draws the layers from back to front. `path` is how a rumor reached the selected process.
@@ -148,6 +169,7 @@ impl<'a> Network<'a> {
             self.draw_crowd(list, path);
         }
         self.draw_processes(list, table);
+        self.draw_queues(list, table);
         self.draw_keys(list);
         self.draw_messages(list, &flights);
     }

@@ -7,7 +7,7 @@ use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_stale};
@@ -15,15 +15,12 @@ use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::table::model::{StateTable, TableRow};
 use crate::scene::words::{knowledge, sentence};
-use crate::sim::{ArmedTimer, CellItem, ColumnStyle, EventKind, Shape, StateCell, ViewSpec};
+use crate::sim::{ArmedTimer, ColumnStyle, EventKind, Shape, StateCell, ViewSpec};
 
 /// The color of a timer is taken from this many first events.
 const MAX_EVENTS_READ: u32 = 600;
 /// A value that is longer than this is left to the table.
 const MAX_VALUE_CHARS: usize = 19;
-/// A queue shows at most this many rows of boxes, each with this many.
-const QUEUE_ROWS: usize = 8;
-const QUEUE_COLUMNS: usize = 8;
 
 impl Network<'_> {
     pub(super) fn draw_processes(&mut self, list: &mut DisplayList, table: &StateTable) {
@@ -61,12 +58,6 @@ impl Network<'_> {
             let gap = outer + if self.layout.sides.is_empty() { 7.0 } else { 14.0 };
             let row = table.rows.iter().find(|row| row.process == process).filter(|_| at == self.layout.place(process));
             let row = row.filter(|_| self.is_captioned(process));
-            // Among peers, a list is usually a history and not a backlog.
-            if let Some((_, StateCell::Queue(items))) = row.and_then(|row| first_cell(row, table))
-                && (self.layout.tier(process).is_some() || self.layout.hubs.contains(&process))
-            {
-                self.draw_queue(list, items, (at, outer));
-            }
             let lines = self.caption((process, at), row, table);
             // Where space is short, a caption loses its last lines. Only an unusual role may then lie across links.
             let is_usual = row.is_some_and(|row| !row.is_down) && input.world.style(process) == RoleStyle::Plain;
@@ -89,28 +80,8 @@ impl Network<'_> {
         }
     }
 
-    fn is_captioned(&self, process: ProcessId) -> bool {
+    pub(super) fn is_captioned(&self, process: ProcessId) -> bool {
         self.is_known(process) && (self.input.process_count() <= MAX_CAPTIONED || self.layout.hubs.contains(&process))
-    }
-
-    /// Draws a box for each item of a queue, in rows under the disc, so that a backlog is seen to grow.
-    fn draw_queue(&mut self, list: &mut DisplayList, items: &[CellItem], (at, outer): (Point, f32)) {
-        let (pitch, count) = (9.0 * self.sizes.scale, items.len().min(QUEUE_ROWS * QUEUE_COLUMNS));
-        let size = pt(QUEUE_COLUMNS as f32, count.div_ceil(QUEUE_COLUMNS) as f32) * pitch;
-        let places =
-            [1.0, -1.0].map(|side| Rect::centred(at + pt(0.0, side * (outer + 7.0 + 0.5 * size.y)), size.x, size.y));
-        let Some(area) = places.into_iter().find(|area| count > 0 && self.labels.is_free(area, 0.0)) else { return };
-        for index in 0..count {
-            let corner =
-                pt(area.x, area.y) + pt((index % QUEUE_COLUMNS) as f32, (index / QUEUE_COLUMNS) as f32) * pitch;
-            list.rect(
-                Rect::new(corner.x, corner.y, pitch - 2.0, pitch - 2.0),
-                1.0,
-                Some(Fill::Solid(Tone::Ink1)),
-                None,
-            );
-        }
-        self.labels.block(area);
     }
 
     pub(super) fn is_known(&self, process: ProcessId) -> bool {
@@ -201,6 +172,7 @@ impl Network<'_> {
         let fact = match of_shape.filter(|label| !role.ends_with(label)) {
             _ if is_faulty => row.role_note.clone(),
             Some(label) => label.to_owned(),
+            None if self.has_only_squares(row, table) => row.role_note.clone(),
             None => first_value(row, table).unwrap_or_else(|| row.role_note.clone()),
         };
         let is_alone = role.is_empty() && !has_long_name;
@@ -223,7 +195,7 @@ pub fn tint_of(style: RoleStyle) -> Option<Hue> {
 }
 
 /// The most important cell of a row, with its heading.
-fn first_cell<'a>(row: &'a TableRow, table: &StateTable) -> Option<(&'static str, &'a StateCell)> {
+pub(super) fn first_cell<'a>(row: &'a TableRow, table: &StateTable) -> Option<(&'static str, &'a StateCell)> {
     let in_column = table.columns.first().map(|first| first.column.short_heading).zip(row.cells.first());
     let (heading, cell) = row.pairs.first().map(|(name, cell)| (*name, cell)).or(in_column)?;
     Some((heading, &cell.content))
