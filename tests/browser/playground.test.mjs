@@ -42,12 +42,23 @@ test("the status names the assumption that a move breaks, until the presenter sl
     await untilHeadline(page, /INSERT of “.” and has .* as its text/);
     await clickButton(page, "Partition");
     await clickButton(page, "Heal");
-    assert.equal(await status(), "Broken assumption: reliable links");
+    assert.equal(await status(), "Assumption “reliable links” is broken");
     await page.getByRole("slider", { name: "Time" }).fill("0");
     await painted(page);
     assert.equal(await status(), "No violations");
     await clickButton(page, "Back to live");
   }));
+
+test("the policy is shown and can be changed beside the headline while the charts are open", async () => {
+  const { page, context, faults } = await openPlayground(site, "load-balancing");
+  const policy = page.getByRole("combobox", { name: "Policy" });
+  assert.match(await policy.locator("option:checked").textContent(), /Two.choices/);
+  await page.locator(".play-settings select").selectOption({ label: "Random" });
+  await openTool(page, "Settings");
+  assert.equal(await policy.locator("option:checked").textContent(), "Random");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
 
 test("the Crash button uses the crash that a program models itself", () =>
   present("cascading-failure", async (page) => {

@@ -5,8 +5,10 @@ use yew::prelude::*;
 
 use crate::model::Variant;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::control::Control;
 use crate::session::labels::rule_name;
 use crate::session::page::parameters::playground_steppers;
+use crate::session::setup::algorithm::parameters;
 use crate::session::watch::live::violated_property;
 use crate::session::watch::playground::assumptions::broken_assumption;
 use crate::session::{Input, Panel, PanelMessage, Shown, Tool};
@@ -14,7 +16,7 @@ use crate::ui::calm::tools_button;
 use crate::ui::watch;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::sized_icon;
-use crate::ui::widgets::menu;
+use crate::ui::widgets::{fields, menu};
 
 pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (process_count, parameters) = playground_steppers(shown);
@@ -31,6 +33,7 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     { tools_button(None, is_drawer_open, false, dispatch) }
                 }
             </div>
+            if shown.open_tool() != Some(Tool::Settings) { { main_choice(shown, dispatch).unwrap_or_default() } }
             // The open drawer has all settings, and the headline needs the room.
             if !is_drawer_open {
                 <div class="play-steppers" role="group" aria-label="Settings">
@@ -42,12 +45,20 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     }
 }
 
+/// The first parameter whose values have names, such as a load balancer's policy.
+fn main_choice(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {
+    parameters(shown).into_iter().find_map(|setting| {
+        let (Control::List(choices) | Control::Segments(choices)) = &setting.control else { return None };
+        Some(html! { <div class="play-choice">{ fields::list(&setting.name, None, choices, dispatch) }</div> })
+    })
+}
+
 fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let world = shown.world();
     let Some(property) = violated_property(shown) else {
         if let Some(assumed) = broken_assumption(shown) {
             let title = "No property is violated so far, but the algorithm isn’t designed for these conditions.";
-            return html! { <p class="play-status is-unmet" {title}>{ format!("Broken assumption: {assumed}") }</p> };
+            return html! { <p class="play-status is-unmet" {title}>{ format!("Assumption “{assumed}” is broken") }</p> };
         }
         let has_properties = !world.algorithm().properties().is_empty();
         return html! { if has_properties { <p class="play-status">{ sized_icon(GlyphKind::IconTick, 16, "") }{ "No violations" }</p> } };

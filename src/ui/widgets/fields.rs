@@ -86,7 +86,7 @@ pub fn setting(setting: &Setting, dispatch: &Callback<Input>, note: Html) -> Htm
     }
 }
 
-fn list(name: &str, description: Option<String>, choices: &[Choice], dispatch: &Callback<Input>) -> Html {
+pub(crate) fn list(name: &str, description: Option<String>, choices: &[Choice], dispatch: &Callback<Input>) -> Html {
     let chosen = choices.iter().find(|choice| choice.is_chosen).map(|choice| choice.value.clone());
     let (offered, dispatch) = (choices.to_vec(), dispatch.clone());
     let onchange = move |event: Event| {
