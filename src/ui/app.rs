@@ -29,8 +29,8 @@ use crate::session::route::Page;
 use crate::session::watch::playground::clock::shows_load;
 use crate::session::write::act::is_writing;
 use crate::session::{
-    Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, Panel, PanelMessage, PinMessage,
-    PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, SessionMessage, Tool,
+    Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, PanelMessage, PinMessage, PlayMessage,
+    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, SessionMessage, Tool,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -238,9 +238,7 @@ impl Component for App {
             crash_page::set_recovery_fragment(&self.session.borrow().fragment());
             self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
         }
-        if self.session.borrow().view.panel != Panel::None || self.session.borrow().open_tool().is_some() {
-            browser::sync_selects();
-        }
+        browser::sync_selects();
         if let Some(lecture) = self.session.borrow().workspace.lectures.selected_id().filter(|_| self.awaits_lecture) {
             self.awaits_lecture = false;
             ctx.link().send_message(AppMessage::Session(LectureMessage::Present(lecture).into()));
