@@ -182,7 +182,7 @@ fn is_on_disk(world: &World, reading: &Reading, heading: &'static str) -> bool {
     let column = world.algorithm().view_spec().columns.iter().find(|column| column.heading == heading);
     let name = column.map_or(heading, |column| column.name);
     let is_declared = reading.row.on_disk.contains(&name) || column.is_some_and(|column| column.is_on_disk);
-    reading.variable(name).map_or(is_declared, |variable| variable.durable)
+    is_declared || reading.variable(name).is_some_and(|variable| variable.durable)
 }
 
 /// Says what a process that restarts with an empty disk had stored on the old one.

@@ -131,7 +131,10 @@ impl Lulls {
             self.checked_at = row.at;
             // A leader's obstacle has been told, and it explains a stall better than what its followers lack.
             let is_explained = obstacles(world).any(|(process, _)| world.style(process) == RoleStyle::Leader);
-            news = self.stall(world, has_fault).filter(|_| is_idle || !is_explained);
+            match is_explained && !is_idle {
+                true => self.unreached = Unreached::all(world),
+                false => news = self.stall(world, has_fault),
+            }
             news = news.or_else(|| effects::backlog(world).filter(|news| is_new(&mut self.told, &news.headline)));
         }
         if news.is_none() && !step.narration.is_routine {
