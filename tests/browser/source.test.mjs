@@ -54,9 +54,10 @@ test("the source is loaded on demand and lit at the line that runs", async () =>
 });
 
 test("what cannot be loaded is said, and can be tried again; by keyboard alone", async () => {
-  const { page, context } = await open(site);
   let broken = true;
-  await page.route("**/source/**", (route) => (broken ? route.fulfill({ status: 404, body: "" }) : route.continue()));
+  // A route that is added to a loaded page may miss the next request.
+  const prepare = (page) => page.route("**/source/**", (route) => (broken ? route.fulfill({ status: 404, body: "" }) : route.continue()));
+  const { page, context } = await open(site, { prepare });
   await press(page, "Shift+R");
   const words = pane(page).getByRole("status");
   await words.waitFor();
