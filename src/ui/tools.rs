@@ -75,6 +75,8 @@ pub struct Drawer {
     pub contents: fn(&Session, Tool, &Callback<Input>) -> Html,
     /// The controls that lie over the Timeline.
     pub timeline_controls: fn(&Shown, &Callback<Input>) -> Html,
+    /// The one setting that a playground also shows beside its headline. It needs the parser.
+    pub main_choice: fn(&Shown, &Callback<Input>) -> Option<Html>,
 }
 
 /// Functions of the tools, for the rest of the page.
@@ -195,7 +197,11 @@ pub fn install_drawer() {
     sheets::adopt_styles(embedded_text!("static/settings.css"));
     sheets::adopt_styles(embedded_text!("static/tools.css"));
     WATCHING.set(watching().map(|plain| Watching { draw_picture: drawer::timeline::draw_picture, ..plain }));
-    DRAWER.set(Some(&Drawer { contents: drawer::contents, timeline_controls: drawer::timeline::controls }));
+    DRAWER.set(Some(&Drawer {
+        contents: drawer::contents,
+        timeline_controls: drawer::timeline::controls,
+        main_choice: playground::main_choice,
+    }));
 }
 
 /// Enables the tools, and with them watching a challenge or a program. Only a split point may call this.
@@ -204,6 +210,8 @@ pub fn install_tools() {
     session::enable_tools();
     sheets::adopt_styles(embedded_text!("static/work.css"));
     sheets::adopt_styles(embedded_text!("static/places.css"));
+    sheets::adopt_styles(embedded_text!("static/practice.css"));
+    sheets::adopt_styles(embedded_text!("static/assignment.css"));
     sheets::adopt_styles(embedded_text!("static/search.css"));
     sheets::adopt_styles(embedded_text!("static/guide-links.css"));
     WATCHING.set(watching().map(|plain| Watching { watch_parts: challenge::watch_parts, ..plain }));

@@ -1,6 +1,7 @@
 //! The heading of the Simple view: the title line, the headline, and the second line.
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use orrery_scene::internal::split_names;
 use web_sys::HtmlElement;
@@ -46,22 +47,30 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
                 }
                 { with_names(shown, &heading.headline) }
             </h1>
-            <p class="second-line">{ marked(shown, &heading.detail, &terms) }</p>
+            <p class="second-line">{ marked(&process_names(shown), &heading.detail, &terms) }</p>
         </div>
     }
 }
 
 /// A text with the names of processes in bold.
 pub fn with_names(shown: &Shown, text: &str) -> Html {
-    marked(shown, text, &Terms::new())
+    with_bold(&process_names(shown), text)
+}
+
+/// The same, for a part of the page that doesn't hold on to the run.
+pub fn with_bold(names: &[String], text: &str) -> Html {
+    marked(names, text, &Terms::new())
+}
+
+pub fn process_names(shown: &Shown) -> Rc<[String]> {
+    let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_MARKED_NAMES));
+    processes.map(|process| process.to_string()).collect()
 }
 
 /// A text with the names of processes in bold, and with terms that show their definitions when they have the focus.
-fn marked(shown: &Shown, text: &str, terms: &Terms) -> Html {
-    let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_MARKED_NAMES));
-    let names: Vec<String> = processes.map(|process| process.to_string()).collect();
+fn marked(names: &[String], text: &str, terms: &Terms) -> Html {
     let (mut parts, mut start) = (Vec::new(), 0);
-    for (piece, is_name) in split_names(text, &names) {
+    for (piece, is_name) in split_names(text, names) {
         let end = start + piece.len();
         if is_name {
             parts.push(html! { <b>{ piece.to_owned() }</b> });

@@ -115,6 +115,7 @@ impl Rows {
         let class = classes!(
             (index == 0 && is_numbered).then_some("first"),
             choice.message.map(|_| "is-message"),
+            choice.message.filter(|_| has_buttons).map(|_| "has-buttons"),
             row.is_selected.then_some("is-selected")
         );
         let onpointerover = ctx.link().callback(move |_| index);

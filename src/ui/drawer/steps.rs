@@ -1,5 +1,8 @@
 //! Steps: the events so far, a search through all of them, and the choice of what happens next.
 
+use std::cmp::Ordering;
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::next_up::next_up;
@@ -11,8 +14,9 @@ use crate::session::view::inspector::inspector;
 use crate::session::view::lens::clock_text;
 use crate::session::{EventFilter, EventFilterMessage, Input, PlaybackMessage, Session, Shown};
 use crate::ui::browser::browser;
-use crate::ui::calm::with_names;
+use crate::ui::calm::{process_names, with_bold, with_names};
 use crate::ui::widgets::buttons::{on_click_send, text_button};
+use crate::ui::widgets::cached::cached;
 
 /// The list has this many steps before the current one, or this many matches around it.
 const EARLIER_STEPS: u32 = 7;
@@ -22,7 +26,7 @@ pub fn steps(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (shown, filter) = (session.visible(), &session.workspace.events);
     html! {
         <>
-            <div class="step-filter">{ search_field(shown, filter, dispatch) }{ kind_filter(filter, dispatch) }</div>
+            <div class="step-filter">{ search_field(shown, filter, dispatch) }{ cached(filter.clone(), dispatch, kind_filter) }</div>
             if filter.is_on() { { matches(shown, filter, dispatch) } } else { { so_far(shown, dispatch) } }
             { step_details(shown) }
             { next_up(shown, dispatch) }
@@ -69,9 +73,11 @@ fn matches(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>) -> H
     }
 }
 
-/// Each row has an event, its sentence, and whether it is a key event.
-fn list(shown: &Shown, rows: Vec<(u32, String, bool)>, dispatch: &Callback<Input>) -> Html {
-    let current = shown.playback.event;
+/// An event, its sentence, and whether it is a key event.
+type Row = (u32, String, bool);
+
+fn list(shown: &Shown, rows: Vec<Row>, dispatch: &Callback<Input>) -> Html {
+    let (current, names) = (shown.playback.event, process_names(shown));
     // Several exchanges can start at the same event.
     let key = |index: usize, event: u32| {
         let earlier = rows[..index].iter().filter(|row| row.0 == event).count();
@@ -79,15 +85,21 @@ fn list(shown: &Shown, rows: Vec<(u32, String, bool)>, dispatch: &Callback<Input
     };
     html! {
         <ol class="events" aria-label="Steps">
-            for (index, (event, sentence, is_key)) in rows.iter().cloned().enumerate() {
-                <li key={key(index, event)}>
-                    <button type="button" class={classes!(is_key.then_some("is-interesting"), (event > current).then_some("is-future"))}
-                        aria-current={(event == current).then_some("step")} onclick={on_click_send(dispatch, PlaybackMessage::Seek(event))}>
-                        <span class="number">{ event }</span><span>{ with_names(shown, &sentence) }</span>
-                    </button>
-                </li>
+            for (index, row) in rows.iter().enumerate() {
+                <li key={key(index, row.0)}>{ cached((row.clone(), row.0.cmp(&current), names.clone()), dispatch, step_button) }</li>
             }
         </ol>
+    }
+}
+
+/// `order` says where the step is in relation to the current one.
+fn step_button((row, order, names): &(Row, Ordering, Rc<[String]>), dispatch: &Callback<Input>) -> Html {
+    let (event, sentence, is_key) = row;
+    html! {
+        <button type="button" class={classes!(is_key.then_some("is-interesting"), order.is_gt().then_some("is-future"))}
+            aria-current={order.is_eq().then_some("step")} onclick={on_click_send(dispatch, PlaybackMessage::Seek(*event))}>
+            <span class="number">{ *event }</span><span>{ with_bold(names, sentence) }</span>
+        </button>
     }
 }
 

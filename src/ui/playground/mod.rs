@@ -8,6 +8,8 @@ mod settings;
 pub use foot::{fault_button, play_button, request_button};
 pub use frame::{LiveFrames, advance};
 
+pub use settings::main_choice;
+
 use yew::prelude::*;
 
 use super::browser::sheets;

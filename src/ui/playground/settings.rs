@@ -33,7 +33,9 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     { tools_button(None, is_drawer_open, false, dispatch) }
                 }
             </div>
-            if shown.open_tool() != Some(Tool::Settings) { { main_choice(shown, dispatch).unwrap_or_default() } }
+            if let Some(drawer) = crate::ui::tools::drawer().filter(|_| shown.open_tool() != Some(Tool::Settings)) {
+                { (drawer.main_choice)(shown, dispatch).unwrap_or_default() }
+            }
             // The open drawer has all settings, and the headline needs the room.
             if !is_drawer_open {
                 <div class="play-steppers" role="group" aria-label="Settings">
@@ -46,7 +48,7 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 }
 
 /// The first parameter whose values have names, such as a load balancer's policy.
-fn main_choice(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {
+pub fn main_choice(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {
     parameters(shown).into_iter().find_map(|setting| {
         let (Control::List(choices) | Control::Segments(choices)) = &setting.control else { return None };
         Some(html! { <div class="play-choice">{ fields::list(&setting.name, None, choices, dispatch) }</div> })

@@ -1,5 +1,7 @@
 //! The footer of a run: the playback controls, the timeline, the “What if…?” menu, and the button that continues.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::on_choose;
@@ -11,8 +13,9 @@ use crate::session::{
     SessionMessage, Shown, TooLateMessage, ViewMessage, WatchView,
 };
 use crate::ui::browser::browser;
-use crate::ui::calm::{TIMELINE_ID, playback_button, with_names};
+use crate::ui::calm::{TIMELINE_ID, playback_button, process_names, with_bold, with_names};
 use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
@@ -130,25 +133,43 @@ pub fn speed_slider(name: String, index: usize, count: usize, choose: Callback<u
 
 /// The key steps of the run on a line, which is filled up to the current step.
 pub fn story_timeline(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
-    let event = shown.visible().playback.event;
+    let (event, names) = (shown.visible().playback.event, process_names(shown));
     let stop = |(index, stop): (usize, &MilestoneView)| {
         let class = classes!("mark", stop.is_past.then_some("past"), stop.is_current.then_some("here"));
-        let label = if stop.label.is_empty() { "A later key event".to_owned() } else { stop.label.clone() };
         html! {
             <li key={stop.event} {class}>
                 if let Some(next) = view.milestones.get(index + 1) {
-                    <progress max={(next.event - stop.event).to_string()} value={event.saturating_sub(stop.event).to_string()} aria-hidden="true"></progress>
+                    <progress max={(next.event - stop.event).to_string()} value={event.min(next.event).saturating_sub(stop.event).to_string()} aria-hidden="true"></progress>
                 }
-                <button type="button" aria-label={label.clone()} title={label} aria-current={stop.is_current.then_some("step")}
-                    onclick={on_click_send(dispatch, PlaybackMessage::Seek(stop.event))}>
-                    <i class={(stop.event == event).then_some("is-now")}></i>
-                </button>
-                <span class="stop-label" aria-hidden="true">{ with_names(shown, &stop.label) }</span>
+                { cached((stop.clone(), stop.event == event, names.clone()), dispatch, stop_button) }
             </li>
         }
     };
     let stops: Vec<String> = view.milestones.iter().map(|stop| stop.event.to_string()).collect();
     html! { <ol id={TIMELINE_ID} data-stops={stops.join(" ")} class="story" aria-label="Key events">{ for view.milestones.iter().enumerate().map(stop) }</ol> }
+}
+
+fn stop_button((stop, is_now, names): &(MilestoneView, bool, Rc<[String]>), dispatch: &Callback<Input>) -> Html {
+    let label = if stop.label.is_empty() { "A later key event".to_owned() } else { stop.label.clone() };
+    html! {
+        <>
+            <button type="button" aria-label={label.clone()} title={label} aria-current={stop.is_current.then_some("step")}
+                onclick={on_click_send(dispatch, PlaybackMessage::Seek(stop.event))}>
+                <i class={is_now.then_some("is-now")}></i>
+            </button>
+            <span class="stop-label" aria-hidden="true">{ with_bold(names, &stop.label) }</span>
+        </>
+    }
+}
+
+fn menu_item(choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <li>
+            <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(dispatch, choice)}>
+                { sized_icon(choice.icon, 16, "") }<span>{ choice.name.clone() }</span>
+            </button>
+        </li>
+    }
 }
 
 /// The menu of changes to the run. Where there is room, the first suggestion is a button of its own beside it.
@@ -157,11 +178,7 @@ fn what_if_menu(shown: &Shown, suggested: &[&MenuChoice], dispatch: &Callback<In
         html! {
             <li key={name}>
                 <b>{ name }</b>
-                <ul>
-                    for choice in choices.iter() {
-                        <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(dispatch, choice)}>{ sized_icon(choice.icon, 16, "") }<span>{ choice.name.clone() }</span></button></li>
-                    }
-                </ul>
+                <ul>{ for choices.into_iter().map(|choice| cached(choice, dispatch, menu_item)) }</ul>
             </li>
         }
     };
