@@ -100,6 +100,13 @@ fn is_true_of_properties(line: &str, world: &World) -> bool {
         && !reached.iter().any(denies)
 }
 
+/// Whether every property of which a line says that it "is now true" has been reached.
+fn is_true_of_success(line: &str, world: &World) -> bool {
+    let reached = property_names(world, |index| world.progress(index) == Some(LivenessProgress::Reached));
+    let mut claimed = line.split('“').filter_map(|rest| rest.split_once("” is now true"));
+    claimed.all(|(name, _)| reached.contains(&capital(name)))
+}
+
 fn watch(algorithm: &str, scenario: &str) -> Session {
     let mut session = open(algorithm, scenario);
     session.update(QuestionMessage::SetDensity(Density::Simple));
@@ -187,6 +194,7 @@ fn check_move(session: &mut Session, change: SessionMessage) -> (Vec<&'static st
             && view.sentence.ends_with(['.', '”'])
             && view.context_line == narrate(recording, moved)
             && !EMPTY_PHRASES.iter().any(|phrase| view.sentence.contains(phrase))
+            && is_true_of_success(&second_line, &session.world())
             && (event < end || is_true_of_properties(&second_line, &session.world()));
         kinds.push(kind);
         mistakes.extend((!is_right).then(|| format!("{} at step {event}, {kind}: {text}", session.card().id)));
