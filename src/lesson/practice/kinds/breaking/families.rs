@@ -1,0 +1,66 @@
+//! The algorithms that a student can break, each with the moves that its assumptions allow.
+
+use crate::lesson::ActionKind::{self, Crash, Delay, Drop, Recover};
+use crate::lesson::Setup;
+
+pub struct Family {
+    pub algorithm: &'static str,
+    parameters: &'static [(&'static str, i64)],
+    pub moves: &'static [ActionKind],
+    /// What a student has to know to work the run out on paper.
+    pub assumptions: &'static str,
+}
+
+pub const ALL: [Family; 6] = [
+    Family {
+        algorithm: "two-phase-commit",
+        parameters: &[],
+        moves: &[Drop, Delay, Crash, Recover],
+        assumptions: "The coordinator A waits 80 ms for the votes, and a participant waits 100 ms for the decision.",
+    },
+    Family {
+        algorithm: "paxos",
+        parameters: &[],
+        moves: &[Drop, Delay, Crash, Recover],
+        assumptions: "Every process is an acceptor and a learner, and it doesn't propose once it knows the chosen \
+                      value.",
+    },
+    Family {
+        algorithm: "abd-register",
+        parameters: &[],
+        moves: &[Drop, Delay, Crash, Recover],
+        assumptions: "Every process is a replica, a quorum is a majority, and requests are resent after 150 ms.",
+    },
+    Family {
+        algorithm: "ricart-agrawala",
+        parameters: &[],
+        moves: &[Delay],
+        assumptions: "Clocks start at 0, and the critical section takes 30 ms.",
+    },
+    Family {
+        algorithm: "causal-broadcast",
+        parameters: &[("relays", 0)],
+        moves: &[Delay],
+        assumptions: "Messages aren't relayed.",
+    },
+    Family {
+        algorithm: "chandy-lamport",
+        parameters: &[("payments", 0)],
+        moves: &[Delay],
+        assumptions: "Each bank begins with 100. The banks are in alphabetical order, and A follows the last one.",
+    },
+];
+
+impl Family {
+    /// The run of a variant, with requests in the shorthand of scripts.
+    pub fn setup(&self, variant: &str, processes: u16, requests: &str) -> Option<Setup> {
+        let setup = Setup {
+            algorithm: self.algorithm.to_owned(),
+            processes: Some(processes),
+            set: self.parameters.iter().map(|&(name, value)| (name.to_owned(), value)).collect(),
+            without: vec![variant.to_owned()],
+            ..Setup::default()
+        };
+        Some(Setup { script: Some(super::script(&setup, requests)?), ..setup })
+    }
+}

@@ -1,0 +1,238 @@
+//! Break the algorithm: make a variant violate a property in a few moves.
+//!
+//! Finding a solution takes too long for the page, so `search.rs` finds the instances in `version-1.tsv` ahead of time.
+
+mod families;
+#[cfg(test)]
+mod search;
+
+use orrery_scene::internal::{message_summary, property_label};
+
+use super::support::{texts, with_and};
+use crate::document::read_script;
+use crate::faults::{Fault, When};
+use crate::lesson::practice::{
+    Conventions, Diagnosis, Dice, Generator, NamedRun, Problem, ProblemKind, ProblemTask, Step, Topic,
+};
+use crate::lesson::{ActionKind, Goal, Setup, Task};
+use crate::question::{Condition, Event, ExpectedStatus, PropertyCondition};
+use crate::scene::words::sentence;
+use crate::sim::{Action, ScriptEntry};
+use crate::trace::{Decision, Recording};
+
+pub static KIND: ProblemKind = ProblemKind {
+    id: "break",
+    title: "Break the algorithm",
+    topic: Topic::Counterexamples,
+    algorithms: &["two-phase-commit", "paxos", "abd-register", "ricart-agrawala", "causal-broadcast", "chandy-lamport"],
+    minutes: 8,
+    has_conventions: false,
+    versions: &[Generator { draw, worked }],
+};
+
+/// Each line has an algorithm, a variant, a number of processes, the requests, and a solution. The first line is the
+/// worked instance.
+const INSTANCES: &str = include_str!("version-1.tsv");
+/// How many more moves are allowed than the known solution takes.
+const EXTRA_MOVES: u16 = 2;
+/// The student takes over after the first request, and has this many steps to reach the goal.
+const START: u32 = 1;
+const STEPS: u32 = 150;
+
+fn worked(_: Conventions) -> Option<Problem> {
+    build(INSTANCES.lines().next()?)
+}
+
+fn draw(dice: &mut Dice, _: Conventions) -> Option<Problem> {
+    let moves = dice.size(&[1, 1, 2, 1, 1, 3]) as usize;
+    let fits = |line: &&str| line.rsplit_once('\t').is_some_and(|(_, solution)| solution.split(';').count() == moves);
+    let lines: Vec<&str> = INSTANCES.lines().filter(fits).collect();
+    build(lines.get(dice.below(lines.len() as u32) as usize)?)
+}
+
+fn script(setup: &Setup, text: &str) -> Option<Vec<ScriptEntry>> {
+    let started = setup.begin().ok()?;
+    read_script(text, &**started.run.algorithm(), &started.plan).ok()
+}
+
+fn replay(setup: &Setup, moves: &[Decision]) -> Option<Recording> {
+    let mut run = setup.begin().ok()?.run.truncated_with(0, moves.to_vec());
+    run.record_to(START + STEPS + 1);
+    Some(run)
+}
+
+fn with_rule_restored(setup: &Setup) -> Setup {
+    Setup { without: Vec::new(), ..setup.clone() }
+}
+
+/// The index of the property that the run's variant breaks.
+fn target(run: &Recording) -> Option<u8> {
+    let algorithm = run.algorithm();
+    let variant = algorithm.card().variants.iter().find(|variant| run.plan().variants.contains(variant.id))?;
+    algorithm.properties().iter().position(|property| property.name == variant.breaks).map(|index| index as u8)
+}
+
+fn build(line: &str) -> Option<Problem> {
+    let [algorithm, variant, processes, requests, moves] = line.split('\t').collect::<Vec<_>>()[..] else {
+        return None;
+    };
+    let family = families::ALL.iter().find(|family| family.algorithm == algorithm)?;
+    let setup = family.setup(variant, processes.parse().ok()?, requests)?;
+    let decision = |ScriptEntry { when, act }| match when {
+        When::After(after) => Some(Decision { after, action: act }),
+        _ => None,
+    };
+    let solution: Vec<Decision> = script(&setup, moves)?.into_iter().map(decision).collect::<Option<_>>()?;
+    let (run, restored) = (replay(&setup, &solution)?, replay(&with_rule_restored(&setup), &solution)?);
+    let (card, index) = (run.algorithm().card(), target(&run)?);
+    let change = card.variants.iter().find(|known| known.id == variant)?;
+    let (property, label) =
+        (&run.algorithm().properties()[usize::from(index)], property_label(run.head(), index, None));
+    let violation = run.head().violations().iter().find(|violation| violation.property == index)?;
+    let limit = solution.len() as u16 + EXTRA_MOVES;
+    let goal = PropertyCondition { property: property.name.to_owned(), is: ExpectedStatus::Violated, at: None };
+    let task = Task {
+        situation: format!(
+            "{}: normally, {} Here, {} The property says: “{}”",
+            card.name,
+            continued(change.rule),
+            continued(change.instead),
+            property.promise
+        ),
+        ask: format!("Violate “{label}” in at most {limit} moves."),
+        start: Event::Number(START),
+        until: Goal::Run(Box::new(Condition::State(goal))),
+        within: Some(STEPS),
+        allow: family.moves.to_vec(),
+        faults: None,
+        acts: Some(limit),
+        hint: format!("One solution begins like this. {}", describe_move(&run, solution.first()?)?),
+        told: format!("Your run shows why {}", continued(change.rule)),
+    };
+    let mut steps = solution.iter().map(|decision| describe_move(&run, decision)).collect::<Option<Vec<_>>>()?;
+    let outcome = sentence::with_full_stop(sentence::capital(&violation.violation.sentence));
+    steps.push(format!(
+        "The property is violated at {}. {outcome} Any other run that violates it within the limit counts too.",
+        run.row(violation.event)?.at
+    ));
+    Some(Problem {
+        ask: task.ask.clone(),
+        situation: task.situation.clone(),
+        conventions: conventions(family, &run),
+        hint: task.hint.clone(),
+        told: task.told.clone(),
+        steps: steps.into_iter().map(|text| Step::new(text, &[])).collect(),
+        runs: vec![
+            NamedRun::new("Watch a solution", algorithm, &run, violation.event),
+            NamedRun::new("Restore the rule", algorithm, &restored, violation.event.min(restored.last())),
+        ],
+        task: Some(ProblemTask {
+            setup,
+            task,
+            #[cfg(test)]
+            solution,
+            diagnose,
+        }),
+        ..Problem::default()
+    })
+}
+
+/// A sentence as the second part of another one.
+fn continued(sentence: &str) -> String {
+    let (first, rest) = sentence.split_at_checked(1).unwrap_or(("", sentence));
+    first.to_lowercase() + rest
+}
+
+fn conventions(family: &families::Family, run: &Recording) -> String {
+    let requests = run.plan().script.iter().filter_map(|entry| match entry.when {
+        When::At(time) => Some(format!("“{}” ({time})", sentence::action(&**run.algorithm(), &entry.act))),
+        _ => None,
+    });
+    let moves = family.moves.iter().map(|kind| match kind {
+        ActionKind::Delay => "delay a message by 100 ms",
+        other => other.phrase(),
+    });
+    format!(
+        "There are {} processes, and clients request {}. Links are FIFO, and messages take 10 ms. {} You can {}.",
+        run.plan().processes,
+        with_and(&texts(requests)),
+        family.assumptions,
+        with_and(&texts(moves)),
+    )
+}
+
+fn describe_move(run: &Recording, decision: &Decision) -> Option<String> {
+    let row = run.row(decision.after + 1)?;
+    let name = || message_summary(run, row.message, decision.after);
+    let action = match &decision.action {
+        Action::Fault(Fault::Drop { message }) => format!("drop “{}” from {} to {}", name(), message.from, message.to),
+        Action::Fault(Fault::Delay { message, .. }) => {
+            format!("delay “{}” from {} to {}", name(), message.from, message.to)
+        }
+        other => sentence::action(&**run.algorithm(), other),
+    };
+    Some(format!("At {} (after step {}), {action}.", row.at, decision.after))
+}
+
+/// Replays the moves with the rule restored, and finds the first step at which that makes a difference.
+fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
+    let (changed, restored) = (replay(&goal.setup, moves)?, replay(&with_rule_restored(&goal.setup), moves)?);
+    let property = target(&changed).filter(|property| !changed.head().has_violated(*property))?;
+    let outcome = |run: &Recording, event| {
+        run.row(event).map(|row| (*row, row.at_process().map(|process| run.world_at(event).variables(process))))
+    };
+    let label = property_label(changed.head(), property, None);
+    Some(match (1..=START + STEPS).find(|event| outcome(&changed, *event) != outcome(&restored, *event)) {
+        None => Diagnosis::new(
+            "rule-unreached",
+            "reaching the changed rule",
+            "Your run never reaches the changed rule.",
+            "The original algorithm does exactly the same with your moves.",
+        ),
+        Some(step) => Diagnosis::new(
+            "still-holds",
+            "turning a difference into a violation",
+            &format!("The change mattered at step {step}, but “{label}” still holds."),
+            "Look for a way to make another process act on that difference.",
+        ),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::Work;
+    use crate::lesson::practice::testing::{self, check_kind};
+
+    #[test]
+    fn the_seeds_give_different_tasks_that_can_be_solved() {
+        check_kind(&KIND, &[], 0xf127_33c7_da9a_08a3, |_| Vec::new());
+    }
+
+    #[test]
+    fn every_instance_needs_both_its_moves_and_the_changed_rule() {
+        for line in INSTANCES.lines() {
+            let ProblemTask { setup, solution, .. } = build(line).and_then(|problem| problem.task).expect(line);
+            let violates =
+                |setup: &Setup, moves: &[Decision]| !replay(setup, moves).unwrap().head().violations().is_empty();
+            assert!((1..=4).contains(&solution.len()) && violates(&setup, &solution), "{line}");
+            assert!(!violates(&setup, &[]) && !violates(&with_rule_restored(&setup), &solution), "{line}");
+        }
+    }
+
+    #[test]
+    fn the_worked_instance() {
+        let problem = testing::worked(&KIND);
+        let setup = &problem.task.as_ref().unwrap().setup;
+        let attempt = |after: u32, moves: &str| {
+            let actions = script(setup, moves).unwrap().into_iter().map(|entry| entry.act);
+            let work = Work::Acts((after..).zip(actions).map(|(after, action)| Decision { after, action }).collect());
+            (problem.is_solved_by(&work), problem.diagnose(&work).map(|diagnosis| diagnosis.id))
+        };
+        assert!(problem.steps[1].text.contains("110 ms"));
+        assert_eq!(attempt(5, "20ms drop A->C #2"), (true, None));
+        assert_eq!(attempt(5, "20ms drop A->B #2"), (true, None));
+        assert_eq!(attempt(1, "0ms drop A->C #1"), (false, Some("rule-unreached")));
+        assert_eq!(attempt(1, "0ms crash A"), (false, Some("still-holds")));
+    }
+}

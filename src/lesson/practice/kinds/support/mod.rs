@@ -1,0 +1,33 @@
+//! What the types that run an algorithm share: the run, its diagram, and a few ways to build texts.
+
+#[cfg(test)]
+pub mod shown;
+mod simulation;
+mod sketch;
+
+pub use simulation::{DELAY, Simulation, micros, plan_of};
+pub use sketch::Sketch;
+
+use crate::lesson::practice::{Figure, Step, Table};
+
+/// The text of each item.
+pub fn texts(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
+    items.into_iter().map(|item| item.to_string()).collect()
+}
+
+/// “A”, “A and B”, or “A, B, and C”.
+pub fn with_and(items: &[String]) -> String {
+    match items {
+        [first @ .., last] if first.len() > 1 => format!("{}, and {last}", first.join(", ")),
+        _ => items.join(" and "),
+    }
+}
+
+pub fn table(caption: &str, header: &[&str], rows: Vec<Vec<String>>) -> Figure {
+    Figure::Table(Table { caption: caption.to_owned(), header: texts(header), rows })
+}
+
+/// A step that highlights the row with this heading.
+pub fn step_at(row: &dyn ToString, text: String, fills: &[usize]) -> Step {
+    Step { focus: vec![row.to_string()], ..Step::new(text, fills) }
+}
