@@ -1,0 +1,110 @@
+//! `orrery practice`: problem sheets and their keys as HTML files to print.
+
+use std::fs;
+use std::io::Write;
+use std::path::absolute;
+
+use clap::builder::PossibleValuesParser;
+use clap::{Args, ValueHint};
+
+use super::error::CommandError;
+use super::files::{display_name, read_text};
+use super::values::{COUNTING_RULES, number_parser, one_of};
+use crate::handout::{Handout, html_file};
+use crate::lesson::practice::{Conventions, KINDS, ProblemKind};
+use crate::lesson::sheet::{DEFAULT_TITLE, Sheet};
+use crate::recorded::CountingRule;
+
+/// The longest list of students, in bytes.
+const MAX_LIST_BYTES: usize = 1 << 20;
+const CONVENTIONS: &str = "Conventions for timestamps";
+
+/// Generate a printable sheet of exam problems and its answer key.
+#[derive(Debug, Args)]
+pub struct PracticeArguments {
+    /// The type of each problem, up to 20. Repeat a type to get several problems of it.
+    #[arg(value_name = "type", required = true)]
+    #[arg(value_parser = PossibleValuesParser::new(KINDS.iter().map(|kind| kind.id)))]
+    kinds: Vec<String>,
+    /// Generate the problems from this seed. Anyone who knows it can compute the answers.
+    #[arg(long, value_name = "S", default_value = "1")]
+    #[arg(value_parser = number_parser::<u32>("a seed from 0 to 4294967295"))]
+    seed: u32,
+    /// Set the sheet's heading.
+    #[arg(long, value_name = "TEXT", default_value = DEFAULT_TITLE)]
+    title: String,
+    /// Make a different version for each student in this file, which has one ID per line.
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    students: Option<String>,
+    /// Write the answer key to this HTML file (default: on separate pages after the sheets).
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    solutions: Option<String>,
+    /// Write the sheets to this HTML file (default: standard output).
+    #[arg(short = 'o', value_name = "FILE", value_hint = ValueHint::FilePath)]
+    out: Option<String>,
+    /// Choose which events the clocks count.
+    #[arg(long, value_name = "RULE", value_parser = one_of(COUNTING_RULES), default_value = "every")]
+    #[arg(help_heading = CONVENTIONS)]
+    counting: CountingRule,
+    /// Start every counter at this value, from 0 to 9.
+    #[arg(long, value_name = "N", default_value = "0", value_parser = digit_from(0), help_heading = CONVENTIONS)]
+    initial: u8,
+    /// Add this much for each event, from 1 to 9.
+    #[arg(long, value_name = "N", default_value = "1", value_parser = digit_from(1), help_heading = CONVENTIONS)]
+    increment: u8,
+    /// List the last process first in a vector.
+    #[arg(long, help_heading = CONVENTIONS)]
+    reversed: bool,
+}
+
+fn digit_from(lowest: u8) -> impl Fn(&str) -> Result<u8, String> + Clone {
+    move |given| {
+        let digit = given.parse().ok().filter(|digit| (lowest..=9).contains(digit));
+        digit.ok_or_else(|| format!("expected a number from {lowest} to 9"))
+    }
+}
+
+pub fn practice(options: &PracticeArguments, out: &mut impl Write) -> Result<(), CommandError> {
+    check_paths(options)?;
+    let &PracticeArguments { seed, counting, initial, increment, reversed: is_reversed, .. } = options;
+    let kinds: Vec<_> = options.kinds.iter().filter_map(|id| ProblemKind::find(id)).collect();
+    let error_in = |place: &str, error| CommandError::Sheet { place: display_name(place).to_owned(), error };
+    let sheet = Sheet::new(&options.title, &kinds, seed, Conventions { counting, initial, increment, is_reversed })
+        .map_err(|error| error_in("practice", error))?;
+    let versions = match &options.students {
+        Some(path) => sheet.versions_for(&read_text(path, MAX_LIST_BYTES)?).map_err(|error| error_in(path, error))?,
+        None => vec![sheet.clone()],
+    };
+    let Handout { mut sheets, keys } = Handout::of(&versions).map_err(|error| error_in("practice", error))?;
+    let write = |path: &String, html| {
+        fs::write(path, html).map_err(|error| CommandError::WriteFile { path: path.clone(), error })
+    };
+    match &options.solutions {
+        Some(path) => write(path, html_file(&format!("Answer key: {}", sheet.title), &keys))?,
+        None => sheets += &keys,
+    }
+    let html = html_file(&sheet.title, &sheets);
+    match &options.out {
+        Some(path) => write(path, html),
+        None => Ok(out.write_all(html.as_bytes())?),
+    }
+}
+
+/// Refuses outputs that would overwrite each other, or whose names promise another format.
+fn check_paths(options: &PracticeArguments) -> Result<(), CommandError> {
+    let mut taken = Vec::new();
+    for (option, path) in [("-o", &options.out), ("--solutions", &options.solutions)] {
+        let Some(path) = path else { continue };
+        let invalid =
+            |reason: &str| CommandError::InvalidValue { option: option.to_owned(), reason: reason.to_owned() };
+        if ![".html", ".htm"].iter().any(|ending| path.to_lowercase().ends_with(ending)) {
+            return Err(invalid("the file's name must end in .html; for a PDF, print that file from your browser"));
+        }
+        let path = absolute(path).ok();
+        if taken.contains(&path) {
+            return Err(invalid("-o names the same file; leave out --solutions to get one file with both"));
+        }
+        taken.push(path);
+    }
+    Ok(())
+}

@@ -1,0 +1,18 @@
+//! Messages about problem sheets.
+
+use crate::lesson::practice::Conventions;
+
+/// A change to the teacher's form, or a student's ID.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SheetMessage {
+    Title(String),
+    Seed(String),
+    /// Sets the number of problems of the type with this id.
+    Count(&'static str, usize),
+    Conventions(Conventions),
+    TogglePersonal,
+    /// Sets the IDs for which versions are printed, one on each line.
+    Students(String),
+    /// Opens this student's version of the homework that is waiting for an ID.
+    Start(String),
+}

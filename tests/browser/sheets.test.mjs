@@ -1,0 +1,94 @@
+// Problem sheets: making and printing one, and a personal version from the teacher's link to the table of grades.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { after, before, test } from "node:test";
+import { axe, executable, goTo, open, overflow, press, ready, start } from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @type {Awaited<ReturnType<typeof start>>} */
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+/** Without a clipboard, the page shows a link in a field. @param {Page} page */
+const prepare = (page) => page.addInitScript(() => delete Navigator.prototype.clipboard);
+
+/** @param {Page} page @param {string} name */
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** @param {Page} page @param {string} name */
+async function copied(page, name) {
+  await button(page, name).click();
+  const link = await page.getByLabel("Text to copy").inputValue();
+  await press(page, "Escape");
+  return link;
+}
+
+test("a sheet is found by search, and prints the command's problems with the keys after them", async () => {
+  const { page, context, faults } = await open(site, { path: "/?page=practice", view: null });
+  await press(page, "/");
+  await page.getByRole("combobox", { name: "Search" }).fill("problem sheet");
+  await page.getByRole("option", { name: /Make a problem sheet/ }).click();
+  assert.ok(await button(page, "Print").isDisabled());
+  await page.getByLabel("Vector timestamps").selectOption("1");
+  assert.equal(await page.getByLabel("Who can win in Raft").locator("option").last().textContent(), "19");
+  await page.getByLabel("Who can win in Raft").selectOption("1");
+  await page.getByLabel("Seed").fill("x");
+  await page.getByText("the seed must be a whole number").waitFor();
+  await page.getByLabel("Seed").fill("7");
+  await page.getByLabel("Title").fill("<i>Quiz");
+  await page.getByText("Conventions for timestamps").click();
+  await page.getByLabel("Increment").selectOption({ label: "2" });
+  await page.getByRole("switch").press("Space");
+  await page.getByLabel("Student IDs").fill("ann\nAnn");
+  await page.getByText("line 2: the ID “ann” is listed twice").waitFor();
+  await page.getByLabel("Student IDs").fill("ann\nbo");
+  assert.deepEqual(await axe(page), []);
+
+  await page.evaluate(() => void (window.print = () => dispatchEvent(new Event("beforeprint"))));
+  await button(page, "Print").click();
+  await page.emulateMedia({ media: "print" });
+  assert.deepEqual(await page.getByRole("heading", { level: 2 }).allTextContents(), ["<i>Quiz", "<i>Quiz", "Answer key: <i>Quiz", "Answer key: <i>Quiz"]);
+  const options = "practice vector raft-election --seed 7 --increment 2 --students -".split(" ");
+  const html = execFileSync(executable(), options, { input: "ann\nbo", encoding: "utf8" });
+  assert.deepEqual(await page.locator(".handouts strong").allTextContents(), html.match(/(?<=<strong>)[^<]+/g));
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  assert.equal(await page.locator(".handouts").count(), 0);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a student's ID selects a version, and the grades show that ID and the diagnosed mistake", async () => {
+  const { page, context, faults } = await open(site, { path: "/?page=practice", view: null, width: 390, height: 844, prepare });
+  await goTo(page, "Teach", "Make a problem sheet");
+  await page.getByLabel("Detecting a crash").selectOption("1");
+  await page.getByRole("switch").check();
+  await page.getByLabel("Student IDs").fill("ann7");
+  const answer = parseInt(await page.getByRole("region", { name: "Preview" }).locator("strong").innerText());
+  assert.equal(await overflow(page), 0);
+
+  await page.goto(await copied(page, "Copy the homework link"));
+  await button(page, "Start the homework").waitFor();
+  await page.reload();
+  await ready(page);
+  await page.getByLabel("Student ID").fill(" ANN7 ");
+  await press(page, "Enter");
+  for (const time of [answer - 10, answer]) {
+    await page.getByLabel("A suspects B at").fill(String(time));
+    await press(page, "Enter");
+  }
+  await button(page, "Finish the lesson").click();
+  const submitted = await copied(page, "Copy the submission link");
+
+  await goTo(page, "Teach");
+  await page.getByLabel("Paste the submission links").fill(`${submitted}\n\n${submitted.slice(0, 80)}`);
+  await button(page, "Grade submissions").click();
+  await page.getByRole("columnheader", { name: "Mistakes" }).waitFor();
+  const cells = await page.getByRole("row", { name: /ann7/ }).getByRole("cell").allTextContents();
+  assert.deepEqual(cells.slice(1), ["1 of 1", "0 of 1", "2", "ann7", "part 1: when a timeout starts"]);
+  assert.equal(await overflow(page), 0);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});

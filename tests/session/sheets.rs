@@ -1,0 +1,101 @@
+//! Problem sheets from the command line, and their columns in `orrery mark`.
+
+use std::fs;
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde_json::{Value, json};
+
+use crate::support::shell;
+
+/// The sheets or the keys in a file.
+fn pages(html: &str) -> Vec<&str> {
+    html.split("<article").skip(1).collect()
+}
+
+fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {
+    text.split_once(before).and_then(|(_, rest)| rest.split_once(after)).expect(before).0
+}
+
+fn submission(contents: Value) -> String {
+    let packed = miniz_oxide::deflate::compress_to_vec(contents.to_string().as_bytes(), 6);
+    format!("#learn={}\n", URL_SAFE_NO_PAD.encode(packed))
+}
+
+#[test]
+fn each_student_gets_a_sheet_without_answers_and_a_labeled_key() {
+    let ids = shell::file("sheet-ids.txt", "\u{feff}Ann\r\n\r\n<Bo>\r\n");
+    let files @ [sheets, key] = &["sheets.html", "key.html"].map(|name| shell::file(name, ""));
+    let command = ["practice", "vector", "cut", "raft-election", "--seed", "7", "--students", &ids];
+    assert_eq!(shell::answer(&[&command[..], &["--solutions", key, "-o", sheets]].concat()), "");
+    let [sheets, keys] = files.each_ref().map(|file| fs::read_to_string(file).unwrap());
+    let (sheets, keys) = (pages(&sheets), pages(&keys));
+    assert_eq!((sheets.len(), keys.len()), (2, 2));
+    for ((sheet, key), id) in sheets.iter().zip(&keys).zip(["ann", "&lt;bo&gt;"]) {
+        assert_eq!([sheet, key].map(|page| between(page, "Student ID: ", "<")), [id, id]);
+        assert!(sheet.contains("Name:") && !sheet.contains("<strong>") && !sheet.contains("#practice="));
+        assert_eq!(sheet.matches("Conventions.").count(), 3);
+        assert!(key.contains("Answer key: Problem sheet") && key.contains("3. Which servers could win"));
+    }
+    assert_ne!(between(sheets[0], "<table>", "</table>"), between(sheets[1], "<table>", "</table>"));
+}
+
+#[test]
+fn the_options_choose_the_seed_the_title_and_the_conventions() {
+    let print = |options: &str| shell::answer(&format!("practice vector {options}").split(' ').collect::<Vec<_>>());
+    let html = print("--title Q&A --counting no-receipts --initial 1 --increment 2 --reversed");
+    assert!(html.contains("<h2>Q&amp;A</h2>") && pages(&html)[1].contains("/no-receipts/start-1/step-2/reversed"));
+    assert_ne!(print("--seed 2"), print("--seed 3"));
+}
+
+#[test]
+fn a_sheet_that_cannot_be_made_is_refused_with_a_reason() {
+    let (ids, out) = (shell::file("repeated-ids.txt", "ann\nANN\n"), shell::file("both.html", "kept"));
+    for (options, reason) in [
+        (&["--students", &ids][..], "line 2: the ID “ann” is listed twice"),
+        (&["cut"; 20], "a sheet needs 1 to 20 problems, but this one has 21"),
+        (&["vectors"], "vectors"),
+        (&["--increment", "0"], "expected a number from 1 to 9"),
+        (&["-o", &ids], "must end in .html"),
+        (&["-o", &out, "--solutions", &out], "-o names the same file"),
+    ] {
+        let output = shell::orrery(&[&["practice", "cut"], options].concat());
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && output.stdout.is_empty() && error.contains(reason), "{error}");
+    }
+    assert_eq!(fs::read_to_string(out).unwrap(), "kept");
+}
+
+#[test]
+fn a_submission_is_graded_against_the_version_that_was_printed_for_its_id() {
+    let name = between(&shell::answer(&["practice", "detection"]), "#practice=", ")").to_owned();
+    let key = shell::answer(&["practice", "detection", "--students", &shell::file("one-id.txt", "Ann")]);
+    let answer: u32 = between(&key, "<strong>", " ms").parse().unwrap();
+    let link = |student: &str, problem: &str| {
+        let sheet = json!({"title": "Week 3", "problems": [problem], "personal": true, "student": student});
+        let work =
+            json!({"filled": [answer.to_string()], "tries": 2, "first": {"filled": [(answer - 10).to_string()]}});
+        submission(json!({"lesson": "", "work": [work], "homework": {"sheet": sheet}}))
+    };
+    let links = shell::file("sheet-links.txt", &(link("ann", &name) + &link("bo", &name)));
+    let rows = shell::json(&["mark", &links, "--json"], 0);
+    assert_eq!(
+        json!([rows[0]["student_id"], rows[0]["right"], rows[1]["student_id"], rows[1]["right"]]),
+        json!(["ann", 1, "bo", 0])
+    );
+    assert_eq!(rows[0]["mistakes"], json!([{"part": 1, "id": "from-send", "name": "when a timeout starts"}]));
+    assert_eq!(rows[0]["lesson"], rows[1]["lesson"], "all versions have one code");
+    let table = shell::answer(&["mark", &links]);
+    assert!(table.contains("\"tries 1\",\"student ID\",\"mistakes\"\n"), "{table}");
+    assert!(table.contains("\"2\",\"ann\",\"part 1: when a timeout starts\"\n"), "{table}");
+    let newer = shell::orrery(&["mark", &shell::file("newer-sheet.txt", &link("ann", "detection/9/1"))]);
+    assert!(String::from_utf8_lossy(&newer.stderr).contains("this release has no version 9"));
+}
+
+#[test]
+fn work_without_generated_problems_gets_no_new_columns() {
+    let links = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/handed-in.txt");
+    assert!(shell::answer(&["mark", links]).lines().next().unwrap().ends_with("\"tries 11\""));
+    let row = shell::json(&["mark", links, "--json"], 0).remove(0);
+    assert_eq!((row.get("student_id"), row.get("mistakes")), (None, None));
+}
