@@ -8,6 +8,12 @@ pub use crate::check::plain::{
 };
 pub use crate::check::threads::{MAX_SEARCH_THREADS, SearchThreads};
 pub use crate::former::contract::HasBehaviour;
+pub use crate::grading::assignment::{Assignment, Requirement, Signature};
+pub use crate::grading::outcome::{StageFailure, StageOutcome, StageProgress};
+pub use crate::grading::replay::Replay;
+pub use crate::grading::run::{InterfaceEvent, InterfaceKind, StageRun};
+pub use crate::grading::stage::Stage;
+pub use crate::grading::stage_check::StageCheck;
 pub use crate::history::notes::{describe_lines, likely_initial_value, nil_read_note};
 pub use crate::history::read::read_with_skipped_lines;
 pub use crate::measures::{
@@ -17,6 +23,9 @@ pub use crate::measures::{
 };
 pub use crate::model::argument::Argument;
 pub use crate::model::id::with_process_names;
+pub use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile};
+pub use crate::program::assignment::joined::is_graded_run;
+pub use crate::program::assignment::teacher::is_assignment;
 pub use crate::program::characters::position_of_words;
 pub use crate::program::definition::Definition;
 pub use crate::program::margin::unindented_lines;

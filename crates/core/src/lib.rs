@@ -25,6 +25,7 @@ pub mod conformance;
 pub mod causality;
 pub mod trace;
 
+mod grading;
 mod measures;
 
 pub mod internal;

@@ -250,7 +250,8 @@ impl WorldSystem {
         let mut first_index = 0;
         for group in requests.chunk_by(|one, other| one.0 == other.0) {
             let process_digest = state.process_digests.get(group[0].0.index()).copied().unwrap_or_default();
-            let key = combine([process_digest, first_index as u64]);
+            let permissions = state.world.referee().map_or(0, |referee| referee.permissions(group[0].0));
+            let key = combine([process_digest, first_index as u64, permissions]);
             let accepted = cache.get(key).cloned().unwrap_or_else(|| {
                 let is_accepted = |&(process, offer, argument): &(ProcessId, u8, u32)| {
                     state.world.refusal(&Action::Request { process, offer, argument }).is_none()
@@ -272,6 +273,10 @@ fn keys_after(state: &SearchState, local: LocalStep, result: &StepResult) -> (Di
     let mut processes = Digest::new();
     for (index, fingerprint) in state.process_digests.iter().enumerate() {
         processes.mix(if index == local.process.index() { result.fingerprint } else { *fingerprint });
+    }
+    // A referee doesn't read the states of the other processes.
+    if state.world.referee().is_some() {
+        return (processes, combine([state.surroundings_digest, local.key]));
     }
     let mut key = processes;
     key.mix(state.surroundings_digest);

@@ -227,7 +227,7 @@ impl StagedCheck {
         }
         let next_round = (self.round_index + 1..self.rounds.len())
             .find(|&round| self.rounds[round].goals.iter().any(|&goal| self.should_search(goal, round)));
-        let Some(next_round) = next_round else { return true };
+        let Some(next_round) = next_round.filter(|_| !self.is_flooded()) else { return true };
         self.earlier_stop = self.stop();
         self.earlier_states += u64::from(progress.states);
         self.earlier_transitions += progress.generated;
@@ -381,6 +381,17 @@ impl StagedCheck {
         self.reported.get(goal)?.as_ref()
     }
 
+    /// A property that has a counterexample already, even in the middle of a round, with its steps.
+    pub(crate) fn first_found(&mut self) -> Option<(u8, Schedule)> {
+        self.record_round();
+        let mut goals = self.request.goals.iter().zip(&self.counterexamples);
+        goals.find_map(|((property, _), found)| Some((*property, found.as_ref()?.schedule.clone())))
+    }
+
+    pub(crate) fn is_flooded(&self) -> bool {
+        self.search.system.is_flooded
+    }
+
     /// Result for this goal so far. It is valid also if the search is stopped early.
     pub fn answer(&mut self, goal: usize) -> PropertyResult {
         self.record_round();
@@ -402,7 +413,7 @@ impl StagedCheck {
     fn record_round(&mut self) {
         let Round { query, goals, purpose } = self.rounds[self.round_index].clone();
         let SearchProgress { states, depth, .. } = self.search.progress();
-        let is_exhausted = self.search.is_exhausted();
+        let is_exhausted = self.search.is_exhausted() && !self.is_flooded();
         let has_unfired_timer = self.search.system.has_unfired_timer.get();
         let has_scripted_request =
             |world: &World| world.plan().script.iter().any(|entry| Act::of(&entry.act).is_request());

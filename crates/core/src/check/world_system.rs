@@ -17,6 +17,9 @@ use crate::sim::{
     DeliveryStatus, Effect, LayeredEffect, LivenessProgress, PendingEvent, PropertyKind, PropertyStatus, Step, World,
 };
 
+/// The most messages in flight with which the state of a submission to an assignment is expanded.
+const MAX_MESSAGES_IN_ASSIGNMENT: usize = 200;
+
 /// Transition system that begins with one world.
 pub struct WorldSystem {
     initial_state: Rc<SearchState>,
@@ -38,6 +41,8 @@ pub struct WorldSystem {
     unobserved_cache: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
     /// Whether the order of any two events can matter to an observer.
     observer_reads_states: bool,
+    /// Whether a state had too many messages to be expanded, so that the search has no verdict.
+    pub(super) is_flooded: bool,
     pub(super) memo: Memo,
     pub(super) accepted_requests: AcceptedRequests,
 }
@@ -74,6 +79,7 @@ impl WorldSystem {
             wait_reasons,
             unobserved_cache: unobserved,
             observer_reads_states,
+            is_flooded: false,
             memo: Memo::default(),
             accepted_requests: AcceptedRequests::default(),
         };
@@ -295,6 +301,10 @@ impl TransitionSystem for WorldSystem {
     }
 
     fn choices(&mut self, state: &Rc<SearchState>, choices: &mut Vec<SearchChoice>) {
+        if state.messages.len() > MAX_MESSAGES_IN_ASSIGNMENT && state.world.referee().is_some() {
+            self.is_flooded = true;
+            return;
+        }
         self.add_handler_choices(state, choices);
         self.add_fault_choices(state, choices);
     }
@@ -389,7 +399,7 @@ impl TransitionSystem for WorldSystem {
     fn ends(&self, state: &Rc<SearchState>) -> bool {
         let world = &state.world;
         let has_armed_timer = world.hosts().iter().any(|host| host.state.is_some() && !host.timers.is_empty());
-        self.query.pace == SchedulingMode::Free && !has_armed_timer && !world.has_obstacles()
+        self.query.pace == SchedulingMode::Free && !has_armed_timer && !world.has_obstacles() && !self.is_flooded
     }
 
     fn keep(&self, from: Option<(&Rc<SearchState>, SearchChoice)>, state: Rc<SearchState>) -> StoredState {

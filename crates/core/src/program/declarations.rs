@@ -29,7 +29,15 @@ impl Declarations {
         let messages = program.messages.iter().filter(|_| tokens.contains(&Token::Name("inbox")));
         let shapes = program.records.iter().map(|record| &record.shape).chain(messages.map(|message| &message.shape));
         let fields = shapes.flat_map(|shape| &shape.fields).map(|field| field.name.clone());
-        Declarations { program: program.clone(), field_names: fields.chain(map_keys).collect() }
+        let mut visible = program.clone();
+        // A submission starts with the symbols of its assignment, but only its own words are names.
+        let variables = program.variables.iter().map(|it| &it.declaration).chain(&program.observer_variables);
+        for (symbol, name) in (0..).zip(&mut visible.symbol_names) {
+            if !variables.clone().any(|variable| variable.allowed_symbols.contains(&symbol)) {
+                name.clear();
+            }
+        }
+        Declarations { program: visible, field_names: fields.chain(map_keys).collect() }
     }
 
     pub fn variable_named(&self, role: Owner, name: &str) -> Option<&ProcessVariable> {
@@ -111,7 +119,7 @@ impl Declarations {
     /// All global names that an expression in this role may use.
     pub fn names(&self, role: Owner) -> impl Iterator<Item = &str> {
         let declared = self.value_names(role).map(|name| name.name.as_str());
-        let words = self.program.symbol_names.iter().map(String::as_str);
+        let words = self.program.symbol_names.iter().map(String::as_str).filter(|word| !word.is_empty());
         declared.chain(words).chain(BUILTIN_NAMES.iter().map(|(name, _)| *name))
     }
 }

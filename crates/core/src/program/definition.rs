@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::assignment::Specification;
 use super::datum::RecordShape;
 use super::keywords::{CellStyle, ObjectKind, RoleAppearance};
 use super::mistake::{ProgramError, SourceLocation};
@@ -78,6 +79,8 @@ pub struct Definition {
     pub unused: Vec<ProgramError>,
     /// Other code that probably doesn't do what its author meant.
     pub warnings: Vec<ProgramWarning>,
+    /// The assignment that judges this program, if it is a submission. It has only the properties of one stage.
+    pub specification: Option<Rc<Specification>>,
 }
 
 impl Definition {

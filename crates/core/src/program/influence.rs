@@ -168,6 +168,10 @@ impl Builder<'_> {
                 self.add_flow(Factor::Delays, [duration], guard);
             }
             StatementKind::Answer(value) => self.add_effect(value, guard),
+            // An assignment's properties and requests depend on what is indicated.
+            StatementKind::Indicate { fields, .. } if self.program.specification.is_some() => {
+                self.add_effect(fields, guard)
+            }
             StatementKind::Assert(assertion) => self.add_flow(Factor::Safety, [&assertion.condition], guard),
             // No process can read what these report, but their expressions may call a function that changes something.
             StatementKind::Measure { value, .. } | StatementKind::Call(value) => _ = self.expression([value], guard),

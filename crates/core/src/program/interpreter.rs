@@ -85,6 +85,7 @@ pub struct Interpreter<'p, 's> {
     line_starts: Vec<SourceLocation>,
     /// Fuel spent so far, in evaluation steps.
     pub fuel_used: u32,
+    max_fuel: u32,
     /// The fuel that `say` statements have spent. It has its own limit, so that narration can't make an event fail.
     pub narration_fuel: u32,
     /// The steps that count toward the budget of the run but not toward that of the event, such as sending a large value.
@@ -129,6 +130,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             line_traces: None,
             line_starts: Vec::new(),
             fuel_used: 0,
+            max_fuel: if program.is_language_2 && program.specification.is_none() { MAX_FUEL_2 } else { MAX_FUEL },
             narration_fuel: 0,
             handover_fuel: 0,
             has_read_observer: Cell::new(false),
@@ -294,8 +296,7 @@ impl<'p, 's> Interpreter<'p, 's> {
     #[inline]
     pub(super) fn spend_fuel(&mut self, location: SourceLocation, steps: u32) -> EvalResult<()> {
         self.fuel_used = self.fuel_used.saturating_add(steps);
-        let limit = if self.program.is_language_2 { MAX_FUEL_2 } else { MAX_FUEL };
-        if self.fuel_used > limit { fail(location, ErrorKind::OutOfFuel) } else { Ok(()) }
+        if self.fuel_used > self.max_fuel { fail(location, ErrorKind::OutOfFuel) } else { Ok(()) }
     }
 
     /// Runs `body` one level of recursion deeper; fails before the stack could overflow.

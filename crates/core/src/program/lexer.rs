@@ -114,19 +114,22 @@ pub const SECTION_KEYWORDS: [&str; 15] = [
 /// Width of a tab in indentation. It only affects error messages, because lines must agree on their tabs.
 const TAB_WIDTH: u16 = 4;
 
+/// Fails if a text is longer than a program may be.
+pub fn check_size(text: &str) -> Result<(), Box<ProgramError>> {
+    let problem = if text.len() > MAX_SOURCE_BYTES {
+        ErrorKind::TooLong { most: MAX_SOURCE_BYTES, of: "bytes" }
+    } else if text.lines().count() > MAX_LINES {
+        ErrorKind::TooLong { most: MAX_LINES, of: "lines" }
+    } else {
+        return Ok(());
+    };
+    Err(Box::new(ProgramError { location: SourceLocation { line: 1, column: 1, length: 0 }, problem }))
+}
+
 /// Splits a text into lines of tokens. Invalid input is skipped and reported in `errors`.
 pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenLine<'a>> {
-    let text_start = SourceLocation { line: 1, column: 1, length: 0 };
-    if text.len() > MAX_SOURCE_BYTES {
-        errors.push(ProgramError {
-            location: text_start,
-            problem: ErrorKind::TooLong { most: MAX_SOURCE_BYTES, of: "bytes" },
-        });
-        return Vec::new();
-    }
-    if text.lines().count() > MAX_LINES {
-        errors
-            .push(ProgramError { location: text_start, problem: ErrorKind::TooLong { most: MAX_LINES, of: "lines" } });
+    if let Err(error) = check_size(text) {
+        errors.push(*error);
         return Vec::new();
     }
     let mut lines: Vec<TokenLine<'a>> = Vec::new();

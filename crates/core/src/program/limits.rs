@@ -53,3 +53,7 @@ pub const MAX_WAITING_EVENTS: usize = 50_000;
 pub const MAX_FUEL_2: u32 = 200_000;
 /// [`MAX_VALUE_SIZE`] under `language 2`. No value can exceed it in any program.
 pub const MAX_VALUE_SIZE_2: u32 = 100_000;
+
+/// The values that a process of a submission holds, sends, and indicates in one event, together. A submission also
+/// gets only [`MAX_FUEL`], because a search runs each handler and hashes each state very often.
+pub const MAX_SUBMISSION_VALUES: u32 = 2_000;

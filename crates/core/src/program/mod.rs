@@ -29,6 +29,7 @@ mod methods;
 mod mistake;
 pub(crate) mod margin;
 mod assertion;
+pub(crate) mod assignment;
 pub(crate) mod resolve;
 mod parse_sections;
 pub(crate) mod keywords;

@@ -11,7 +11,7 @@ use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail, sort_and_ded
 use super::parse_declarations::VariableSection;
 use super::parse_statements::{BlockParser, start_location};
 use super::suggestion::nearest_name;
-use super::syntax::{Expr, PropertyDeclaration, TemporalOperator};
+use super::syntax::{Expr, Name, PropertyDeclaration, TemporalOperator};
 
 /// The keywords that begin a section, besides [`SECTION_KEYWORDS`]. Elsewhere they are ordinary names.
 const SOFT_KEYWORDS: [&str; 8] = ["language", "role", "record", "const", "rule", "scenario", "gauge", "phases"];
@@ -39,31 +39,12 @@ const SECTIONS_WITHOUT_CODE: [&str; 6] = ["language", "run", "assumes", "paramet
 pub fn parse(text: &str, version: u8) -> Result<Definition, Vec<ProgramError>> {
     let mut errors = Vec::new();
     let lines = lexer::tokenise(text, &mut errors);
-    if errors.iter().any(|error| matches!(error.problem, ErrorKind::TooLong { .. })) {
-        // Stop here: the lexer has dropped lines, which would cause spurious errors in others.
-        sort_and_dedup(&mut errors);
-        errors.truncate(MAX_ERRORS);
-        return Err(errors);
+    let program = Definition { is_language_2: version >= 2, ..Definition::default() };
+    let mut parser = SectionParser::new(text, &lines, errors, program)?;
+    while let Some(line) = parser.next_section() {
+        parser.parse_section(line);
     }
-    let mut parser = SectionParser {
-        source_lines: unindented_lines(text).collect(),
-        block_parser: BlockParser::new(&lines, errors),
-        program: Definition { text: text.to_owned(), is_language_2: version >= 2, ..Definition::default() },
-        owner: None,
-        indent: 0,
-    };
-    while let Some(line) = lines.get(parser.block_parser.next_index) {
-        parser.block_parser.next_index += 1;
-        match line.indent {
-            0 => parser.parse_section(line),
-            indent => {
-                _ = parser.block_parser.ok_or_recover::<()>(fail(start_location(line), ErrorKind::StrayIndent), indent)
-            }
-        }
-    }
-    let SectionParser { block_parser: BlockParser { mut errors, .. }, program, .. } = parser;
-    sort_and_dedup(&mut errors);
-    if errors.is_empty() { Ok(program) } else { Err(errors) }
+    parser.finish()
 }
 
 pub struct SectionParser<'l, 'a> {
@@ -77,9 +58,49 @@ pub struct SectionParser<'l, 'a> {
     pub indent: u16,
 }
 
-impl SectionParser<'_, '_> {
+impl<'l, 'a> SectionParser<'l, 'a> {
+    /// A parser that adds the sections of a text to `program`, given the lexer's lines and errors.
+    pub fn new(
+        text: &'a str,
+        lines: &'l [TokenLine<'a>],
+        mut errors: Vec<ProgramError>,
+        program: Definition,
+    ) -> Result<Self, Vec<ProgramError>> {
+        if errors.iter().any(|error| matches!(error.problem, ErrorKind::TooLong { .. })) {
+            // Stop here: the lexer has dropped lines, which would cause spurious errors in others.
+            sort_and_dedup(&mut errors);
+            errors.truncate(MAX_ERRORS);
+            return Err(errors);
+        }
+        Ok(SectionParser {
+            source_lines: unindented_lines(text).collect(),
+            block_parser: BlockParser::new(lines, errors),
+            program: Definition { text: text.to_owned(), ..program },
+            owner: None,
+            indent: 0,
+        })
+    }
+
+    /// The first line of the next top-level section. Indented lines before it are reported and skipped.
+    pub fn next_section(&mut self) -> Option<&'l TokenLine<'a>> {
+        loop {
+            let line = self.block_parser.lines.get(self.block_parser.next_index)?;
+            self.block_parser.next_index += 1;
+            if line.indent == 0 {
+                return Some(line);
+            }
+            self.block_parser.ok_or_recover::<()>(fail(start_location(line), ErrorKind::StrayIndent), line.indent);
+        }
+    }
+
+    pub fn finish(self) -> Result<Definition, Vec<ProgramError>> {
+        let SectionParser { block_parser: BlockParser { mut errors, .. }, program, .. } = self;
+        sort_and_dedup(&mut errors);
+        if errors.is_empty() { Ok(program) } else { Err(errors) }
+    }
+
     /// Parses the section that begins with this line. If that fails, it reports the error and skips the section.
-    fn parse_section(&mut self, line: &TokenLine<'_>) {
+    pub fn parse_section(&mut self, line: &TokenLine<'_>) {
         let first_line = self.block_parser.next_index - 1;
         self.indent = line.indent;
         let parsed = self.parse_by_keyword(&mut Cursor::new(&line.tokens));
@@ -87,6 +108,11 @@ impl SectionParser<'_, '_> {
         if matches!(line.tokens.first(), Some((Token::Name(word), _)) if SECTIONS_WITHOUT_CODE.contains(word)) {
             return;
         }
+        self.note_numbers(first_line);
+    }
+
+    /// Notes the numbers in the lines that have been read since the one with this index.
+    pub fn note_numbers(&mut self, first_line: usize) {
         let lines = self.block_parser.lines.get(first_line..self.block_parser.next_index).unwrap_or_default();
         for (token, _) in lines.iter().flat_map(|line| &line.tokens) {
             if let Token::Number { number, has_unit } = *token {
@@ -132,6 +158,10 @@ impl SectionParser<'_, '_> {
             "clients" => self.parse_clients(cursor, location),
             "show" => self.parse_show(cursor),
             "phases" => self.parse_phases(cursor),
+            "assignment" if matches!(cursor.peek(), Some(Token::Name(_))) => {
+                let wanted = "a program, not an assignment; open this file under Teach, or use “orrery grade”";
+                fail(location, ErrorKind::Missing { wanted: wanted.to_owned() })
+            }
             word @ ("processes" | "nodes") => fail(
                 cursor.location(),
                 ErrorKind::ForeignWord {
@@ -153,10 +183,10 @@ impl SectionParser<'_, '_> {
         cursor.expect_end()
     }
 
-    /// Parses `Client * 3 in 1..100 "description":` and the sections below it.
-    fn parse_role(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
+    /// Parses `Client * 3 in 1..100 "description"`.
+    pub fn parse_role_header(&self, cursor: &mut Cursor<'_, '_>) -> ParseResult<RoleDeclaration> {
         let name = cursor.expect_name("the name of the role")?;
-        let (mut count, mut count_range, location) = (None, None, name.location);
+        let (mut count, mut count_range) = (None, None);
         if cursor.eat("*") {
             let location = cursor.location();
             let to_count = |number: i64| match u16::try_from(number) {
@@ -177,12 +207,17 @@ impl SectionParser<'_, '_> {
             }
             count = Some(default);
         }
-        let description = cursor.eat_text();
+        Ok(RoleDeclaration { name, description: cursor.eat_text(), count, count_range, failures: None })
+    }
+
+    /// Parses a role and the sections below it.
+    fn parse_role(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
+        let role = self.parse_role_header(cursor)?;
         cursor.expect_colon()?;
         cursor.eat("pass");
         cursor.expect_end()?;
         let owner = u8::try_from(self.program.roles.len()).ok();
-        let role = RoleDeclaration { name, description, count, count_range, failures: None };
+        let location = role.name.location;
         push_bounded(&mut self.program.roles, role, location)?;
         self.owner = owner;
         let mut block_indent = None;
@@ -243,6 +278,16 @@ impl SectionParser<'_, '_> {
 
     fn parse_property(&mut self, cursor: &mut Cursor<'_, '_>, kind: TemporalOperator) -> ParseResult<()> {
         let name = cursor.expect_quoted()?;
+        self.finish_property(cursor, kind, name)
+    }
+
+    /// Parses `:` and the condition of a property, and adds the property to the program.
+    pub fn finish_property(
+        &mut self,
+        cursor: &mut Cursor<'_, '_>,
+        kind: TemporalOperator,
+        name: Name,
+    ) -> ParseResult<()> {
         cursor.expect_colon()?;
         let location = name.location;
         let (condition, condition_text) = if cursor.is_at_end() {

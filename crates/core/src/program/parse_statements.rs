@@ -43,11 +43,16 @@ impl<'l, 'a> BlockParser<'l, 'a> {
         parsed
             .map_err(|error| {
                 self.report(error.location, error.problem);
-                while self.lines.get(self.next_index).is_some_and(|line| line.indent > indent) {
-                    self.next_index += 1;
-                }
+                self.skip_block(indent);
             })
             .ok()
+    }
+
+    /// Skips the rest of the block whose header is at `indent`.
+    pub fn skip_block(&mut self, indent: u16) {
+        while self.lines.get(self.next_index).is_some_and(|line| line.indent > indent) {
+            self.next_index += 1;
+        }
     }
 
     /// Next line of the block whose header is at `indent`. The first line sets `block_indent`; lines that deviate from

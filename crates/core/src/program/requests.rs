@@ -95,7 +95,7 @@ impl RequestSignature {
     }
 
     /// The values of the arguments in the number of a request, or `None` if one is a process that the run doesn't have.
-    pub(super) fn values(&self, program: &Definition, setup: &Setup, number: u32) -> Option<Vec<Datum>> {
+    pub(crate) fn values(&self, program: &Definition, setup: &Setup, number: u32) -> Option<Vec<Datum>> {
         let value = |(argument, group): (&Argument, &Option<Name>)| {
             let value = argument.value_in(number);
             let Some(group) = group else { return Some(Datum::Number(i64::from(value))) };

@@ -1,5 +1,6 @@
 //! Name resolution of a whole program: every name has one meaning, and effects occur only where they are allowed.
 
+use super::assignment::{Hook, joined};
 use super::characters::position_of_words;
 use super::check_declarations::declaration_errors;
 use super::declarations::Declarations;
@@ -18,13 +19,16 @@ pub fn parse_definition(text: &str) -> Result<Definition, Vec<ProgramError>> {
 
 /// Like [`parse_definition`], for a program whose version of the language is already known.
 pub fn parse_in_version(text: &str, version: u8) -> Result<Definition, Vec<ProgramError>> {
+    if let Some(joined) = joined::split(text) {
+        return joined.parse(text);
+    }
     let mut program = super::parse_sections::parse(text, version)?;
-    resolve_names(&mut program)?;
+    resolve_names(&mut program, &mut [])?;
     Ok(program)
 }
 
-/// Resolves the names of a program in place.
-fn resolve_names(program: &mut Definition) -> Result<(), Vec<ProgramError>> {
+/// Resolves the names of a program in place, and those of its hooks if it is an assignment.
+pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Result<(), Vec<ProgramError>> {
     for name in program.rules.iter_mut().filter_map(|rule| rule.breaks.as_mut()) {
         let names = program.properties.iter().map(|property| property.name.name.as_str());
         if let Some(index) = position_of_words(names, &name.name) {
@@ -36,11 +40,15 @@ fn resolve_names(program: &mut Definition) -> Result<(), Vec<ProgramError>> {
         errors: declaration_errors(&declared),
         symbol_names: program.symbol_names.clone(),
         measures: program.measures.clone(),
+        indications: program.indications.clone(),
         ..Findings::default()
     };
     let mut resolver = Resolver { declared: &declared, found, function_needs: Vec::new(), reads_clock: false };
     resolver.resolve_functions(program);
     resolver.resolve_handlers(program);
+    for hook in hooks {
+        resolver.resolve_handler([CodeRegion::Condition, CodeRegion::Observer], None, &mut hook.code);
+    }
     resolver.resolve_top_level_exprs(program);
     resolver.check_calls();
     let Resolver { mut found, reads_clock, .. } = resolver;

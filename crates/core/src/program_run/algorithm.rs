@@ -9,6 +9,7 @@ use super::events::{HandlerCall, Outcome, PROCESSING_TIMER, Turn};
 use super::facts::{ProgramWithFacts, line_label, measures, search_hints};
 use super::interning::view_of;
 use super::process::{ObserverState, ProcessState, StoredRecord, env_at, read_only};
+use super::referee::AssignmentObserver;
 use super::relevance::Matters;
 use super::sayings::narration_of;
 use super::scenarios::{ListedProgram, enable_quantities};
@@ -71,6 +72,8 @@ pub struct ProgramAlgorithm {
     line_labels: Vec<&'static str>,
     /// Initial state of the observer.
     pub initial_observer: ObserverState,
+    /// The observer that takes its place if the program is a submission.
+    assignment_observer: Option<AssignmentObserver>,
     /// Only the checker asks for this.
     pub matters: OnceCell<Matters>,
     /// Location in the Rust source that is reported for every line of a program.
@@ -90,6 +93,7 @@ impl ProgramAlgorithm {
             names: InternedNames::new(&program),
             line_labels: (1..).zip(program.text.lines()).map(|(number, text)| line_label(number, text)).collect(),
             initial_observer: super::properties::initial_observer_state(&program, &setup),
+            assignment_observer: program.specification.as_ref().map(|it| AssignmentObserver::new(it, &setup)),
             matters: OnceCell::new(),
             rust_location: Location::caller(),
             program_with_facts: ProgramWithFacts::from_program(program, listed),
@@ -243,10 +247,22 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn ghost(&self) -> Rc<dyn DynValue> {
-        Rc::new(self.initial_observer.clone())
+        match &self.assignment_observer {
+            Some(observer) => observer.ghost(),
+            None => Rc::new(self.initial_observer.clone()),
+        }
+    }
+
+    fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, _: &dyn DynValue, indication: &dyn DynValue) {
+        if let Some(observer) = &self.assignment_observer {
+            observer.observe(ghost, process, indication);
+        }
     }
 
     fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
+        if let Some(observer) = &self.assignment_observer {
+            return observer.watch(global);
+        }
         self.run_observer(global).map(|observer| Rc::new(observer) as Rc<dyn DynValue>)
     }
 

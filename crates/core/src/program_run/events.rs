@@ -6,7 +6,7 @@ use super::process::{ProcessState, ProcessSurroundings};
 use crate::measures::is_only_measuring;
 use crate::program::definition::{Definition, is_visible};
 use crate::program::interpreter::{Interpreter, Memory};
-use crate::program::limits::MAX_WAITING_EVENTS;
+use crate::program::limits::{MAX_SUBMISSION_VALUES, MAX_WAITING_EVENTS};
 use crate::program::output::{Input, Output};
 use crate::program::setup::Setup;
 use crate::program::{Datum, ErrorKind, EvalResult, LineTrace, ProgramError, SourceLocation};
@@ -136,7 +136,7 @@ impl<'a> Turn<'a> {
         interpreter.executed_lines = std::mem::take(&mut outcome.executed_lines);
         interpreter.line_traces = outcome.line_traces.take();
         interpreter.is_quiet = is_only_measuring();
-        let result = run(&mut interpreter);
+        let mut result = run(&mut interpreter);
         let fuel_used = interpreter.work();
         let first_line = interpreter.first_line;
         note_work(|notes| notes.handler.note(fuel_used, first_line));
@@ -144,7 +144,29 @@ impl<'a> Turn<'a> {
         (outcome.executed_lines, outcome.line_traces) = (executed_lines, line_traces);
         (outcome.fuel_used, outcome.draw_count) =
             (outcome.fuel_used.saturating_add(fuel_used), surroundings.draw_count);
+        if result.is_ok()
+            && self.program.specification.is_some()
+            && self.value_count(&outputs) > MAX_SUBMISSION_VALUES.into()
+        {
+            let wanted = "at most 2,000 values in a process and its new messages";
+            let found = "more; look for a variable or a message that keeps growing".to_owned();
+            let location = SourceLocation { line: first_line.max(1), column: 1, length: 0 };
+            result = Err(Box::new(ProgramError { location, problem: ErrorKind::WrongType { wanted, found } }));
+        }
         self.emit(outputs);
         result
+    }
+
+    /// The number of values that the process holds, or passes on with these outputs.
+    fn value_count(&self, outputs: &[Output]) -> u64 {
+        let ProcessState { variables, agenda, .. } = &*self.state;
+        let passed_on = outputs.iter().flat_map(|output| match output {
+            Output::Send { message, .. } => &message.fields[..],
+            Output::Indicate(indication) => &indication.fields,
+            _ => &[],
+        });
+        let in_timers = agenda.timers.iter().flat_map(|((_, key), (_, value))| [key, value]);
+        let sizes = variables.iter().chain(passed_on).chain(in_timers).map(|value| u64::from(value.size()));
+        sizes.sum::<u64>() + agenda.waiting().len() as u64
     }
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use super::algorithm::{ProgramAlgorithm, add_fuel_used};
 use super::process::{ObserverState, ProcessState, PropertySurroundings, env_at, read_only};
+use super::referee::Observation;
 use crate::model::id::with_process_names;
 use crate::model::{FailureModel, ProcessId, Time};
 use crate::program::definition::Definition;
@@ -120,6 +121,18 @@ impl ProgramAlgorithm {
         if let Some((process, error)) = self.find_error(global) {
             add_violation(NO_ERROR_INDEX, process, "", failure_sentence(&error));
         }
+        if let Some(observation) = Observation::of(global.ghost) {
+            let truths = match observation.truths() {
+                Ok(truths) => truths,
+                Err(error) => return add_violation(NO_ERROR_INDEX, global.touched, "", error.clone()),
+            };
+            for ((property, declaration), holds) in (NO_ERROR_INDEX + 1..).zip(&self.program().properties).zip(truths) {
+                if !holds && declaration.kind == TemporalOperator::Always {
+                    add_violation(property, global.touched, "", unmet_requirement(declaration));
+                }
+            }
+            return;
+        }
         for (property, declaration) in (NO_ERROR_INDEX + 1..).zip(&self.program().properties) {
             if declaration.kind != TemporalOperator::Always {
                 continue;
@@ -169,6 +182,12 @@ impl ProgramAlgorithm {
         let declaration = self.program().properties.get(usize::from(property.checked_sub(NO_ERROR_INDEX + 1)?))?;
         if declaration.kind == TemporalOperator::Always {
             return None;
+        }
+        if let Some(observation) = Observation::of(global.ghost) {
+            return Some(match observation.truths() {
+                Ok(truths) if truths[usize::from(property - NO_ERROR_INDEX - 1)] => LivenessProgress::Reached,
+                _ => LivenessProgress::NotYet(unmet_requirement(declaration)),
+            });
         }
         let Evaluation { result, crashed_read, .. } = self.eval_property(declaration, global);
         let down = |process| Skip::Down(self.setup.name_of(self.program(), process));
@@ -266,6 +285,11 @@ impl ProgramAlgorithm {
             descriptions.join("; ")
         }
     }
+}
+
+/// Says that a property of an assignment is false. The teacher's variables would mean nothing to a student.
+fn unmet_requirement(declaration: &PropertyDeclaration) -> String {
+    ["the requirement “", declaration.condition_text.trim_end_matches('.'), "” isn't met"].concat()
 }
 
 fn observer_variables(global: &DynGlobalState<'_>) -> Vec<Datum> {

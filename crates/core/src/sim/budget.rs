@@ -24,6 +24,9 @@ const BYTES_PER_STEP: u64 = 128;
 /// The fewest execution steps between two measurements of the memory.
 const MIN_WORK_BETWEEN_MEASUREMENTS: u64 = 250_000;
 
+/// The most messages and timers that a submission to an assignment can have pending at once.
+const MAX_PENDING_IN_ASSIGNMENT: usize = 1_000;
+
 /// Greatest number of messages in a run. A recording needs 200 MB for them.
 pub const MAX_MESSAGES: u32 = 4_000_000;
 
@@ -47,6 +50,8 @@ pub enum Limit {
     Events,
     #[error("its measures reported too many values")]
     Readings,
+    #[error("more than {MAX_PENDING_IN_ASSIGNMENT} messages and timers were pending at once")]
+    Flood,
 }
 
 impl Limit {
@@ -56,7 +61,7 @@ impl Limit {
             Limit::Work { .. } => "work",
             Limit::PropertyWork { .. } => "property-work",
             Limit::Memory => "memory",
-            Limit::Pending => "pending",
+            Limit::Pending | Limit::Flood => "pending",
             Limit::Messages => "messages",
             Limit::Events => "events",
             Limit::Readings => "readings",
@@ -169,6 +174,7 @@ impl World {
         self.record_skips(skipped);
         let (handler_steps, events) = (steps.saturating_sub(property_steps), self.events());
         let is_too_large = self.is_too_large_after(handler_steps);
+        let is_flooded = self.pending.len() > MAX_PENDING_IN_ASSIGNMENT && self.referee().is_some();
         let account = &mut self.account;
         // The start is free, because it runs a handler of every process.
         if events > 1 {
@@ -179,6 +185,8 @@ impl World {
         }
         let exceeded = if is_too_large {
             Limit::Memory
+        } else if is_flooded {
+            Limit::Flood
         } else if account.handler_work > HANDLER_WORK + WORK_PER_EVENT * u64::from(events) {
             Limit::Work { line: Some(account.handler.line).filter(|line| *line > 0) }
         } else if exceeds_property_work(account.property_work, events) {

@@ -3,6 +3,7 @@
 use super::action::{Action, Refusal};
 use super::contract::RequestKind;
 use super::parts::{Pending, PendingEvent, ProcessStatus};
+use super::referee::Requested;
 use super::world::World;
 use crate::faults::Fault;
 use crate::model::{ProcessId, Time};
@@ -111,7 +112,8 @@ impl World {
                     return Some(Refusal::Argument { given, min, max });
                 }
                 let state = self.host(*process)?.state.as_ref()?;
-                self.algorithm.refusal(&**state, *offer, *argument).map(Refusal::Algorithm)
+                let by_referee = || self.referee()?.refusal(*process, Requested { offer: *offer, argument: *argument });
+                self.algorithm.refusal(&**state, *offer, *argument).or_else(by_referee).map(Refusal::Algorithm)
             }
             Action::Fault(fault) => self.fault_refusal(fault),
         }

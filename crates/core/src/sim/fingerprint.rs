@@ -7,6 +7,7 @@ use super::DynGlobalState;
 use super::client_monitor::{ClientEvent, ClientMonitor, ClientVerdict};
 use super::dyn_value::{DynValue, make_mut};
 use super::parts::{Host, InFlight, PendingEvent};
+use super::referee::observe_request;
 use super::world::World;
 use crate::links::Network;
 use crate::model::{Digest, ProcessId, digest_of, renamed_process};
@@ -93,6 +94,9 @@ impl World {
     ) -> Option<u64> {
         let (mut hosts, mut ghost, mut violations) = (self.hosts.clone(), self.ghost.clone(), self.violations.clone());
         hosts[process.index()] = host.clone();
+        if let Some(request) = request {
+            observe_request(&*self.algorithm, &mut ghost, process, request);
+        }
         for indication in indications {
             self.algorithm.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
         }
@@ -104,7 +108,7 @@ impl World {
         if violations.len() > self.violations.len() || new_monitor.as_ref().is_some_and(is_violated) {
             return None;
         }
-        if indications.is_empty() && new_ghost.is_none() && new_monitor.is_none() {
+        if Rc::ptr_eq(&ghost, &self.ghost) && new_ghost.is_none() && new_monitor.is_none() {
             return Some(current);
         }
         let monitor = new_monitor.as_deref().or(self.client_monitor.as_deref());

@@ -50,6 +50,7 @@ pub(crate) mod play;
 mod property;
 pub mod recorded;
 mod redo;
+pub(crate) mod referee;
 pub(crate) mod relevance;
 mod script;
 pub(crate) mod search_hints;

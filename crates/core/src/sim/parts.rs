@@ -214,7 +214,7 @@ pub struct ArmedTimer {
 pub struct Pending {
     pub due: Time,
     /// Breaks ties of `due`: what was caused earlier comes earlier.
-    pub(super) tie_break: u32,
+    pub(crate) tie_break: u32,
     pub what: PendingEvent,
 }
 

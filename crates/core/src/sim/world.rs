@@ -14,6 +14,7 @@ use super::known_handler::Expectation;
 use super::parts::{CutLink, Host, InFlight, Pending, PendingEvent};
 use super::plan::Plan;
 use super::property::{DynGlobalState, FirstViolation, LivenessProgress, PropertyStatus, Violation};
+use super::referee::observe_request;
 use super::running::HandlerCall;
 use super::script::{PatternWatch, SkippedEntries};
 use super::step::{Cause, DeliveryStatus, EventKind, EventRow, NO_PROCESS, Step, flags};
@@ -163,6 +164,7 @@ impl World {
                 self.note_request(*process, *offer, *argument);
                 self.begin_event(EventKind::Request, *process, cause, step);
                 self.digest.mix(u64::from(*offer) << 32 | u64::from(*argument));
+                observe_request(&*self.algorithm, &mut self.ghost, *process, (*offer, *argument));
                 self.run_handler(*process, HandlerCall::Request { offer: *offer, argument: *argument }, step);
                 step.act = Some(action.clone());
                 self.finish_event(Some(*process), step);

@@ -9,6 +9,8 @@ use std::rc::Rc;
 use super::recording::Recording;
 use crate::causality::ProcessEvent;
 use crate::model::ProcessId;
+use crate::sim::act::Act;
+use crate::sim::referee::observe_request;
 use crate::sim::{DynAlgorithm, DynGlobalState, DynValue, Effect, EventKind, EventRow, LivenessProgress, World, flags};
 
 /// Greatest number of events in the evidence, to keep it readable.
@@ -146,6 +148,10 @@ impl EvidenceSearch<'_> {
         let mut ghost = algorithm.ghost();
         let last = self.reports.last()?;
         for (report, included) in self.reports.iter().zip(included) {
+            // Without its request, a correct indication would look like the violation.
+            if let Some(Act::Request { process, offer, argument }) = self.recording.act(report.event).map(Act::of) {
+                observe_request(algorithm, &mut ghost, process, (offer, argument));
+            }
             if !included {
                 continue;
             }

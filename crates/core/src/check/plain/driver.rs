@@ -210,7 +210,16 @@ impl PlainCheck {
         extent
     }
 
-    fn work(&self) -> u64 {
+    /// Why the check can no longer say that every property holds, although it may not find a violation.
+    pub(crate) fn first_undecided(&self) -> Option<String> {
+        let is_crowded =
+            self.tracks.is_empty() && !matches!(self.activity, Activity::Ordinary(_) | Activity::Shortening(_));
+        let crowded = is_crowded.then(|| format!("more than {MAX_MESSAGES} messages are sent at the start"));
+        self.notes.remarks().undecided.values().next().cloned().or(crowded)
+    }
+
+    /// The part of the limit of states that has been used.
+    pub(crate) fn work(&self) -> u64 {
         let search_steps = if let Activity::Searching(search) = &self.activity { search.spec.notes.steps() } else { 0 };
         self.totals().0 + (self.notes.steps() + search_steps) / STEPS_PER_STATE
     }

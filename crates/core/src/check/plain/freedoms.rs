@@ -88,6 +88,10 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
             explanation.note_crash(step.row.process, step.row.has(flags::CRASHED));
         }
     }
+    // A student can't change the assumptions of an assignment.
+    for freedom in explanation.freedoms.iter_mut().filter(|_| start.referee().is_some()) {
+        (freedom.ruled_out_by, freedom.replaces, freedom.role) = (None, None, None);
+    }
     explanation.freedoms
 }
 

@@ -36,3 +36,4 @@ pub use driver::{PlainCheck, PlainLimits};
 pub use freedoms::Freedom;
 pub use subject::{Subject, script_so_far};
 pub use trace::Finding;
+pub(crate) use trace::with_loop;

@@ -313,7 +313,7 @@ pub(super) fn with_ending(mut choices: Vec<Vec<ReplayStep>>, ending: Ending) -> 
 }
 
 /// The schedule of these moves, with the start and the end of its loop marked.
-fn with_loop(mut choices: Vec<Vec<ReplayStep>>, loop_start: Option<usize>) -> Schedule {
+pub(crate) fn with_loop(mut choices: Vec<Vec<ReplayStep>>, loop_start: Option<usize>) -> Schedule {
     if let Some(index) = loop_start {
         choices[index].insert(0, ReplayStep::Act(Directive::LoopStarts.action()));
         choices.last_mut().into_iter().for_each(|last| last.push(ReplayStep::Act(Directive::LoopRepeats.action())));

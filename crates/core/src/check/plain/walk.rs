@@ -3,6 +3,8 @@
 //! Each run first draws its own temperament: how many requests and faults it has, how eager its timers are, and which
 //! of its messages and links are slow. Runs that are extreme in different ways find more bugs than average runs do.
 
+mod turns;
+
 use super::notes::Notes;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
@@ -80,6 +82,10 @@ struct Walk<'a> {
     slow_messages: u64,
     slow_links: u64,
     salt: u64,
+    /// Whether the run goes in turns (`turns.rs`), as three in four runs of an assignment do.
+    takes_turns: bool,
+    /// Whether an assignment has allowed no request since the last step, so that trying again would waste a step.
+    is_saturated: bool,
     /// The arguments to choose from for each kind of request, once they have been needed.
     arguments: Map<u8, Vec<u32>>,
     /// The requests that were refused since the last step of their process.
@@ -131,8 +137,13 @@ fn random_picks(probe: Probe<'_>, width: Width, dice: &mut Dice, rules: &Rules) 
 /// reorder.
 pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Notes) -> Option<Trace> {
     let mut dice = Dice(digest_of(&number));
-    let bounds = random_bounds(&mut dice, rules);
-    let follows_clock = rules.pace == SchedulingMode::Clock || dice.below(5) == 0;
+    let mut bounds = random_bounds(&mut dice, rules);
+    let takes_turns = starts[0].referee().is_some() && rules.pace == SchedulingMode::Free && dice.below(4) > 0;
+    if takes_turns {
+        (bounds.requests, bounds.timers, bounds.width) = (MAX_REQUESTS, MAX_REQUESTS, Width::All);
+        (bounds.reorders, bounds.crashes) = (rules.reorders, bounds.crashes.max(1).min(rules.max_crashes));
+    }
+    let follows_clock = rules.pace == SchedulingMode::Clock || !takes_turns && dice.below(5) == 0;
     let mut start = starts[usize::from(bounds.reorders)].clone();
     if follows_clock && rules.is_program && dice.below(2) == 0 {
         start = start_world(start.algorithm().clone(), Plan::clone(start.plan()).seed(1 + dice.below(1_000)));
@@ -154,10 +165,12 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
         follows_clock,
         timer_weight: dice.among([2, 16, 64, 128]),
         request_weight: dice.among([2, 16, 64, 256]),
-        fault_weight: dice.among([2, 8, 32]),
+        fault_weight: if takes_turns { 0 } else { dice.among([2, 8, 32]) },
         slow_messages: dice.among([2, 3, 6, u64::MAX]),
         slow_links: dice.among([2, 4, u64::MAX, u64::MAX]),
         salt: number,
+        takes_turns,
+        is_saturated: false,
         arguments: Map::new(),
         refused: Vec::new(),
         dice,
@@ -171,9 +184,13 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
 impl Walk<'_> {
     /// Plays the run to its end, and returns the property that it violates.
     fn play(&mut self, goals: &[Goal], notes: &Notes) -> Option<Goal> {
-        let length = (self.dice.among([15, 40, 100, 300]) + 10 * self.requests_left).min(MAX_DEPTH);
+        let mut length = (self.dice.among([15, 40, 100, 300]) + 10 * self.requests_left).min(MAX_DEPTH);
         let (mut step, mut candidates) = (Step::default(), Vec::new());
         let violated = |world: &World| goals.iter().copied().find(|goal| world.has_violated(goal.property));
+        if self.takes_turns {
+            self.play_turns(notes, &mut step);
+            length = 0;
+        }
         for _ in 0..length {
             self.list_candidates(&mut candidates);
             if candidates.is_empty() || violated(&self.world).is_some() || self.world.is_exhausted() {
@@ -223,6 +240,7 @@ impl Walk<'_> {
             steps.insert(steps.len() - 1, crash_after(process, 1 + self.dice.below(effects as u64 - 1) as u32));
         }
         steps.retain(|next| next.apply(&mut self.world, step));
+        self.is_saturated = false;
         self.refused.retain(|(process, ..)| *process != step.row.process);
         self.moves.extend((!steps.is_empty()).then_some(steps));
     }
@@ -262,10 +280,11 @@ impl Walk<'_> {
             candidates.extend((weight > 0).then_some((Candidate::Pending(index), weight)));
         }
         let has_message_fault = left.drops > 0 || left.duplicates > 0 || left.forgeries > 0;
+        let can_request = self.requests_left > 0 && !self.is_saturated && !world.algorithm().offers().is_empty();
         let can_recover = self.restartable().next().is_some();
         let others = [
             (self.follows_clock && !world.pending().is_empty(), Candidate::Clock, 4 * MESSAGE_WEIGHT),
-            (self.requests_left > 0 && !world.algorithm().offers().is_empty(), Candidate::Request, self.request_weight),
+            (can_request, Candidate::Request, self.request_weight),
             (left.jumps > 0, Candidate::Wait, 2 * self.fault_weight),
             (left.crashes > 0, Candidate::Crash, self.fault_weight),
             (can_recover, Candidate::Recover, 4 * self.fault_weight),
@@ -354,6 +373,7 @@ impl Walk<'_> {
             self.refused.push((process, offer, argument));
         }
         self.requests_left -= u32::from(self.world.pending().is_empty());
+        self.is_saturated = self.world.referee().is_some();
         None
     }
 

@@ -10,7 +10,7 @@ mod quantity;
 mod questions;
 mod reader;
 mod scenario;
-mod statements;
+pub(crate) mod statements;
 #[cfg(test)]
 mod tests;
 

@@ -44,7 +44,7 @@ pub struct ProgramScenario {
     pub(super) expected: Option<(u16, Expectation)>,
     pub(super) ranges: Vec<ExpectedRange>,
     /// The line of each entry of the plan's script.
-    pub(super) script_lines: Vec<u16>,
+    pub(crate) script_lines: Vec<u16>,
 }
 
 /// How long a scenario runs, unless it ends by itself before that.

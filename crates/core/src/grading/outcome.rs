@@ -1,0 +1,86 @@
+//! The outcome of a stage, as plain data that can leave a thread or a worker.
+
+use serde::{Deserialize, Serialize};
+
+use super::run::StageRun;
+use super::words::{as_sentence, counted};
+use crate::program_run::process::ProcessState;
+use crate::sim::{PropertyStatus, World};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StageProgress {
+    pub states: u64,
+    pub percent: u8,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StageOutcome {
+    /// The number of states that were searched, which is 0 for a fixed run.
+    pub states: u64,
+    /// A clause such as "no violation in 34,940 states".
+    pub summary: String,
+    pub failure: Option<StageFailure>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StageFailure {
+    /// The property that is violated or isn't reached, unless the stage fails for another reason.
+    pub property: Option<String>,
+    /// What went wrong, in sentences.
+    pub explanation: String,
+    /// The student's line that has a runtime error.
+    pub line: Option<u16>,
+    /// What is unusual about the run, such as a crash.
+    pub causes: Vec<String>,
+    /// The run that shows the failure. An undecided search has none.
+    pub run: Option<StageRun>,
+}
+
+impl StageOutcome {
+    pub fn is_passed(&self) -> bool {
+        self.failure.is_none()
+    }
+
+    pub fn sentence(&self) -> String {
+        as_sentence(&self.summary)
+    }
+
+    pub(super) fn passed(summary: String) -> StageOutcome {
+        StageOutcome { states: 0, summary, failure: None }
+    }
+
+    /// A failure that no property is to blame for.
+    pub(super) fn failed(summary: String, explanation: &str, run: Option<StageRun>) -> StageOutcome {
+        let failure = StageFailure { explanation: as_sentence(explanation), run, ..StageFailure::default() };
+        StageOutcome { states: 0, summary, failure: Some(failure) }
+    }
+
+    pub(super) fn undecided(why: &str, run: Option<StageRun>) -> StageOutcome {
+        let advice = "A stage that can't be decided doesn't pass. Look for a long loop, or for messages or variables \
+                      that keep growing";
+        StageOutcome::failed(format!("undecided: {why}"), advice, run)
+    }
+
+    /// The failure of a property in a run that ends in this world. Without a number of steps, the run never settles.
+    pub(super) fn of_property(world: &World, property: u8, steps: Option<u32>, run: StageRun) -> StageOutcome {
+        let info = &world.algorithm().properties()[usize::from(property)];
+        let summary = match steps {
+            Some(0) => format!("“{}” is violated from the start", info.name),
+            Some(steps) => format!("“{}” is violated in {}", info.name, counted(steps.into(), "step")),
+            None => format!("“{}” isn't reached in a run that never settles", info.name),
+        };
+        let explanation = match world.property_status(property) {
+            PropertyStatus::Broken { violation, .. } => as_sentence(&violation.sentence),
+            _ => format!("The run keeps going without meeting the requirement “{}”", info.promise),
+        };
+        let error = world.hosts().iter().find_map(|host| ProcessState::of_host(host)?.error.as_ref());
+        let failure = StageFailure {
+            property: Some(info.name.to_owned()),
+            explanation,
+            line: error.map(|error| error.location.line),
+            causes: Vec::new(),
+            run: Some(run),
+        };
+        StageOutcome { states: 0, summary, failure: Some(failure) }
+    }
+}

@@ -1,0 +1,116 @@
+//! Reads the body of a stage: its script, its budget of states, and its limit on messages.
+
+use std::rc::Rc;
+
+use super::words::{counted, describe_assumptions};
+use crate::program::ErrorKind;
+use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
+use crate::program::assignment::{Specification, StageDeclaration};
+use crate::program::definition::{Definition, ScenarioDeclaration};
+use crate::program_run::scenarios::statements::{Statement, integer, statements};
+use crate::program_run::scenarios::{ScenarioError, scenarios};
+use crate::sim::Plan;
+use crate::sim::act::Act;
+
+const MIN_STATES: u32 = 1_000;
+const MAX_STATES: u32 = 1_000_000;
+const MAX_SCRIPT_ENTRIES: usize = 100;
+
+/// The statements of a scenario that a stage can have too, besides the entries that begin with a time.
+const SCENARIO_KEYWORDS: [&str; 7] = ["at", "after", "seed", "delay", "loss", "duplication", "unordered"];
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stage {
+    pub id: String,
+    pub title: String,
+    /// What the stage tries, in sentences.
+    pub description: String,
+    /// The settings and the script, without a program.
+    pub(super) plan: Plan,
+    /// The entries of the script, as they are written.
+    pub(super) entries: Vec<String>,
+    /// The budget of the search, unless the stage is a fixed run.
+    pub(super) max_states: Option<u32>,
+    pub(super) max_messages: Option<u32>,
+}
+
+pub(super) fn read_stages(specification: &Specification) -> Result<Vec<Stage>, Vec<AssignmentError>> {
+    specification.stages.iter().map(|stage| read_stage(&specification.definition, stage)).collect()
+}
+
+fn expected(line: u16, wanted: &str) -> Vec<AssignmentError> {
+    let problem = AssignmentProblem::Language(ErrorKind::Missing { wanted: wanted.to_owned() });
+    vec![SourceFile::Assignment.error(start_of_line(line), problem)]
+}
+
+fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<Stage, Vec<AssignmentError>> {
+    let (mut max_states, mut max_messages, mut script) = (None, None, Vec::new());
+    for statement @ Statement { line, text } in statements(&declaration.body) {
+        match text.split_whitespace().collect::<Vec<_>>()[..] {
+            ["search", count, "states"] if max_states.is_none() => {
+                let count = integer(count).ok().filter(|count| (MIN_STATES..=MAX_STATES).contains(count));
+                max_states = Some(count.ok_or_else(|| expected(line, "a number of states from 1000 to 1000000"))?);
+            }
+            ["expect", "at", "most", count, "message" | "messages"] if max_messages.is_none() => {
+                max_messages = Some(integer(count).map_err(|_| expected(line, "a number of messages"))?);
+            }
+            _ if script.len() == MAX_SCRIPT_ENTRIES => return Err(expected(line, "at most 100 entries in a script")),
+            [word, ..]
+                if word.starts_with(|first: char| first.is_ascii_digit()) || SCENARIO_KEYWORDS.contains(&word) =>
+            {
+                script.push(statement);
+            }
+            _ => {
+                let wanted = "an entry such as “1 ms crash A”, one “search 50000 states”, one “expect at most 9 \
+                              messages”, or an “assumes” line";
+                return Err(expected(line, wanted));
+            }
+        }
+    }
+    let (plan, entries) = read_script(teacher, declaration, &script)?;
+    let line = declaration.id.location.line;
+    let description = match max_states.map(|states| counted(states.into(), "state")) {
+        Some(_) if max_messages.is_some() => {
+            return Err(expected(line, "either “search” or “expect”; only a fixed run counts its messages"));
+        }
+        Some(states) if entries.is_empty() => {
+            let assumptions = describe_assumptions(declaration.assumptions, declaration.max_crashes);
+            format!("Searches up to {states}. {assumptions}")
+        }
+        Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
+            return Err(expected(line, "only requests in a script that is searched; move faults to another stage"));
+        }
+        Some(_) => format!("Searches the orders of these requests and their messages: {}.", entries.join("; ")),
+        None if script.is_empty() && !teacher.requests.is_empty() => {
+            return Err(expected(line, "a stage with a script or a line such as “search 50000 states”"));
+        }
+        None => {
+            let script = if entries.is_empty() { String::new() } else { format!(": {}", entries.join("; ")) };
+            let limit = max_messages.map(|most: u32| format!(" It allows {}.", counted(most.into(), "message")));
+            format!("Plays one run{script}.{}", limit.unwrap_or_default())
+        }
+    };
+    let (id, title) = (declaration.id.name.clone(), declaration.title.clone());
+    Ok(Stage { id, title, description, plan, entries, max_states, max_messages })
+}
+
+/// Reads these statements as a scenario. Returns its plan, and the text of each entry of the plan's script.
+fn read_script(
+    teacher: &Definition,
+    stage: &StageDeclaration,
+    script: &[Statement<'_>],
+) -> Result<(Plan, Vec<String>), Vec<AssignmentError>> {
+    // Several statements can share a line, so the reader gets their indices in place of line numbers.
+    let body = (0..).zip(script).map(|(index, statement)| (index, statement.text.to_owned())).collect();
+    let statement = |index: u16| script.get(usize::from(index));
+    let declaration =
+        ScenarioDeclaration { id: stage.id.clone(), title: stage.title.clone(), without: Vec::new(), body };
+    let located = |ScenarioError { line, problem }| {
+        let location = statement(line).map_or(stage.id.location, |statement| start_of_line(statement.line));
+        SourceFile::Assignment.error(location, AssignmentProblem::Script(problem.to_string()))
+    };
+    let read = scenarios(&Rc::new(Definition { scenarios: vec![declaration], ..teacher.clone() }));
+    let scenario = read.map_err(|errors| errors.into_iter().map(located).collect::<Vec<_>>())?.remove(0);
+    let entries = scenario.script_lines.iter().filter_map(|index| Some(statement(*index)?.text.to_owned())).collect();
+    Ok((Plan { program: None, ..scenario.plan }, entries))
+}

@@ -1,0 +1,169 @@
+//! Grades one stage in slices of work, so that its caller can show progress and cancel.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use super::assignment::Assignment;
+use super::fixed_run::FixedRun;
+use super::outcome::{StageOutcome, StageProgress};
+use super::run::{StageRun, first_world};
+use super::words::counted;
+use crate::check::plain::{Finding, PlainCheck, PlainLimits, Subject, with_loop};
+use crate::check::{
+    Budget, BudgetItem, CheckRequest, SchedulingMode, SearchGoal, SearchLimits, StagedCheck, UNLIMITED,
+};
+use crate::model::Synchrony;
+use crate::model::id::with_process_names;
+use crate::program::assignment::error::AssignmentError;
+use crate::program_run::algorithm_of;
+use crate::sim::{DynAlgorithm, Plan};
+
+/// The states or the steps in one slice. The limits are checked between slices, so no caller may choose this.
+const SLICE: u32 = 100;
+/// The execution steps that a submission may take in any stage.
+const BASE_FUEL: u64 = 10_000_000;
+/// The execution steps that it earns with each state that is searched.
+const FUEL_PER_STATE: u64 = 400;
+/// The transitions that a search may try for each state of its budget.
+const TRANSITIONS_PER_STATE: u64 = 50;
+
+const TOO_MANY_MESSAGES: &str = "the program has too many messages and timers to search";
+
+enum Method {
+    Run(Box<FixedRun>),
+    /// Everything that the assumptions allow.
+    Search(Box<PlainCheck>),
+    /// The orders of the script's requests, with the plan in which a counterexample makes them itself.
+    Orders(Box<(StagedCheck, Plan)>),
+}
+
+/// The grading of one stage, in progress.
+pub struct StageCheck {
+    method: Method,
+    algorithm: Rc<dyn DynAlgorithm>,
+    /// The budget of states, which is 0 for a fixed run.
+    max_states: u64,
+    fuel_used: u64,
+}
+
+impl StageCheck {
+    pub fn new(assignment: &str, submission: &str, stage: usize) -> Result<StageCheck, Vec<AssignmentError>> {
+        let assignment = Assignment::read(assignment)?;
+        let (stage, plan) = assignment.stage_for(submission, stage)?;
+        let algorithm = algorithm_of(&plan);
+        let properties: Vec<u8> = (0..).zip(algorithm.properties()).map(|(index, _)| index).collect();
+        let method = with_process_names(algorithm.process_names().unwrap_or_default(), || match stage.max_states {
+            None => Method::Run(Box::new(FixedRun::new(plan, stage))),
+            Some(states) if plan.script.is_empty() => {
+                let subject = Subject { plan, build: Arc::new(algorithm_of), properties, scenarios: Vec::new() };
+                let limits = PlainLimits { states: states.into(), bytes: usize::MAX, threads: 1 };
+                Method::Search(Box::new(PlainCheck::new(subject, limits)))
+            }
+            Some(states) => search_orders(plan, &*algorithm, &properties, states),
+        });
+        Ok(StageCheck { method, algorithm, max_states: stage.max_states.unwrap_or(0).into(), fuel_used: 0 })
+    }
+
+    /// Does one slice of work. Returns the outcome once there is one.
+    pub fn work(&mut self) -> Option<StageOutcome> {
+        let fuel_before = self.algorithm.fuel_used();
+        let outcome =
+            with_process_names(self.algorithm.process_names().unwrap_or_default(), || match &mut self.method {
+                Method::Run(run) => (!(0..SLICE).all(|_| run.advance())).then(|| run.outcome()),
+                Method::Search(check) => advance_search(check),
+                Method::Orders(orders) => advance_orders(&mut orders.0, &orders.1),
+            });
+        self.fuel_used += self.algorithm.fuel_used().wrapping_sub(fuel_before);
+        let outcome = outcome.or_else(|| self.exceeded_limit())?;
+
+        Some(StageOutcome { states: self.totals().0, ..outcome })
+    }
+
+    pub fn progress(&self) -> StageProgress {
+        let (done, rounds) = match &self.method {
+            Method::Run(_) => (0, 1),
+            Method::Search(check) => (check.work(), 1),
+            Method::Orders(orders) => (self.totals().0, orders.0.round().1 as u64),
+        };
+        let percent = (100 * done / (rounds * self.max_states).max(1)).min(99) as u8;
+        StageProgress { states: self.totals().0, percent }
+    }
+
+    /// The number of states and of transitions.
+    fn totals(&self) -> (u64, u64) {
+        let (states, transitions, ..) = match &self.method {
+            Method::Run(_) => return (0, 0),
+            Method::Search(check) => check.totals(),
+            Method::Orders(orders) => orders.0.totals(),
+        };
+        (states, transitions)
+    }
+
+    fn exceeded_limit(&self) -> Option<StageOutcome> {
+        let (states, transitions) = self.totals();
+        let why = if self.fuel_used > BASE_FUEL + FUEL_PER_STATE * states {
+            "the program does too much work in its handlers"
+        } else if transitions > TRANSITIONS_PER_STATE * self.max_states {
+            TOO_MANY_MESSAGES
+        } else {
+            return None;
+        };
+        let run = if let Method::Run(run) = &self.method { Some(run.shown_run()) } else { None };
+        Some(StageOutcome::undecided(why, run))
+    }
+}
+
+fn search_orders(plan: Plan, algorithm: &dyn DynAlgorithm, properties: &[u8], states: u32) -> Method {
+    let requests = u8::try_from(plan.script.len()).unwrap_or(UNLIMITED);
+    // Only in an asynchronous system can timers keep firing too early forever.
+    let cycles = algorithm.card().timing == Synchrony::Asynchronous;
+    let request = CheckRequest::new(properties.iter().map(|property| (*property, SearchGoal::Violation)))
+        .pace(SchedulingMode::Free)
+        .budget(Budget::default().set(BudgetItem::Requests, requests).set(BudgetItem::Timers, UNLIMITED))
+        .limits(SearchLimits { cycles, ..SearchLimits::default().states(states).bytes(usize::MAX) });
+    let check = StagedCheck::new(first_world(&plan), request);
+    Method::Orders(Box::new((check, Plan { script: Vec::new(), ..plan })))
+}
+
+fn no_violation(states: u64) -> StageOutcome {
+    StageOutcome::passed(format!("no violation in {}", counted(states, "state")))
+}
+
+fn advance_search(check: &mut PlainCheck) -> Option<StageOutcome> {
+    let is_over = check.run_for(SLICE);
+    if let Some(finding) = check.finding().or(check.endless_run()) {
+        return Some(outcome_of_finding(finding));
+    }
+    match check.first_undecided() {
+        Some(why) => Some(StageOutcome::undecided(&why, None)),
+        None => is_over.then(|| no_violation(check.totals().0)),
+    }
+}
+
+fn outcome_of_finding(finding: &Finding) -> StageOutcome {
+    let (start, schedule) = (&finding.start, &finding.counterexample.schedule);
+    let run = StageRun::of_schedule(Plan { script: finding.script.clone(), ..finding.plan.clone() }, start, schedule);
+    let (end, steps) = (schedule.replay_possible(start).0, run.events);
+    // A runtime error stops its process, so it is the cause of whatever else goes wrong.
+    let property = end.violations().first().map_or(finding.property, |violation| violation.property);
+    let is_violation = finding.is_violation || property != finding.property;
+    let mut outcome = StageOutcome::of_property(&end, property, is_violation.then_some(steps), run);
+    if let Some(failure) = &mut outcome.failure {
+        failure.causes = finding.freedoms.iter().map(|freedom| freedom.what.clone()).collect();
+    }
+    outcome
+}
+
+fn advance_orders(check: &mut StagedCheck, plan: &Plan) -> Option<StageOutcome> {
+    let is_over = check.run_for(SLICE);
+    let Some((property, schedule)) = check.first_found() else {
+        if check.is_flooded() {
+            return Some(StageOutcome::undecided(TOO_MANY_MESSAGES, None));
+        }
+        return is_over.then(|| no_violation(check.totals().0));
+    };
+    let start = first_world(plan);
+    let schedule = with_loop(schedule.choices, schedule.round);
+    let run = StageRun::of_schedule(plan.clone(), &start, &schedule);
+    Some(StageOutcome::of_property(&schedule.replay_possible(&start).0, property, Some(run.events), run))
+}

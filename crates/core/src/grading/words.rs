@@ -1,0 +1,59 @@
+//! Phrases that the grader's sentences share.
+
+use crate::check::plain::with_commas;
+use crate::model::{FailureModel, LinkGuarantee, Synchrony};
+use crate::program::assignment::error::AssignmentError;
+use crate::program::syntax::Assumptions;
+
+/// A clause with a capital letter and a period.
+pub fn as_sentence(clause: &str) -> String {
+    let mut letters = clause.trim_end_matches('.').chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
+}
+
+/// "1 step" or "1,200 steps".
+pub fn counted(count: u64, noun: &str) -> String {
+    format!("{} {noun}{}", with_commas(count), if count == 1 { "" } else { "s" })
+}
+
+/// "A", "A and B", or "A, B, and C".
+pub fn listed(items: &[String]) -> String {
+    match items {
+        [first @ .., last] if first.len() > 1 => format!("{}, and {last}", first.join(", ")),
+        _ => items.join(" and "),
+    }
+}
+
+/// What can go wrong under these assumptions, in sentences.
+pub fn describe_assumptions(assumptions: Assumptions, max_crashes: Option<u8>) -> String {
+    let who = match max_crashes {
+        None => "Any process".to_owned(),
+        Some(1) => "One process".to_owned(),
+        Some(count) => format!("Up to {count} processes"),
+    };
+    let failures = match (assumptions.failures, max_crashes) {
+        (Some(FailureModel::None), _) | (None, None) | (_, Some(0)) => "No process crashes.".to_owned(),
+        (Some(FailureModel::CrashRecovery), _) => format!("{who} can crash and restart."),
+        _ => format!("{who} can crash and stay down."),
+    };
+    let links = match assumptions.links {
+        Some(LinkGuarantee::FairLoss) => "Messages can be lost, duplicated, and reordered.",
+        _ if assumptions.failures == Some(FailureModel::Omission) => "Messages can be lost.",
+        Some(LinkGuarantee::PerfectFifo) => "Links are perfect and keep messages in order.",
+        _ => "Links are perfect, but messages can overtake each other.",
+    };
+    let timing = match assumptions.timing {
+        Some(Synchrony::Synchronous) => "Delays are bounded.",
+        Some(Synchrony::PartiallySynchronous) => "Delays are bounded, but only eventually.",
+        _ => "A message can take any amount of time.",
+    };
+    format!("{failures} {links} {timing}")
+}
+
+impl AssignmentError {
+    /// The problem as a sentence, without its location.
+    pub fn sentence(&self) -> String {
+        let sentence = as_sentence(&self.problem.to_string());
+        sentence.strip_suffix('.').filter(|rest| rest.ends_with('?')).unwrap_or(&sentence).to_owned()
+    }
+}

@@ -1,0 +1,68 @@
+//! The hook through which an assignment's observer sees requests, and decides when they can be made.
+//!
+//! Such an observer never reads the state of a process. It is a trait object so that the page only downloads it together
+//! with the interpreter.
+
+use std::any::Any;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+use super::dyn_value::make_mut;
+use super::{DynAlgorithm, DynValue, World};
+use crate::model::ProcessId;
+
+/// An immutable state of an assignment's observer.
+pub trait Referee: Any {
+    fn fingerprint(&self) -> u64;
+    /// A number that is equal for two states that allow the same requests at this process.
+    fn permissions(&self, process: ProcessId) -> u64;
+    /// Why this request can't be made now.
+    fn refusal(&self, process: ProcessId, request: Requested) -> Option<&'static str>;
+}
+
+/// The ghost of a world that has a referee.
+#[derive(Clone)]
+pub struct Refereed(pub Rc<dyn Referee>);
+
+impl PartialEq for Refereed {
+    fn eq(&self, other: &Refereed) -> bool {
+        self.0.fingerprint() == other.0.fingerprint()
+    }
+}
+
+impl Eq for Refereed {}
+
+impl Hash for Refereed {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.0.fingerprint().hash(state);
+    }
+}
+
+/// A request, which `DynAlgorithm::observe` gets in place of an indication.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Requested {
+    pub offer: u8,
+    pub argument: u32,
+}
+
+/// Shows a request to the ghost, if that is a referee.
+pub fn observe_request(
+    algorithm: &dyn DynAlgorithm,
+    ghost: &mut Rc<dyn DynValue>,
+    process: ProcessId,
+    (offer, argument): (u8, u32),
+) {
+    if (**ghost).as_any().is::<Refereed>() {
+        let mut innermost = algorithm;
+        while let Some(inner) = innermost.wrapped() {
+            innermost = inner;
+        }
+        innermost.observe(make_mut(ghost), process, &(), &Requested { offer, argument });
+    }
+}
+
+impl World {
+    pub(crate) fn referee(&self) -> Option<&dyn Referee> {
+        (*self.ghost).as_any().downcast_ref().map(|Refereed(referee)| &**referee)
+    }
+}
