@@ -1,0 +1,38 @@
+//! The types of problems.
+
+mod events;
+mod offset;
+mod snapshot;
+mod detection;
+mod causal;
+mod mutex;
+mod bully;
+mod read;
+mod schedule;
+mod commit;
+mod paxos;
+mod raft_election;
+mod breaking;
+mod support;
+
+use super::ProblemKind;
+
+/// Every type, in the order in which a student meets them.
+pub static KINDS: &[&ProblemKind] = &[
+    &events::LAMPORT,
+    &events::VECTOR,
+    &events::CONCURRENT,
+    &events::CUT,
+    &offset::KIND,
+    &snapshot::KIND,
+    &detection::KIND,
+    &causal::KIND,
+    &mutex::KIND,
+    &bully::KIND,
+    &read::KIND,
+    &schedule::KIND,
+    &commit::KIND,
+    &paxos::KIND,
+    &raft_election::KIND,
+    &breaking::KIND,
+];

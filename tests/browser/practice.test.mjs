@@ -1,0 +1,141 @@
+// Generated problems: answering them, their feedback and solutions, and the progress on the Practice page.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { axe, open, overflow, ready, start } from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+/** @type {(t: import("node:test").TestContext, path: string, options?: object) => Promise<Page>} */
+async function visit(t, path, options = {}) {
+  const { page, context, faults } = await open(site, { path, view: null, height: 657, ...options });
+  t.after(async () => {
+    const found = await faults();
+    await context.close();
+    assert.deepEqual(found, []);
+  });
+  return page;
+}
+
+/** @type {(page: Page, name: string) => import("playwright-core").Locator} */
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+/** @type {(page: Page, name: string | RegExp) => Promise<void>} */
+const headline = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
+/** @type {(page: Page, fragment: string) => Promise<string>} */
+const go = (page, fragment) => page.evaluate((hash) => (location.hash = hash), fragment);
+
+/** @type {(page: Page, ...names: string[]) => Promise<void>} */
+async function choose(page, ...names) {
+  for (const name of names) await button(page, name).press("Enter");
+}
+
+/** @type {(page: Page, answers: string) => Promise<void>} */
+async function typeAnswers(page, answers) {
+  for (const [index, answer] of answers.split(" ").entries()) {
+    await (index === 0 ? page.getByRole("textbox").first().selectText() : page.keyboard.press("Tab"));
+    await page.keyboard.insertText(answer);
+  }
+  await page.keyboard.press("Enter");
+}
+
+test("a misconception is named, can be stepped through, and is remembered after a reload", async (t) => {
+  const page = await visit(t, "/#practice=vector/1/0");
+  await page.getByText("Every entry starts at 0, in the order A, B, C.").waitFor();
+  await typeAnswers(page, "1,0");
+  await page.getByText("Enter 3 numbers for a1").waitFor();
+  await typeAnswers(page, "100 010 001 200 210 201 220 002 222 222");
+  await headline(page, "Not quite. At b2, you took the maximum but forgot to add 1.");
+  await page.getByRole("textbox", { name: /b3.*follows from b2/ }).waitFor();
+  await page.getByRole("row", { name: "Add 1 to B's entry ? ? ?" }).waitFor();
+  assert.deepEqual(await axe(page), []);
+  await choose(page, "Step through your rule");
+  await headline(page, "Your rule, step 1 of 11");
+  await page.keyboard.press("Escape");
+  await choose(page, "Step through the solution");
+  await page.keyboard.press("ArrowRight");
+  await headline(page, "Solution, step 2 of 10");
+  assert.equal(await page.locator("[name=b1]").inputValue(), "0, 1, 0");
+  assert.equal(await page.locator("[name=b2]").inputValue(), "");
+
+  await page.reload();
+  await ready(page);
+  assert.equal(await page.locator("[name=b2]").inputValue(), "210");
+  await typeAnswers(page, "100 010 001 200 220 301 230 002 233 242");
+  await headline(page, "Correct.");
+  await choose(page, "New problem");
+  await page.waitForURL(/#practice=vector\/1\/[1-9]\d*$/);
+  await page.goBack();
+  await page.getByText("Problem 0").waitFor();
+  await page.getByRole("main").getByRole("link", { name: "Practice" }).click();
+  const row = page.getByRole("listitem").filter({ hasText: "Watch for: adding 1 on receive" });
+  assert.equal(await row.getByRole("img").getAttribute("aria-label"), "missed");
+  await button(page, "Continue: Vector timestamps").waitFor();
+  await choose(page, "Practice a mix");
+  await page.waitForURL(/#practice=mix\/[a-z-]+\/1\/\d+$/);
+});
+
+test("cuts, graphs, orders, and logs are clicked on a phone, and a run leads back to its problem", async (t) => {
+  const page = await visit(t, "/#practice=cut", { width: 390, height: 844, theme: "dark" });
+  await page.waitForURL(/#practice=cut\/1\/\d+$/);
+  await go(page, "#practice=cut/1/0");
+  await page.getByText("Problem 0").waitFor();
+  for (const name of ["a1", "a2", "b3", "c3", "c1→a3"]) await page.getByTitle(name, { exact: true }).click();
+  await choose(page, "c2→b4", "Check");
+  await headline(page, "Correct.");
+
+  await go(page, "#practice=schedule/1/0");
+  await choose(page, "T1→T2", "T3→T1", "yes", "T3", "T1", "T2", "Hint", "Check");
+  await page.getByRole("img", { name: "correct with a hint" }).waitFor();
+
+  await go(page, "#practice=raft-election/1/0");
+  await choose(page, "B would vote for A", "A can win", "C can win", "D can win", "Check");
+  await headline(page, "Correct.");
+  assert.deepEqual(await axe(page), []);
+  assert.equal(await overflow(page), 0);
+  await page.locator(".exam-side button").first().click();
+  await choose(page, "Back to the problem");
+  await page.getByText("1 vote", { exact: true }).waitFor();
+
+  await go(page, "#practice=vector/2/1");
+  await page.getByText("this release has no version 2 of “vector”").first().waitFor();
+});
+
+test("moves that don't break the algorithm are explained, and the solution's run fits the window", async (t) => {
+  const page = await visit(t, "/#practice=break/1/0");
+  await page.getByText("Conventions.").waitFor();
+  await page.getByText("Make a move", { exact: true }).click();
+  await page.getByRole("button", { name: /^Crash/ }).nth(1).click();
+  await choose(page, "Check");
+  await page.getByText("Your run never reaches the changed rule.").waitFor();
+  await choose(page, "Step through the solution");
+  await button(page, "Back to the problem").waitFor();
+  const bar = await page.locator(".foot").boundingBox();
+  assert.ok(bar.y + bar.height <= 657, "the playback bar is cut off");
+});
+
+test("an algorithm's tab shows what is due, the search opens a type, and a lesson has problems", async (t) => {
+  const tries = [1, 2, 3].map((seed) => ({ problem: `lamport/1/${seed}`, at: seed, outcome: "correct" }));
+  const prepare = (page) => page.addInitScript((text) => localStorage.setItem("orrery.practice", text), JSON.stringify(tries));
+  const page = await visit(t, "/?algorithm=lamport-clock&page=practice", { prepare });
+  const rows = page.getByRole("region", { name: "Exam problems" }).getByRole("listitem");
+  assert.deepEqual(await rows.allTextContents(), ["Lamport timestampsDue for review", "Concurrent eventsNot started"]);
+  await page.keyboard.press("/");
+  await page.locator("#panel-field").fill("who enters next");
+  await page.getByRole("option", { name: /^Who enters next/ }).click();
+  await headline(page, "When does each process enter?");
+
+  await go(page, "#lesson=clocks/3");
+  await headline(page, /Lamport timestamp of each event/);
+  await typeAnswers(page, "2 3 4 5");
+  await choose(page, "Next");
+  await headline(page, "Give the Lamport timestamp of every event.");
+  await typeAnswers(page, "1 1 1 2 3 3 4 2 5 5");
+  await headline(page, "Correct.");
+  await page.getByRole("main").getByRole("link", { name: "Practice" }).click();
+  await page.getByRole("listitem").filter({ hasText: "Lamport timestampsMastered" }).waitFor();
+  await page.getByText("2 of 11 answered, 2 correct").waitFor();
+});
