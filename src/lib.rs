@@ -101,6 +101,8 @@ mod side_by_side;
 // Outside the browser, only tests and `link_check` open the page of the charts.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod charts;
+mod handout;
+mod assignment;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod demo;
 #[cfg(not(target_arch = "wasm32"))]

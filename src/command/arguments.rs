@@ -17,7 +17,9 @@ use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum, V
 use clap_complete::Shell;
 
 use super::error::CommandError;
+use super::grade::GradeArguments;
 use super::measures::charts::ChartArguments;
+use super::practice::PracticeArguments;
 use super::run::RunOutput;
 use super::serve::{ExportArguments, OpenArguments, ServerArguments};
 use super::subject::{is_address, is_link};
@@ -32,7 +34,7 @@ const SUBJECT_HELP: &str = "Run “orrery list” to see the algorithms with the
      as a file name to read standard input.";
 
 const EXIT_STATUS_HELP: &str = "Exit status: 0 if the command finished and found no problem; 1 if a property was violated (run, check, \
-     sweep), a scenario failed (test), or the history is inconsistent (history); 2 if the input or options are invalid (the error is printed \
+     sweep), a scenario or a stage failed (test, grade), or the history is inconsistent (history); 2 if the input or options are invalid (the error is printed \
      to standard error, and no output is written); 3 if the result is undecided (run, check, sweep, test, history).";
 
 /// The end of a command's help: what is particular about it, then what is true of several.
@@ -101,7 +103,8 @@ pub enum Command {
     History(HistoryArguments),
     #[command(after_help = SUBJECT_HELP)]
     Link(LinkArguments),
-    /// Grade lesson submissions and print a table with one row per link.
+    Grade(GradeArguments),
+    /// Grade submission links and print a table with one row per link.
     Mark {
         /// A file that contains the submission links, or - for standard input.
         #[arg(value_name = "file", value_hint = ValueHint::FilePath)]
@@ -113,6 +116,7 @@ pub enum Command {
         #[arg(short = 'o', value_name = "FILE", value_hint = ValueHint::FilePath)]
         out: Option<String>,
     },
+    Practice(PracticeArguments),
     /// Generate a shell completion script.
     Completion { shell: Shell },
     /// Print the version (same as --version).

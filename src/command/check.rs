@@ -90,7 +90,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
             property_infos[usize::from(goals[index].0)].name,
         )
     });
-    counterexample::save(forked_document.as_ref(), options)?;
+    counterexample::save(forked_document.as_ref(), options.save.as_deref())?;
     let mut report = build_report(&mut staged_check, &world, &goals, &results, shortest_found, seconds);
     if timed_out {
         let unfinished = report.properties.iter_mut().filter_map(|property| property.searched.as_mut());
@@ -112,7 +112,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         }
         if let (Some((_, counterexample)), Some(document)) = (shortest_found, &forked_document) {
             counterexample::write(document, start_event, counterexample, out)?;
-            counterexample::write_saved(document, options, out)?;
+            counterexample::write_saved(document, options.save.as_deref(), out)?;
         } else if goal == SearchGoal::Violation {
             write_scope(&world, out)?;
         }

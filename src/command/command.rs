@@ -9,7 +9,7 @@ use super::error::CommandError;
 use super::measures::charts;
 use super::outcome::{ExitOutcome, print_stderr};
 use super::visible::EscapingWriter;
-use super::{check, completion, draw, history, link, list, mark, render, run, serve, sweep, test};
+use super::{check, completion, draw, grade, history, link, list, mark, practice, render, run, serve, sweep, test};
 use crate::catalog::{self, CatalogEntry};
 
 const EXIT_VIOLATED: u8 = 1;
@@ -63,6 +63,7 @@ fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result
         Command::Mark { file, json, out: path } => mark::grade_submissions(&file, json, path.as_deref(), out)?,
         Command::Render(options) if charts::is_wanted(&options) => charts::render(&options, out)?,
         Command::Render(options) => render::render(&options, out)?,
+        Command::Practice(options) => practice::practice(&options, out)?,
         Command::Draw(options) => draw::draw(&options, out)?,
         Command::Serve(options) => serve::serve(&options, out)?,
         Command::Open(options) => serve::open(&options, out)?,
@@ -74,6 +75,7 @@ fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result
             }
             return Ok(outcome);
         }
+        Command::Grade(options) => return grade::grade(&options, out),
         Command::Test { file } => return test::test(&file, out),
         Command::Sweep(options) => return sweep::sweep(&options, out),
         Command::Check(options) => return check::check(&options, out),

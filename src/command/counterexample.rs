@@ -5,7 +5,6 @@ use std::io::Write;
 use orrery_core::internal::{Directive, with_commas};
 use orrery_scene::internal::{Failure, Incident};
 
-use super::arguments::CheckArguments;
 use super::error::CommandError;
 use super::outcome::print_stderr;
 use super::walker::{RunWalker, WalkedEvent};
@@ -40,19 +39,19 @@ pub fn abridged(sentence: &str) -> String {
 }
 
 /// Writes the counterexample to the file that `--save` names, if there is one.
-pub fn save(document: Option<&Document>, options: &CheckArguments) -> Result<(), CommandError> {
-    let Some(path) = &options.save else { return Ok(()) };
+pub fn save(document: Option<&Document>, path: Option<&str>) -> Result<(), CommandError> {
+    let Some(path) = path else { return Ok(()) };
     let Some(document) = document else {
         print_stderr(&format!("orrery: {path} wasn't written because the search found no steps to save"));
         return Ok(());
     };
     let text = document.to_json().map_err(|error| source::document_error(path, error))?;
-    std::fs::write(path, text).map_err(|error| CommandError::WriteFile { path: path.clone(), error })
+    std::fs::write(path, text).map_err(|error| CommandError::WriteFile { path: path.to_owned(), error })
 }
 
 /// Says how to replay the saved counterexample, and ends its section.
-pub fn write_saved(document: &Document, options: &CheckArguments, out: &mut impl Write) -> Result<(), CommandError> {
-    if let Some(path) = &options.save {
+pub fn write_saved(document: &Document, path: Option<&str>, out: &mut impl Write) -> Result<(), CommandError> {
+    if let Some(path) = path {
         let events = document.view.event + 1;
         writeln!(out, "\nsaved        {path}: use “orrery run {path} --events {events}” to replay these steps")?;
     }
@@ -94,12 +93,22 @@ pub fn write(
     counterexample: &Counterexample,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    let mut steps = Vec::new();
-    let recording = walk(document, start_event, |walked| steps.push(abridged(&walked.sentence_with_contents())))?;
     let schedule = &counterexample.schedule;
     let is_loop_marked = schedule.moves().any(|step| *step == ReplayStep::Act(Directive::LoopStarts.action()));
     let loop_start =
         schedule.round.filter(|_| !is_loop_marked).map(|index| schedule.choices[..index].iter().map(Vec::len).sum());
+    write_steps(document, start_event, loop_start, out)
+}
+
+/// Like [`write()`]. `loop_start` is the number of steps before a loop that the run doesn't mark itself.
+pub fn write_steps(
+    document: &Document,
+    start_event: u32,
+    loop_start: Option<usize>,
+    out: &mut impl Write,
+) -> Result<(), CommandError> {
+    let mut steps = Vec::new();
+    let recording = walk(document, start_event, |walked| steps.push(abridged(&walked.sentence_with_contents())))?;
     let incident = Incident::ending_at(&recording, document.view.event.min(recording.last()));
     let folded = incident.as_ref().map_or_else(Vec::new, |incident| folded_events(&recording, incident, start_event));
     let steps: Vec<(u32, String)> =

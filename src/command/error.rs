@@ -6,7 +6,7 @@ use super::serve::ServeError;
 use crate::check::{NothingPromised, SymmetryError};
 use crate::document::DocumentError;
 use crate::history::HistoryError;
-use crate::lesson::TooManyLinks;
+use crate::lesson::{PackedError, TooManyLinks};
 use crate::model::NotText;
 use crate::sim::PlanError;
 use thiserror::Error;
@@ -14,13 +14,13 @@ use thiserror::Error;
 #[derive(Debug, Error)]
 pub enum CommandError {
     #[error(
-        "missing command; expected serve, open, export, list, run, check, render, draw, sweep, history, link, mark, \
+        "missing command; expected serve, open, export, list, run, check, render, draw, sweep, history, link, grade, mark, \
              or completion (see “orrery help”)"
     )]
     NoCommand,
     #[error(
         "unknown command “{name}”{suggestion}; expected serve, open, export, list, run, check, render, draw, sweep, \
-             history, link, mark, completion, or help"
+             history, link, grade, mark, completion, or help"
     )]
     UnknownCommand { name: String, suggestion: String },
     #[error("{command}: unknown option {option}{suggestion}; see “orrery help {command}”")]
@@ -107,10 +107,22 @@ pub enum CommandError {
     NothingViolated,
     #[error("{path}: no submission links found; each student gets a link at the end of a lesson")]
     NoLinks { path: String },
+    #[error("{place}: {error}")]
+    Sheet { place: String, error: crate::lesson::sheet::SheetError },
     #[error("{path}: none of the links in this file can be graded")]
     NoReadableLinks { path: String },
     #[error("{path}: {error}")]
     TooManyLinks { path: String, error: TooManyLinks },
+    #[error("“{name}” isn't an assignment or a file; the built-in assignments are: {known}")]
+    UnknownAssignment { name: String, known: String },
+    #[error("grade: {0}")]
+    AssignmentLink(PackedError),
+    #[error("{path}: no programs found; expected files ending in .orr")]
+    NoPrograms { path: String },
+    #[error("grade: there are more than {limit} programs; split them into smaller batches")]
+    TooManyPrograms { limit: usize },
+    #[error("--save and --open don't apply to a table of grades; grade one program without -o to see its run")]
+    RunOfClass,
     #[error("{path}: no logs found in this folder; expected files ending in .jsonl, .json, .log, .txt, or .fressian")]
     NoLogs { path: String },
     #[error("{path}: the total size of the files exceeds the limit of {limit} bytes")]

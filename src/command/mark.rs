@@ -5,11 +5,12 @@ use std::io::Write;
 
 use serde::Serialize;
 
-use crate::lesson::{Grade, Gradebook, GradedBeat, Lessons, Row};
+use crate::lesson::{Grade, Gradebook, GradedBeat, Lessons, ProblemRecord, Row};
 use crate::question::Questions;
 
 use super::error::CommandError;
 use super::files::{display_name, read_text};
+use super::grade::grade_programs;
 use super::outcome::print_stderr;
 
 /// Longest text with links, in bytes.
@@ -30,6 +31,8 @@ struct JsonRow<'a> {
     line: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
     problem: Option<&'a str>,
+    #[serde(flatten)]
+    generated: Option<&'a ProblemRecord>,
 }
 
 #[derive(Serialize)]
@@ -58,6 +61,7 @@ pub fn grade_submissions(
         return Err(CommandError::NoLinks { path });
     }
     gradebook.grade(&Lessons::shipped(), &Questions::shipped(), |_| false);
+    grade_programs(&mut gradebook);
     for row in &gradebook.rows {
         if let Some(problem) = row.problem() {
             print_stderr(&format!("orrery: {path}, line {}: {problem}", row.line));
@@ -71,6 +75,16 @@ pub fn grade_submissions(
         1 => print_stderr(&format!("orrery: {path}: skipped 1 duplicate link")),
         count => print_stderr(&format!("orrery: {path}: skipped {count} duplicate links")),
     }
+    write_grades(&gradebook, json, output_file, out)
+}
+
+/// Writes the table of grades as CSV or as JSON, to a file or to `out`.
+pub fn write_grades(
+    gradebook: &Gradebook,
+    json: bool,
+    output_file: Option<&str>,
+    out: &mut impl Write,
+) -> Result<(), CommandError> {
     let output = match (json, output_file) {
         (true, _) => gradebook.rows.iter().map(json_line).collect::<Result<String, _>>()?,
         (false, Some(_)) => gradebook.csv_file(),
@@ -102,6 +116,7 @@ fn json_line(row: &Row) -> serde_json::Result<String> {
         tries,
         line: row.line,
         problem: row.problem(),
+        generated: row.problem_record(),
     })?;
     Ok(line + "\n")
 }

@@ -75,7 +75,7 @@ pub fn check(
             ),
         )
     });
-    counterexample::save(found.as_ref().map(|(_, document)| document), options)?;
+    counterexample::save(found.as_ref().map(|(_, document)| document), options.save.as_deref())?;
     if let Some((finding, _)) = &found {
         name_processes(finding.start.algorithm().process_names().unwrap_or_else(|| finding.plan.process_names()));
     }
@@ -89,7 +89,7 @@ pub fn check(
         write_properties(&report, out)?;
         if let Some((finding, document)) = &found {
             write_finding(finding, document, out)?;
-            counterexample::write_saved(document, options, out)?;
+            counterexample::write_saved(document, options.save.as_deref(), out)?;
         }
         write_verdict(&report, seconds, limit, out)?;
     }
@@ -220,7 +220,7 @@ fn write_finding(finding: &Finding, document: &Document, out: &mut impl Write) -
 }
 
 /// Writes one item on each line, with a heading before the first.
-fn write_list(heading: &str, items: &[String], out: &mut impl Write) -> Result<(), CommandError> {
+pub fn write_list(heading: &str, items: &[String], out: &mut impl Write) -> Result<(), CommandError> {
     for (index, item) in items.iter().enumerate() {
         writeln!(out, "{:width$}{item}", if index == 0 { heading } else { "" }, width = heading.len())?;
     }

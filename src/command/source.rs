@@ -252,8 +252,12 @@ const MAX_QUOTED_CHARS: usize = 200;
 
 /// An error as lines to print: its sentence, the source line, and carets under its location.
 pub fn error_lines(path: &str, text: &str, error: &ProgramError) -> Vec<String> {
-    let SourceLocation { line, column, length } = error.location;
-    let sentence = format!("orrery: {path}: {error}");
+    with_quoted_line(format!("orrery: {path}: {error}"), text, error.location)
+}
+
+/// A sentence, followed by the line of the text that it is about, with carets under the place.
+pub fn with_quoted_line(sentence: String, text: &str, location: SourceLocation) -> Vec<String> {
+    let SourceLocation { line, column, length } = location;
     let source_line = usize::from(line).checked_sub(1).and_then(|offset| text.lines().nth(offset));
     let source_line: String =
         source_line.unwrap_or_default().replace('\t', " ").chars().take(MAX_QUOTED_CHARS).collect();

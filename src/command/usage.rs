@@ -138,7 +138,9 @@ fn algorithm_example(option: &str, args: &[String]) -> Option<&'static str> {
 fn expected_subject(command: &str) -> &'static str {
     match command {
         "history" => "a file",
+        "grade" => "an assignment and a program, as in “orrery grade reliable-broadcast mine.orr”",
         "mark" => "a file of submission links",
+        "practice" => "at least one type of problem, such as vector or raft-election",
         "completion" => "a shell: bash, zsh, fish, powershell, or elvish",
         _ => "an algorithm, a file, or a share link",
     }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::blanks::Blanks;
+use super::problem_beat::WrittenBeat;
 use super::setup::Setup;
 use super::task::Task;
 use crate::question::{Note, Question, QuestionRef};
@@ -55,21 +56,15 @@ impl Lesson {
 
 /// Step of a lesson: a run, and exactly one thing that is to be done with it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(try_from = "WrittenBeat", into = "WrittenBeat")]
 pub struct Beat {
-    /// Reference to a shipped question, which also determines the run.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// Reference to a shipped question, which also determines the run, or to a generated problem.
     pub ask: Option<QuestionRef>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub run: Option<Setup>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub predict: Option<Question>,
-    #[serde(rename = "do", default, skip_serializing_if = "Option::is_none")]
     pub task: Option<Task>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fill: Option<Blanks>,
     /// Notes beside the events of a task or of blanks. A question has its own.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<Note>,
 }
 

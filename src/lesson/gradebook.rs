@@ -9,6 +9,7 @@ use super::grading::{Grade, Work};
 use super::homework::Homework;
 use super::lessons::{ALL_LESSON_IDS, Lessons};
 use super::mail::{FoundLink, find_links};
+use super::mistakes::ProblemRecord;
 use super::packed::inflate_start;
 use super::report::{GradedBeat, SubmissionReport};
 use super::submission::HandIn;
@@ -55,6 +56,10 @@ pub struct Graded {
     pub report: SubmissionReport,
     /// For each part, its first try; `None` if it wasn't tried, or if the link doesn't say.
     pub first_tries: Vec<Option<FirstTry>>,
+    /// Present if some part is a generated problem.
+    pub problems: Option<ProblemRecord>,
+    /// The source code, if the submission is a program. Then each part is a stage, and there are no tries.
+    pub program: Option<String>,
 }
 
 /// The first try at a part, and how many tries there were in all.
@@ -125,15 +130,21 @@ impl Gradebook {
         gradebook
     }
 
-    fn add(&mut self, line: usize, hand_in: Result<HandIn, String>) {
-        let state = hand_in.and_then(|hand_in| self.admit(hand_in)).map_or_else(RowState::Problem, RowState::Waiting);
+    pub(super) fn add(&mut self, line: usize, hand_in: Result<HandIn, String>) {
+        let state = match hand_in.and_then(|hand_in| self.admit(hand_in)) {
+            Ok(hand_in) => {
+                let refused = hand_in.program.as_ref().and_then(|program| program.refused_row(&hand_in.name));
+                refused.unwrap_or(RowState::Waiting(hand_in))
+            }
+            Err(problem) => RowState::Problem(problem),
+        };
         self.rows.push(Row { line, state });
     }
 
     /// Checks that a submission is for a built-in lesson or for the homework that it carries.
     fn admit(&mut self, mut hand_in: HandIn) -> Result<HandIn, String> {
         let Some(source) = hand_in.homework.take() else {
-            let is_known = ALL_LESSON_IDS.contains(&hand_in.lesson.as_str());
+            let is_known = hand_in.program.is_some() || ALL_LESSON_IDS.contains(&hand_in.lesson.as_str());
             return is_known.then_some(hand_in).ok_or_else(|| "there is no such lesson".to_owned());
         };
         // The id comes from the content, so a link with changed questions can't pass for the original.
@@ -156,12 +167,15 @@ impl Gradebook {
     pub fn grade(&mut self, lessons: &Lessons, questions: &Questions, is_loading: impl Fn(&str) -> bool) {
         let mut known = KnownGrades::new();
         for row in &mut self.rows {
-            let Some(hand_in) = row.waiting() else { continue };
+            let Some(hand_in) = row.waiting().filter(|hand_in| hand_in.program.is_none()) else { continue };
             let homework = self.homework.homework(&hand_in.lesson);
             let lesson = homework.map(|homework| &homework.lesson).or_else(|| lessons.get(&hand_in.lesson));
             // A missing file must not make an answer count as wrong.
             let is_complete = |lesson: &&Lesson| {
-                lesson.beats.iter().all(|beat| beat.ask.is_none() || beat.question(questions).is_some())
+                lesson
+                    .beats
+                    .iter()
+                    .all(|beat| beat.ask.is_none() || beat.problem().is_some() || beat.question(questions).is_some())
             };
             row.state = match lesson.filter(is_complete) {
                 Some(lesson) => RowState::Graded(grade(hand_in, lesson, homework, questions, &mut known)),
@@ -180,7 +194,7 @@ fn grade(
     known: &mut KnownGrades,
 ) -> Graded {
     let (mut beats, mut first_tries) = (Vec::new(), Vec::new());
-    for (index, beat) in lesson.beats.iter().enumerate() {
+    for (index, beat) in lesson.beats_set_for(hand_in.work.len()).iter().enumerate() {
         let mut assess = |work: &Work| {
             let key = (lesson.id.clone(), index, serde_json::to_string(work).unwrap_or_default());
             let mark = *known.entry(key).or_insert_with(|| beat.grade_in(homework, work, questions));
@@ -198,5 +212,7 @@ fn grade(
     }
     let right = beats.iter().filter(|beat| beat.mark == Grade::Right).count();
     let title = homework.map_or_else(|| lesson.title.clone(), Homework::label);
-    Graded { report: SubmissionReport { name: hand_in.name.clone(), lesson: title, right, beats }, first_tries }
+    let problems = ProblemRecord::of(&lesson.beats[..beats.len()], &hand_in.work, homework);
+    let report = SubmissionReport { name: hand_in.name.clone(), lesson: title, right, beats };
+    Graded { report, first_tries, problems, program: None }
 }

@@ -61,6 +61,9 @@ impl Beat {
     }
 
     fn is_right(&self, homework: Option<&Homework>, work: &Work, questions: &Questions) -> Option<bool> {
+        if let Some(name) = self.problem() {
+            return Some(name.generate().is_solved_by(work));
+        }
         match (self.exercise()?, work) {
             (Exercise::Ask(_) | Exercise::Predict(..), Work::Answer(given)) => {
                 let (setup, question) = self.question(questions)?;

@@ -1,4 +1,4 @@
-//! Homework: a teacher's own lesson, or own questions about a run, which travels in a link.
+//! Homework: a teacher's own lesson, own questions about a run, or a problem sheet, which travels in a link.
 //!
 //! No server knows the homework, so every submission carries a copy of it. Its code is a digest of its content, which
 //! lets the teacher see that a submission answers the questions that were set.
@@ -14,6 +14,7 @@ use super::error::LessonError;
 use super::lessons::read_lesson;
 use super::packed::{PackedError, pack_link, unpack_link};
 use super::setup::{Setup, StartedRun};
+use super::sheet::{Sheet, SheetError};
 use crate::catalog;
 use crate::document::{self, Document, DocumentError, Exercise};
 use crate::model::{digest_of, strip_bom};
@@ -32,6 +33,7 @@ pub enum HomeworkSource {
     Lesson(Box<Lesson>),
     /// The share link of a run that has questions.
     Run(String),
+    Sheet(Sheet),
 }
 
 /// Homework that has been checked.
@@ -58,6 +60,8 @@ pub enum HomeworkError {
     Lesson(#[from] LessonError),
     #[error(transparent)]
     Run(#[from] DocumentError),
+    #[error(transparent)]
+    Sheet(#[from] SheetError),
     #[error("the run has no questions; write one first")]
     NoQuestions,
     #[error("question {0} doesn't come up in this run; remove it, or go back to the fork it was written for")]
@@ -75,6 +79,15 @@ impl HomeworkSource {
         digest_of(serde_json::to_string(self).unwrap_or_default().as_str())
     }
 
+    /// All students' versions of a sheet have the same code.
+    fn code(&self) -> String {
+        let digest = match self {
+            HomeworkSource::Sheet(sheet) => HomeworkSource::Sheet(sheet.without_student()).digest(),
+            _ => self.digest(),
+        };
+        format!("{:08x}", digest >> 32)
+    }
+
     /// The id of the lesson that this homework becomes.
     pub fn lesson_id(&self) -> String {
         format!("homework-{:016x}", self.digest())
@@ -86,6 +99,7 @@ impl Homework {
     pub fn new(source: HomeworkSource) -> Result<Homework, HomeworkError> {
         let (lesson, document) = match &source {
             HomeworkSource::Lesson(lesson) => (checked_lesson(lesson)?, None),
+            HomeworkSource::Sheet(sheet) => (sheet.lesson()?, None),
             HomeworkSource::Run(link) => {
                 let (opened, exercise) = document::open_native(link).ok_or(PackedError::Damaged)??;
                 (lesson_of_questions(&opened.document, &exercise)?, Some(opened.document))
@@ -94,11 +108,20 @@ impl Homework {
         let link = pack_link(HOMEWORK_LINK_PREFIX, &source).filter(|link| link.len() <= MAX_LINK_CHARS);
         Ok(Homework {
             lesson: Lesson { id: source.lesson_id(), ..lesson },
-            code: format!("{:08x}", source.digest() >> 32),
+            code: source.code(),
             link: link.ok_or(HomeworkError::Long)?,
             source,
             document,
         })
+    }
+
+    pub fn of_sheet(sheet: Sheet) -> Result<Homework, HomeworkError> {
+        Homework::new(HomeworkSource::Sheet(sheet))
+    }
+
+    /// The problem sheet that it was made from, if any.
+    pub fn sheet(&self) -> Option<&Sheet> {
+        if let HomeworkSource::Sheet(sheet) = &self.source { Some(sheet) } else { None }
     }
 
     /// Makes homework of the questions about a run, provided that the run decides each of them.

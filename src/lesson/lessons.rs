@@ -50,6 +50,8 @@ pub struct Lessons {
     files: Map<String, Lesson>,
     /// Homework that came in a link or a file, by the id of its lesson.
     homework: Map<String, Homework>,
+    /// The generated problem that was last opened on its own.
+    problem: Option<Lesson>,
 }
 
 /// Parses the file of a lesson, without checking its content.
@@ -84,7 +86,12 @@ impl Lessons {
     }
 
     pub fn get(&self, id: &str) -> Option<&Lesson> {
-        self.files.get(id).or_else(|| self.homework(id).map(|homework| &homework.lesson))
+        let problem = self.problem.as_ref().filter(|problem| problem.id == id);
+        self.files.get(id).or(problem).or_else(|| self.homework(id).map(|homework| &homework.lesson))
+    }
+
+    pub(crate) fn set_problem(&mut self, problem: Lesson) {
+        self.problem = Some(problem);
     }
 
     pub(crate) fn add_homework(&mut self, homework: Homework) {

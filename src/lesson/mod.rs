@@ -17,6 +17,7 @@ mod lecture;
 mod lessons;
 mod grading;
 mod packed;
+mod programs;
 mod progress;
 mod report;
 mod setup;
@@ -26,6 +27,12 @@ mod gradebook;
 mod homework;
 mod mail;
 mod part;
+// Only the page asks for hints, topics, and clicks.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod practice;
+mod problem_beat;
+mod mistakes;
+pub(crate) mod sheet;
 mod table;
 
 pub use crate::former::lecture::{Lecture, LectureStep};
@@ -51,9 +58,12 @@ pub(crate) use homework::{Homework, HomeworkError};
 pub use lecture::{LectureError, LectureItem, RunExcerpt, parse_lesson_step};
 pub(crate) use lecture::{LecturePlan, PlannedStep};
 pub use lessons::{ALL_LESSON_IDS, ALL_LESSON_TITLES, Lessons};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use mistakes::ProblemRecord;
 pub use packed::PackedError;
 pub(crate) use packed::{pack_link, unpack_link};
 pub(crate) use part::Part;
+pub(crate) use programs::{ASSIGNMENT_LINK_PREFIX, ProgramWork, assignment_link, read_assignment_link};
 pub use progress::Progress;
 pub use report::{GradedBeat, SubmissionReport, grade_all};
 pub use setup::{Setup, StartedRun};

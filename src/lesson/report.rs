@@ -64,6 +64,10 @@ impl Beat {
     /// What has happened, and what is asked.
     pub fn situation_and_prompt(&self, questions: &Questions) -> (String, String) {
         match self.exercise() {
+            _ if let Some(name) = self.problem() => {
+                let problem = name.generate();
+                (problem.situation.clone(), problem.ask.clone())
+            }
             Some(Exercise::Do(_, task)) => (task.situation.clone(), task.ask.clone()),
             Some(Exercise::Fill(_, blanks)) => (blanks.situation.clone(), blanks.ask.clone()),
             _ => {
@@ -85,6 +89,7 @@ impl Beat {
                 kinds.map(ActionKind::word).collect::<Vec<_>>().join(", ")
             }
             Work::Cut(_) => "a cut".to_owned(),
+            Work::Filled(filled) if let Some(name) = self.problem() => name.generate().answer_text(filled),
             Work::Filled(filled) => filled.join(", "),
         }
     }
@@ -112,6 +117,9 @@ pub fn grade_all(text: &str, lessons: &Lessons, questions: &Questions) -> Vec<Re
         Err(error) => return vec![Err(error.to_string())],
     };
     gradebook.grade(lessons, questions, |_| false);
+    for program in gradebook.waiting_programs() {
+        gradebook.record_program(&program, &program.outcomes());
+    }
     let result = |row: &Row| {
         let report = row.graded().map(|graded| graded.report.clone());
         report.ok_or_else(|| row.problem().unwrap_or_default().to_owned())

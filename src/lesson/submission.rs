@@ -10,6 +10,7 @@ use super::grading::{Grade, Work};
 use super::homework::HomeworkSource;
 use super::packed::{PackedError, pack_link, unpack_link};
 use super::part::Part;
+use super::programs::ProgramWork;
 use crate::question::Questions;
 
 /// Beginning of the fragment.
@@ -49,6 +50,9 @@ pub struct HandIn {
     /// The homework itself, if the lesson isn't a built-in one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub homework: Option<HomeworkSource>,
+    /// The program, if the submission is for a programming assignment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub program: Option<ProgramWork>,
 }
 
 impl HandIn {
@@ -68,7 +72,7 @@ impl Submission {
     pub fn to_link(&self) -> Option<String> {
         let LessonWork { lesson, work } = self.work.clone();
         let work = work.into_iter().map(|work| work.is_some().then_some(Part { work, tries: None })).collect();
-        HandIn { lesson, work, name: self.name.clone(), homework: None }.to_link()
+        HandIn { lesson, work, name: self.name.clone(), homework: None, program: None }.to_link()
     }
 
     /// Reads a fragment or a whole link.
@@ -98,7 +102,7 @@ impl LessonWork {
     /// Grades every step of the lesson by replaying the work.
     pub fn grade(&self, lesson: &Lesson, questions: &Questions) -> Vec<Grade> {
         let work = |index: usize| self.work.get(index).and_then(Option::as_ref);
-        let beats = lesson.beats.iter().enumerate();
+        let beats = lesson.beats_set_for(self.work.len()).iter().enumerate();
         beats.map(|(index, beat)| work(index).map_or(Grade::Missing, |work| beat.grade(work, questions))).collect()
     }
 }

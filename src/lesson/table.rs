@@ -18,6 +18,10 @@ impl Gradebook {
         for part in 1..=part_count {
             header.extend([format!("first try {part}"), format!("first answer {part}"), format!("tries {part}")]);
         }
+        let tries_width = header.len();
+        if self.has_generated_problems() {
+            header.extend(["student ID", "mistakes"].map(str::to_owned));
+        }
         let mut table = csv_line(&header);
         for row in self.rows.iter().filter(|row| row.waiting().is_none()) {
             let mut cells = match row.graded() {
@@ -33,6 +37,8 @@ impl Gradebook {
             cells.extend([row.line.to_string(), row.problem().unwrap_or_default().to_owned()]);
             let parts = row.graded().into_iter().flat_map(|graded| graded.report.beats.iter().zip(&graded.first_tries));
             cells.extend(parts.flat_map(|(beat, first)| first_try_cells(beat.mark, first.as_ref())));
+            cells.resize(tries_width, String::new());
+            cells.extend(row.problem_record().into_iter().flat_map(|record| record.cells()));
             cells.resize(header.len(), String::new());
             table += &csv_line(&cells);
         }

@@ -8,6 +8,9 @@
 
 pub(crate) mod analysis;
 pub(crate) mod api;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod assignment;
 mod cache;
 mod challenge;
 mod commands;
@@ -49,6 +52,9 @@ pub use crate::former::session::*;
 pub use crate::document::Density;
 
 pub use api::records as outside;
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) use message::{AssignmentMessage, Pane, StageNews, StageTask};
 
 pub use analysis::check::{
     CheckJob, CheckPanel, CheckTask, MAY_WAIT, RunningCheck, budget_words, reasons_not_promised,
@@ -143,12 +149,16 @@ pub(crate) use lecture::edit::MAX_FIELD_CHARS;
 pub(crate) use lecture::place::Bookmark;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::homework::homework_of;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use lesson::sheet::SheetForm;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use message::PlayButton;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{ChartsCommand, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{Drawer, ItemKind, PinMessage, ScenarioMessage, Sight, SpeakerMessage, WorkMessage};
+pub(crate) use message::{
+    Drawer, ItemKind, PinMessage, ProblemMessage, ScenarioMessage, SheetMessage, Sight, SpeakerMessage, WorkMessage,
+};
 pub(crate) use message::{Input, Picture, PlayMessage, Tool, address, route};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::speaker::{SpeakerNotes, note_sections};

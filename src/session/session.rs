@@ -9,6 +9,7 @@ use crate::question::QuestionRef;
 use crate::session::analysis::check::CheckPanel;
 use crate::session::analysis::history::HistoryPanel;
 use crate::session::analysis::sweep::SweepPanel;
+use crate::session::assignment::desk::Assignments;
 use crate::session::challenge::opening::Challenges;
 use crate::session::drawing::draw::DrawingPanel;
 use crate::session::events::event_filter::EventFilter;
@@ -118,6 +119,7 @@ pub struct Workspace {
     pub lectures: LectureLibrary,
     pub challenges: Challenges,
     pub labs: Labs,
+    pub(crate) assignments: Assignments,
     /// The question that is to be asked as soon as its file has arrived.
     pub awaited: Option<QuestionRef>,
 }
@@ -140,6 +142,7 @@ impl Workspace {
             lectures: LectureLibrary::default(),
             challenges: Challenges::default(),
             labs: Labs::default(),
+            assignments: Assignments::default(),
             awaited: None,
         }
     }
@@ -218,6 +221,7 @@ impl Session {
             lectures,
             challenges,
             labs,
+            assignments: _,
         } = workspace;
         (
             Stage { shown, feedback, undo_stack, shares_undone, awaited, lens_view, visible_past, run_changes },

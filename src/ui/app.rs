@@ -230,8 +230,9 @@ impl Component for App {
         if is_first_render {
             self.load_tools(ctx);
             self.connect_store();
-            if self.session.borrow().workspace.writing.saved.open_name.is_some() {
-                // The saved program may be newer than the address.
+            if self.session.borrow().workspace.writing.saved.open_name.is_some() || self.session.borrow().is_in_lesson()
+            {
+                // The saved program may be newer than the address, and a new problem isn't in it yet.
                 ctx.link().send_message(AppMessage::WriteAddress);
             }
             self.start_animation(ctx);

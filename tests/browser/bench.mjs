@@ -7,6 +7,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, openTool, orrery, painted, serve, start } from "./harness.mjs";
+import { assignments } from "./bench-assignments.mjs";
 import { playgroundFrames } from "./bench-playground.mjs";
 import { shippedStory } from "./texts.mjs";
 
@@ -809,6 +810,7 @@ const MEASURES = [
   cones,
   watching,
   playground,
+  assignments,
   sweep,
   slider,
   gossip,

@@ -9,7 +9,7 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 const LESSON = "Cuts and snapshots";
-const BEATS = 9;
+const BEATS = 10;
 
 const strip = (page) => page.getByRole("region", { name: `Lesson: ${LESSON}` });
 const place = (page, beat) => strip(page).getByText(`${beat} of ${BEATS}`, { exact: true }).waitFor();
@@ -92,14 +92,19 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
     await told(page);
     await choose(page, "Next");
   }
-  await place(page, BEATS);
+  await place(page, 9);
   await makeMove(page, /^Delay by \d+ ms: B→C PAYMENT/);
   await lesson(page).getByText("The marker ended the recording").waitFor();
+  await choose(page, "Next");
+
+  // A generated problem.
+  for (const name of ["a2", "b3", "c3", "c1→a3", "c2→b4", "Check"]) await choose(page, name);
+  await page.getByRole("heading", { name: "Correct." }).waitFor();
   await choose(page, "Finish the lesson");
-  await page.getByRole("heading", { name: new RegExp(`^${LESSON}: \\d of ${BEATS} correct$`) }).waitFor();
+  await page.getByRole("heading", { name: new RegExp(`^${LESSON}: \\d+ of ${BEATS} correct$`) }).waitFor();
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "All lessons", exact: true }).press("Enter");
-  await page.getByText(new RegExp(`^\\d of ${BEATS} correct$`)).waitFor();
+  await page.getByText(new RegExp(`^\\d+ of ${BEATS} correct$`)).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -149,7 +154,8 @@ test("what was done is kept, handed in by a link, marked anew, and can be forgot
   await page.goto(`${site.base}?teacher${link}`);
   await ready(page);
   await page.getByRole("heading", { name: `Submission: ${LESSON}` }).waitFor();
-  await page.getByText(`1 of ${BEATS} correct`).waitFor();
+  // Like a link from an earlier release, it doesn't list the generated problem.
+  await page.getByText(`1 of ${BEATS - 1} correct`).waitFor();
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -140,13 +140,13 @@ test("Practice shows the score, lists a missed question until it is right, and f
   await page.reload();
   await ready(page);
   const next = page.getByRole("region", { name: "Your next lesson" });
-  await next.getByText("1 of 9 answered, 0 correct").waitFor();
+  await next.getByText("1 of 10 answered, 0 correct").waitFor();
   await page.getByText("Review 1 missed question").click();
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: /^Try again/ }).click();
   await page.locator("button.answer").first().click();
   await goTo(page, "Practice");
-  await next.getByText("1 of 9 answered, 1 correct").waitFor();
+  await next.getByText("1 of 10 answered, 1 correct").waitFor();
   assert.equal(await page.locator(".missed").count(), 0);
   await next.getByRole("button", { name: "Continue" }).click();
   await page.waitForURL(/#lesson=snapshots\/2$/);

@@ -10,6 +10,7 @@ mod command;
 mod corrections;
 mod documents;
 mod examples;
+mod grade;
 mod incidents;
 mod linearizable;
 mod measures;

@@ -57,7 +57,8 @@ fn a_wrong_first_answer_stays_on_record_after_a_right_one() {
     assert_eq!(row["beats"][0]["first_answer"], wrong_answer);
     assert_eq!(json!([row["right"], row["right_on_first_try"], row["tries"]]), json!([1, 0, 3]));
     let link = session.submission_link("transactions").expect("a link");
-    assert_eq!(Submission::from_link(&link).expect("the library reads it").work.work.len(), 1);
+    let parts = Submission::from_link(&link).expect("the library reads it").work.work;
+    assert_eq!((parts.len(), parts.iter().flatten().count()), (12, 1));
 }
 
 #[test]

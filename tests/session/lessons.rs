@@ -149,6 +149,22 @@ const FILLED: &[(&str, usize, &[&str])] = &[
     ("byzantine", 8, &["3", "9", "12"]),
 ];
 
+/// The answers to the generated problems, worked out by hand.
+const SOLVED: &[(&str, usize, &[&str])] = &[
+    ("clocks", 8, &["a3, b4"]),
+    ("clocks", 9, &["1", "1", "1", "2", "3", "3", "4", "2", "5", "5"]),
+    ("clocks", 10, &["100", "010", "001", "200", "220", "301", "230", "002", "233", "242"]),
+    ("failure-detection", 7, &["120"]),
+    ("election", 10, &["6", "3", "3"]),
+    ("mutual-exclusion", 11, &["104", "24", "64"]),
+    ("snapshots", 9, &["a2, b3, c3", "c1→a3, c2→b4"]),
+    ("quorums", 8, &["2, 3"]),
+    ("broadcast", 11, &["51", "15", "51"]),
+    ("transactions", 11, &["commit", "30", "commit", "130", "commit", "130"]),
+    ("paxos", 10, &["2", "2"]),
+    ("raft", 15, &["A, C, D"]),
+];
+
 /// A right cut and a wrong one.
 const CUTS: &[(&str, usize, [u32; 3], [u32; 3])] = &[("snapshots", 1, [3, 3, 3], [3, 3, 4])];
 
@@ -171,6 +187,11 @@ fn start_of(beat: &Beat) -> u32 {
 fn ways(lesson: &Lesson, place: usize, questions: &Questions) -> (Work, Vec<Work>) {
     let (id, beat) = (lesson.id.as_str(), &lesson.beats[place]);
     let name = format!("{id}, beat {}", place + 1);
+    if let Some((.., answers)) = SOLVED.iter().find(|way| (way.0, way.1) == (id, place)) {
+        let right: Vec<String> = answers.iter().map(|text| (*text).to_owned()).collect();
+        let wrong = [&["7".to_owned()], &right[1..]].concat();
+        return (Work::Filled(right), vec![Work::Filled(wrong), Work::Filled(Vec::new())]);
+    }
     match beat.exercise().expect("an exercise") {
         Exercise::Ask(_) | Exercise::Predict(..) => {
             let (_, question) = beat.question(questions).unwrap_or_else(|| panic!("{name}: there is no such question"));
@@ -334,9 +355,9 @@ fn a_task_that_needs_several_tries_counts_them() {
 
 #[test]
 fn an_answer_counts_as_soon_as_it_is_given() {
-    let lessons = lessons();
+    let (lessons, questions) = (lessons(), Questions::shipped());
     let lesson = lessons.get("clocks").expect("a lesson");
-    let is_question = |beat: &Beat| matches!(beat.exercise(), Some(Exercise::Ask(_) | Exercise::Predict(..)));
+    let is_question = |beat: &Beat| beat.question(&questions).is_some();
     let mut session = Session::landing();
     let (mut given, mut on_their_way) = (0, 0);
     for (place, _) in lesson.beats.iter().enumerate().filter(|(_, beat)| is_question(beat)) {
@@ -478,9 +499,10 @@ fn timestamps_stand_at_their_events_unless_they_are_asked_for() {
     let (lessons, questions) = (lessons(), Questions::shipped());
     let notes =
         |session: &Session| session.visible().notes().into_iter().map(|note| note.1).collect::<Vec<_>>().join("|");
-    for (place, before, after) in
-        [(2, "a: ?|b: ?|c: ?|d: ?|pays A 10|pays B 20|pays C 40", "1|1|a: 2|2|b: 3|3|c: 4|d: 5"), (7, "", "1|2|3|4|1")]
-    {
+    for (place, before, after) in [
+        (2, "a: ?|b: ?|c: ?|d: ?|sends to A|sends to B|sends to C", "1|1|a: 2|2|b: 3|3|c: 4|d: 5"),
+        (7, "", "1|2|3|4|1"),
+    ] {
         let mut session = Session::landing();
         session.update(LessonMessage::OpenAt("clocks".to_owned(), place));
         assert_eq!(notes(&session), before);

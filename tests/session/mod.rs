@@ -14,6 +14,7 @@ mod former_names;
 mod grading;
 mod headlines;
 mod homework;
+mod sheets;
 mod lens;
 mod keys;
 mod labs;

@@ -61,6 +61,22 @@ pub fn open_counterexample(
     }
 }
 
+/// `grade --open`: shows the run in which the program in this file fails a stage, or says that there is none.
+pub fn open_graded_run(
+    run: Option<&Document>,
+    path: &str,
+    port: Option<u16>,
+    out: &mut impl Write,
+) -> Result<(), CommandError> {
+    let Some(document) = run else {
+        print_stderr("orrery: nothing to open because there is no failing run to show");
+        return Ok(());
+    };
+    out.flush()?;
+    let local = Local::new(Opening::of_run(document, path)?, None);
+    start(&ServerArguments { port, ..ServerArguments::default() }, Some(local), &mut io::stderr())
+}
+
 fn start(options: &ServerArguments, local: Option<Local>, out: &mut impl Write) -> Result<(), CommandError> {
     // The port comes first, so that a mistake in the options shows before the page is built.
     let listening = listen::listen(options)?;

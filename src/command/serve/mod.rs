@@ -13,6 +13,6 @@ mod routes;
 mod server;
 
 pub use arguments::{ExportArguments, OpenArguments, ServerArguments};
-pub use commands::{open, open_counterexample, open_result, serve};
+pub use commands::{open, open_counterexample, open_graded_run, open_result, serve};
 pub use error::ServeError;
 pub use export::export;

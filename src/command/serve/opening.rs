@@ -36,6 +36,18 @@ pub struct OpenedFile {
 }
 
 impl Opening {
+    /// A run that was made from the file at this path.
+    pub fn of_run(document: &Document, path: &str) -> Result<Opening, CommandError> {
+        if let Ok(fragment) = document.to_link() {
+            return Ok(Opening { address: format!("{SIMPLE_VIEW}{fragment}"), files: Vec::new() });
+        }
+        let text = document.to_json().map_err(|error| source::document_error(path, error))?;
+        Ok(Opening {
+            address: SIMPLE_VIEW.to_owned(),
+            files: vec![OpenedFile { name: "run.orrery.json".to_owned(), text }],
+        })
+    }
+
     pub fn of_subject(options: &SubjectArguments) -> Result<Opening, CommandError> {
         let plan = &options.plan;
         if let Some(opening) = Opening::of_teaching(plan)? {

@@ -2,10 +2,11 @@
 //!
 //! A [`Command`](super::command::Command) carries a released message, so a command with a new message is listed here.
 
+use crate::lesson::practice::{MIX_LINK, NEXT_LINK};
 use crate::session::message::route::Page;
 use crate::session::message::{
-    Input, Panel, PanelMessage, Picture, PinMessage, ScenarioMessage, SideBySideCommand, SpeakerMessage, Tool,
-    WorkMessage,
+    Input, LessonMessage, Panel, PanelMessage, Picture, PinMessage, ProblemMessage, ScenarioMessage, SideBySideCommand,
+    SpeakerMessage, Tool, WorkMessage,
 };
 
 /// A command that sends any message, released or not.
@@ -109,6 +110,7 @@ pub fn input_commands() -> Vec<InputCommand> {
     .chain(playground_commands())
     .chain(side_by_side_commands())
     .chain(charts_commands())
+    .chain(problem_commands())
     .collect()
 }
 
@@ -147,6 +149,16 @@ fn side_by_side_commands() -> [InputCommand; 5] {
         ),
         command("Undo the last fault in both runs", &[], SideBySideCommand::Undo),
         command("Copy a link to this comparison", &["share a comparison"], SideBySideCommand::CopyLink),
+    ]
+}
+
+fn problem_commands() -> [InputCommand; 4] {
+    let command = |name, input| InputCommand { name, synonyms: &[], input };
+    [
+        command("Continue practicing", LessonMessage::Open(NEXT_LINK.to_owned()).into()),
+        command("Practice a mix", LessonMessage::Open(MIX_LINK.to_owned()).into()),
+        command("New problem", ProblemMessage::New.into()),
+        command("Step through the solution", ProblemMessage::ShowSolution.into()),
     ]
 }
 

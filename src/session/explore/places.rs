@@ -1,6 +1,9 @@
 //! The places and features that the search finds, under the names that people know them by.
 
+use crate::assignment::BUILT_IN;
 use crate::catalog;
+use crate::lesson::ASSIGNMENT_LINK_PREFIX;
+use crate::lesson::practice::{KINDS, ProblemKind};
 use crate::session::explore::results::{Destination, ResultRow};
 use crate::session::message::Sight;
 use crate::session::message::address::WRITE_FRAGMENT;
@@ -8,6 +11,9 @@ use crate::session::message::route::hub_tabs;
 
 /// What people call a playground.
 pub(super) const PLAYGROUND_WORDS: [&str; 5] = ["playground", "sandbox", "free run", "free play", "live demo"];
+
+const ASSIGNMENT_WORDS: [&str; 5] =
+    ["assignment", "assignments", "programming assignment", "programming assignments", "autograder"];
 
 /// A shorter query begins too many names.
 const MIN_PREFIX_LENGTH: usize = 3;
@@ -20,7 +26,7 @@ struct Place {
     names: &'static [&'static str],
 }
 
-const PLACES: [Place; 7] = [
+const PLACES: [Place; 8] = [
     Place {
         title: "Algorithms",
         about: "Browse the guides by chapter.",
@@ -37,7 +43,23 @@ const PLACES: [Place; 7] = [
         title: "Teach",
         about: "Give a lecture, assign homework, and grade submissions.",
         address: "?page=teach",
-        names: &["teach", "teaching", "teacher", "lectures", "homework", "grade", "grades", "grading"],
+        names: &[
+            "teach",
+            "teaching",
+            "teacher",
+            "lectures",
+            "homework",
+            "grade",
+            "grades",
+            "grading",
+            "write an assignment",
+        ],
+    },
+    Place {
+        title: "Make a problem sheet",
+        about: "Print exam problems with an answer key, or assign them as homework.",
+        address: "?page=sheet",
+        names: &["make a problem sheet", "problem sheet", "problem set", "sheet", "answer key", "handout"],
     },
     Place {
         title: "Create",
@@ -93,6 +115,15 @@ fn rows_where(algorithm: Option<&str>, fits: impl Fn(&str) -> bool) -> Vec<Resul
         tabs.map(|(page, about, _)| row(format!("{name} {page}"), about, format!("?algorithm={id}&page={page}")));
     let places = PLACES.iter().filter(|place| place.names.iter().copied().any(&fits));
     let places = places.map(|place| row(place.title.to_owned(), place.about, place.address.to_owned()));
+    let assignments = BUILT_IN.iter().filter_map(|it| {
+        let title = format!("{} assignment", it.title);
+        // Whoever only types the topic is looking for its guide.
+        let is_named =
+            ASSIGNMENT_WORDS.into_iter().any(&fits) || fits(&title.to_lowercase()) && !fits(&it.title.to_lowercase());
+        is_named.then(|| {
+            row(title, "Write the algorithm, and have it graded.", format!("{ASSIGNMENT_LINK_PREFIX}{}", it.id))
+        })
+    });
     let sights = Sight::ALL.into_iter().filter_map(|sight| {
         let (about, names) = about_and_names(sight);
         names.iter().copied().any(&fits).then(|| ResultRow {
@@ -101,11 +132,27 @@ fn rows_where(algorithm: Option<&str>, fits: impl Fn(&str) -> bool) -> Vec<Resul
             about: about.to_owned(),
         })
     });
-    places.chain(tabs).chain(sights).collect()
+    places.chain(tabs).chain(sights).chain(assignments).collect()
 }
 
 pub(super) fn all(algorithm: Option<&str>) -> Vec<ResultRow> {
     rows_where(algorithm, |_| true)
+}
+
+/// The types of problems in whose names each word of the query begins a word.
+pub(super) fn problems(query: &str) -> Vec<ResultRow> {
+    let query = query.trim().to_ascii_lowercase();
+    let fits = |kind: &&&ProblemKind| {
+        let names = format!("{} {} practice exam problems", kind.title, kind.id).to_ascii_lowercase();
+        let is_known = |word: &str| names.split([' ', '-']).any(|name| name.starts_with(word));
+        query.len() >= MIN_PREFIX_LENGTH && query.split([' ', '-']).all(is_known)
+    };
+    let row = |kind: &&ProblemKind| ResultRow {
+        destination: Destination::Page(kind.link()),
+        title: kind.title.to_owned(),
+        about: "Solve a new exam problem of this type.".to_owned(),
+    };
+    KINDS.iter().filter(fits).map(row).collect()
 }
 
 /// The places that a query begins to name, and whether it is a whole name.

@@ -69,6 +69,15 @@ impl Explore {
             let index = if is_named { 0 } else { results.groups.len() };
             results.groups.insert(index, ResultGroup { title: "Places", rows, more: 0 });
         }
+        let rows = places::problems(query);
+        if !rows.is_empty() {
+            if results.gap.take().is_some() {
+                results.groups.clear();
+            }
+            let is_named = rows.iter().any(|row| row.title.eq_ignore_ascii_case(query.trim()));
+            let index = if is_named { results.groups.len().min(1) } else { results.groups.len() };
+            results.groups.insert(index, ResultGroup { title: "Practice problems", rows, more: 0 });
+        }
         results
     }
 

@@ -5,7 +5,6 @@ use crate::lesson::{Lecture, LectureItem, LecturePlan, PlannedStep, parse_lesson
 use crate::question::QuestionRef;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
-use crate::session::lesson::view::beat_prompt;
 use crate::session::message::LectureId;
 use crate::session::shown::Shown;
 
@@ -150,7 +149,7 @@ pub(in crate::session) fn step_title(shown: &Shown, learning: &Learning, step: &
             let (id, part) = parse_lesson_step(target);
             let lesson = learning.lessons().get(id);
             let beat = lesson.and_then(|lesson| lesson.beats.get(usize::from(part)));
-            beat.map(|beat| beat_prompt(shown, beat)).filter(|ask| !ask.is_empty())
+            beat.map(|beat| beat.situation_and_prompt(&shown.view.questions).1).filter(|ask| !ask.is_empty())
         }
         LectureItem::SharedLink { title, .. } => Some(title.clone()),
     };

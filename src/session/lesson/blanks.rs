@@ -4,12 +4,15 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::lesson::practice::PRACTICE_LINK_PREFIX;
 use crate::session::Phase;
 use crate::session::lesson::learning::Learning;
 use crate::session::shown::Shown;
 
 /// The most characters that one blank holds.
 const MAX_BLANK_CHARS: usize = 60;
+/// There is no end to generated problems, so only this many unfinished ones keep their text.
+const MAX_UNFINISHED_PROBLEMS: usize = 20;
 
 /// The text in the blanks of one beat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,7 +51,10 @@ impl Learning {
             TypedBlanks { lesson: open.lesson_id.clone(), beat: open.beat_index, texts: open.blank_texts.clone() };
         self.forget_typed_blanks();
         if typed.texts.iter().any(|text| !text.is_empty()) {
-            self.typed_blanks.save(None, typed);
+            let mut problems =
+                self.typed_blanks.items().iter().filter(|saved| saved.lesson.starts_with(PRACTICE_LINK_PREFIX));
+            let oldest = problems.nth(MAX_UNFINISHED_PROBLEMS - 1).cloned();
+            self.typed_blanks.save(oldest.as_ref(), typed);
         }
     }
 

@@ -1,7 +1,8 @@
 //! Grading a beat (a step of a lesson): after every act, or when the person asks for it.
 
 use crate::causality::Frontier;
-use crate::lesson::{Exercise, Goal, Lesson, Task, TaskStatus, Work};
+use crate::lesson::practice::Outcome;
+use crate::lesson::{Exercise, Goal, TaskStatus, Work};
 use crate::question::notes_in;
 use crate::session::Phase;
 use crate::session::lesson::learning::{Learning, OpenBeat};
@@ -54,10 +55,7 @@ impl Learning {
 
     /// Annotates events with the beat's notes and with the timestamps that it mentions, unless those are its answers.
     pub(super) fn beat_notes(&self, open: &OpenBeat, shown: &Shown) -> Response {
-        let run = shown.recording();
-        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)) else {
-            return Response::default();
-        };
+        let (run, beat) = (shown.recording(), &open.beat);
         let mut notes = match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => blanks.notes(run, open.phase == Phase::Told),
             Some(Exercise::Do(_, task)) if matches!(task.until, Goal::Apart(_)) => {
@@ -80,17 +78,9 @@ impl Learning {
         open.evidence.as_ref().filter(|_| is_running)?.event
     }
 
-    fn lesson_of(&self, open: &OpenBeat) -> Option<&Lesson> {
-        self.lessons().get(&open.lesson_id)
-    }
-
-    fn task_of(&self, open: &OpenBeat) -> Option<&Task> {
-        self.lesson_of(open)?.beats.get(open.beat_index)?.task.as_ref()
-    }
-
     /// Finds out whether the goal of the task can still be reached. The search waits until the run stands still.
     fn refresh_reach(&self, open: &mut OpenBeat, shown: &Shown) {
-        let task = self.task_of(open).filter(|task| !matches!(task.until, Goal::Cut { .. }));
+        let task = open.beat.task.as_ref().filter(|task| !matches!(task.until, Goal::Cut { .. }));
         let event = shown.playback.event;
         open.is_out_of_reach = match task.filter(|_| open.phase == Phase::Open && open.remark.is_none()) {
             None => false,
@@ -106,7 +96,7 @@ impl Learning {
             return;
         };
         let (phase, answer) = (asked.phase, asked.given_answer.clone());
-        if phase == Phase::Open && self.task_of(open).is_none() {
+        if phase == Phase::Open && open.beat.task.is_none() {
             // The question is being asked again, so the next answer is a new try.
             (open.phase, open.last_try) = (Phase::Open, None);
         }
@@ -123,21 +113,22 @@ impl Learning {
 
     /// Judges the moves so far. If they complete the task, returns the event that shows it.
     fn judge_task(&mut self, open: &mut OpenBeat, shown: &Shown) -> Option<u32> {
-        let lessons = self.lessons().clone();
-        let beat = lessons.get(&open.lesson_id).and_then(|lesson| lesson.beats.get(open.beat_index));
-        let Some(Exercise::Do(_, task)) = beat.and_then(|beat| beat.exercise()) else { return None };
+        let beat = open.beat.clone();
+        let task = beat.task.as_ref()?;
         let moves = shown.recording().decisions().to_vec();
         if !moves.is_empty() && !matches!(task.until, Goal::Cut { .. }) {
             self.record_try(open, Work::Acts(moves.clone()));
         }
         open.remark = None;
         match task.judge(shown.recording(), &open.plan, open.start_event) {
+            TaskStatus::Open if task.is_out_of_actions(moves.len()) => self.check_problem(open, shown),
             TaskStatus::Open => {}
             TaskStatus::Beside(why) => open.remark = Some(why),
             TaskStatus::Done(mut evidence) => {
                 let event = *evidence.event.get_or_insert(task.horizon(open.start_event));
                 (open.evidence, open.phase) = (Some(evidence), Phase::Running);
                 self.record_work(open, Work::Acts(moves));
+                self.note_first_try(open, Outcome::Correct, None, shown);
                 return Some(event);
             }
         }
@@ -146,10 +137,12 @@ impl Learning {
 
     /// Grades blanks or a cut. These are graded only on request.
     pub(in crate::session) fn check_beat(&mut self, open: &mut OpenBeat, shown: &Shown) -> Response {
-        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat_index)).cloned() else {
-            return Response::default();
-        };
+        let beat = open.beat.clone();
         match beat.exercise() {
+            _ if open.problem.is_some() => {
+                self.check_problem(open, shown);
+                return self.beat_notes(open, shown);
+            }
             Some(Exercise::Fill(_, blanks)) => {
                 let grades = blanks.grade(&shown.run.branches.get(0).recording, &open.blank_texts);
                 let filled = Work::Filled(open.blank_texts.clone());

@@ -6,6 +6,7 @@ use crate::document::{Document, DocumentBranch, DocumentView, Exercise};
 use crate::lesson::{Homework, HomeworkError};
 use crate::session::lesson::learning::Learning;
 use crate::session::message::Panel;
+use crate::session::message::route::Page;
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
@@ -34,6 +35,10 @@ impl Learning {
         match Homework::read(text) {
             None => Response::default(),
             Some(Err(error)) => Response::refuse(format!("The homework can't be opened: {error}.")),
+            Some(Ok((homework, _))) if homework.sheet().is_some_and(|sheet| sheet.needs_student()) => {
+                self.awaiting_id = Some(Box::new(homework));
+                Response::go_to(Page::StudentId)
+            }
             Some(Ok((homework, part))) => {
                 let id = homework.lesson.id.clone();
                 Rc::make_mut(self.lessons_mut()).add_homework(homework);

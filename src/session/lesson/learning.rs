@@ -5,15 +5,18 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::catalog;
+use crate::lesson::practice::PRACTICE_LINK_PREFIX;
 use crate::lesson::{
-    ALL_LESSON_IDS, Exercise, Gradebook, Homework, Lesson, Lessons, Part, Progress, StartedRun, Work,
+    ALL_LESSON_IDS, Beat, Exercise, Gradebook, Homework, Lesson, Lessons, Part, Progress, Setup, StartedRun, Work,
     clean_learner_name,
 };
 use crate::question;
 use crate::session::Phase;
 use crate::session::lesson::blanks::{TypedBlanks, clean_blank};
 use crate::session::lesson::idea::OpenIdea;
+use crate::session::lesson::problem::{OpenProblem, Practice};
 use crate::session::lesson::scores::Score;
+use crate::session::lesson::sheet::SheetForm;
 use crate::session::message::route::Page;
 use crate::session::message::{LessonContinuation, LessonMessage};
 use crate::session::response::{QuestionChange, Response, SessionChange, ViewChange};
@@ -36,6 +39,10 @@ pub struct Learning {
     pub(in crate::session) idea: Option<OpenIdea>,
     /// The text in blanks that have not been solved yet.
     pub(in crate::session) typed_blanks: Shelf<TypedBlanks>,
+    pub(crate) practice: Practice,
+    pub(crate) sheet_form: SheetForm,
+    /// The homework for which a student was last asked for an ID.
+    pub(crate) awaiting_id: Option<Box<Homework>>,
     /// The submissions that a teacher has opened.
     pub(crate) submissions: Gradebook,
     /// The id of the lesson whose summary is shown, and the student's own grades in it.
@@ -63,6 +70,9 @@ impl Learning {
     }
 
     pub(in crate::session) fn record_work(&mut self, open: &OpenBeat, work: Work) {
+        if open.is_practice() {
+            return;
+        }
         self.progress.record_work(&open.lesson_id, open.beat_index, work);
         self.noted += 1;
     }
@@ -71,6 +81,7 @@ impl Learning {
     pub(super) fn record_try(&mut self, open: &mut OpenBeat, work: Work) {
         let (lesson, beat) = (&open.lesson_id, open.beat_index);
         match (&open.last_try, &work) {
+            _ if open.is_practice() => return,
             (Some(last), work) if last == work => return,
             // Undoing moves isn't a new try until the student makes a different move.
             (Some(Work::Acts(last)), Work::Acts(moves)) if last.starts_with(moves) => return,
@@ -90,6 +101,9 @@ impl Learning {
 
     pub(in crate::session) fn update(&mut self, message: LessonMessage, shown: &Shown) -> Response {
         match message {
+            LessonMessage::Open(link) if link.starts_with(PRACTICE_LINK_PREFIX) => {
+                return self.open_problem(&link, shown);
+            }
             LessonMessage::Open(id) => {
                 self.start_with_idea(&id, shown);
                 return self.open_lesson(id, None, shown);
@@ -102,13 +116,18 @@ impl Learning {
             LessonMessage::Next => return self.go_to_beat(|beat| beat + 1, shown),
             LessonMessage::Previous => return self.go_to_beat(|beat| beat.saturating_sub(1), shown),
             LessonMessage::Again => {
+                self.reset_problem(shown);
                 self.forget_typed_blanks();
                 return self.go_to_beat(|beat| beat, shown);
+            }
+            LessonMessage::Leave if self.is_at_problem(shown) && shown.view.presenting.is_none() => {
+                return self.close_beat(shown).and(Response::go_to(Page::Practice));
             }
             LessonMessage::Leave => return self.close_beat(shown).and(SessionChange::LeaveQuestion),
             LessonMessage::Hint => {
                 if let Some(open) = self.shown_beat(shown) {
                     open.shows_hint = !open.shows_hint;
+                    open.problem.iter_mut().for_each(|problem| problem.has_seen_hint = true);
                 }
             }
             LessonMessage::Fill(index, text) => {
@@ -116,7 +135,7 @@ impl Learning {
                     && let Some(blank) = open.blank_texts.get_mut(usize::from(index))
                 {
                     *blank = clean_blank(&text);
-                    open.blank_grades = None;
+                    (open.blank_grades, open.remark) = (None, None);
                     self.save_typed_blanks(shown);
                 }
             }
@@ -142,6 +161,7 @@ impl Learning {
                 self.learner_name.clear();
                 self.noted += 1;
                 self.forget_all_typed_blanks();
+                self.practice.forget_tries();
                 return Response::notify("Your lesson progress was cleared.".to_owned());
             }
             // The file may be that of the challenges, so the session takes it.
@@ -163,6 +183,7 @@ impl Learning {
             LessonContinuation::RevealBlanks => {
                 if let Some(open) = self.shown_beat(shown) {
                     open.phase = Phase::Told;
+                    open.problem.iter_mut().for_each(OpenProblem::reveal_solution);
                 }
             }
             LessonContinuation::RecordSolved(challenge, moves) => {
@@ -200,6 +221,9 @@ impl Learning {
         let order = self.lessons().get(&open.lesson_id).map(Lesson::beat_order).unwrap_or_default();
         let current_index = order.iter().position(|beat| *beat == open.beat_index).unwrap_or(0);
         let beat = order.get(new_index(current_index)).copied().unwrap_or(order.len());
+        if open.is_practice() && beat > 0 {
+            return self.open_another_problem(shown);
+        }
         self.open_lesson(open.lesson_id.clone(), Some(beat), shown)
     }
 
@@ -236,12 +260,19 @@ impl Learning {
     }
 
     fn begin_beat(&mut self, lesson: &Lesson, index: usize, shown: &Shown) -> Result<Response, String> {
-        let beat = &lesson.beats[index];
+        let problem = OpenProblem::of_beat(&lesson.beats[index], self.homework(&lesson.id).is_some());
+        let beat = Rc::new(lesson.beats[index].resolved());
         let questions = shown.view.questions.clone();
         let question = beat.question(&questions).map(|(setup, question)| (setup, question.clone()));
         let (setup, start, blanks) = match beat.exercise() {
             Some(Exercise::Do(setup, task)) => (setup.clone(), Some(&task.start), 0),
             Some(Exercise::Fill(setup, blanks)) => (setup.clone(), Some(&blanks.stop), blanks.blanks.len()),
+            // The problem's screen covers this run, which gives it a place in the history like any other part.
+            _ if let Some(OpenProblem { name: Some(name), problem, .. }) = &problem => (
+                Setup { algorithm: name.kind.algorithms[0].to_owned(), ..Setup::default() },
+                None,
+                problem.fields.len(),
+            ),
             _ => (question.as_ref().map(|question| question.0.clone()).ok_or("its question is missing")?, None, 0),
         };
         let homework = self.homework(&lesson.id);
@@ -258,9 +289,11 @@ impl Learning {
         next.run.title.clone_from(&lesson.title);
         next.run.shipped = shipped.filter(|shipped| shipped.plan == *plan);
         self.finished_lesson = None;
-        self.open = Some(OpenBeat {
+        let mut open = OpenBeat {
             lesson_id: lesson.id.clone(),
             beat_index: index,
+            beat,
+            problem,
             // Opening the run gives it the next serial number.
             run_serial: shown.run.opened + 1,
             plan,
@@ -274,7 +307,11 @@ impl Learning {
             remark: None,
             is_out_of_reach: false,
             last_try: None,
-        });
+        };
+        if let Some(earlier) = self.open.take().filter(|_| shown.view.presenting.is_none()) {
+            open.resume_problem(earlier);
+        }
+        self.open = Some(open);
         Ok(Response::of(SessionChange::OpenRun(Box::new(next)))
             .and(SessionChange::SetGuide(Guide::Lesson))
             // The timestamps would give away the answers.
@@ -313,6 +350,9 @@ impl Learning {
 pub(in crate::session) struct OpenBeat {
     pub lesson_id: String,
     pub beat_index: usize,
+    /// The beat itself, or the task that its generated problem stands for.
+    pub beat: Rc<Beat>,
+    pub problem: Option<OpenProblem>,
     /// Serial number of the beat's run. If the shown run has another, the person has left the lesson's run.
     pub run_serial: u32,
     /// Plan with which the run began.

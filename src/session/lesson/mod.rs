@@ -4,8 +4,14 @@ pub(crate) mod acts;
 pub(in crate::session) mod blanks;
 pub(in crate::session) mod follow;
 pub(in crate::session) mod homework;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(in crate::session) mod sheet;
 pub(crate) mod idea;
 pub(in crate::session) mod learning;
+// Only the page shows problems.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod problem;
 pub(in crate::session) mod reach;
 mod repeats;
 // Only the page shows scores.

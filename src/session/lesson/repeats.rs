@@ -13,7 +13,7 @@ impl Learning {
     /// How far the open task has come by the current step, such as "Try 2 of 3".
     pub(crate) fn task_progress(&self, shown: &Shown) -> Option<String> {
         let open = self.open.as_ref().filter(|open| shown.is_in_lesson() && open.phase == Phase::Open)?;
-        let task = self.lessons().get(&open.lesson_id)?.beats.get(open.beat_index)?.task.as_ref()?;
+        let task = open.beat.task.as_ref()?;
         count_repeats(shown, task, open.start_event)
     }
 }

@@ -30,9 +30,17 @@ pub struct ClassView {
 impl Learning {
     /// What the student has done in a lesson, ready to be submitted.
     pub(super) fn hand_in(&self, lesson: &str) -> HandIn {
+        let mut work = self.progress.parts_of(lesson);
+        // Listing every part tells the grader that the generated problems were set too.
+        if let Some(lesson) =
+            self.lessons().get(lesson).filter(|lesson| lesson.beats.iter().any(|beat| beat.problem().is_some()))
+        {
+            work.resize(lesson.beats.len(), None);
+        }
         HandIn {
+            program: None,
             lesson: lesson.to_owned(),
-            work: self.progress.parts_of(lesson),
+            work,
             name: self.learner_name.clone(),
             homework: self.homework(lesson).map(|homework| homework.source.clone()),
         }
@@ -40,7 +48,7 @@ impl Learning {
 
     /// The link by which a lesson is handed in, from `#` on. `None`: nothing was done in it, or too much for a link.
     pub(crate) fn submission_link(&self, lesson: &str) -> Option<String> {
-        Some(self.hand_in(lesson)).filter(|hand_in| !hand_in.work.is_empty())?.to_link()
+        Some(self.hand_in(lesson)).filter(|_| !self.progress.work_in(lesson).is_empty())?.to_link()
     }
 
     /// The first solution that was handed in. [`Learning::class_view`] has all, with names and answers.

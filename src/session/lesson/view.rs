@@ -6,6 +6,7 @@ use crate::scene::words::sentence;
 use crate::session::Phase;
 use crate::session::lesson::acts::{ActGroup, possible_acts};
 use crate::session::lesson::learning::{Learning, OpenBeat};
+use crate::session::lesson::problem::OpenProblem;
 use crate::session::lookup::last_in_cut;
 use crate::session::shown::Shown;
 
@@ -102,12 +103,18 @@ pub struct BlankView {
 }
 
 /// Question of a beat, if the questions of its algorithm are loaded.
-pub(in crate::session) fn beat_prompt(shown: &Shown, beat: &Beat) -> String {
+fn beat_prompt(shown: &Shown, beat: &Beat) -> String {
     match beat.exercise() {
         Some(Exercise::Do(_, task)) => task.ask.clone(),
         Some(Exercise::Fill(_, blanks)) => blanks.ask.clone(),
         _ => beat.question(&shown.view.questions).map_or_else(String::new, |(_, question)| question.ask.clone()),
     }
+}
+
+fn blank_view(open: &OpenBeat, index: usize, label: String, rule: &str) -> BlankView {
+    let is_right = open.blank_grades.as_ref().and_then(|grades| grades.get(index).copied());
+    let text = open.blank_texts.get(index).cloned().unwrap_or_default();
+    BlankView { label, text, is_right, rule: (is_right == Some(false)).then(|| rule.to_owned()) }
 }
 
 fn task_view(shown: &Shown, task: &Task, open: &OpenBeat) -> ExerciseView {
@@ -171,7 +178,7 @@ impl Learning {
     pub(in crate::session) fn beat_view(&self, shown: &Shown, visible: &Shown) -> Option<BeatView> {
         let open = self.open.as_ref()?;
         let lesson = self.lessons().get(&open.lesson_id)?;
-        let beat = lesson.beats.get(open.beat_index)?;
+        let beat = &open.beat;
         let work = self.progress.work_in(&lesson.id);
         let order = lesson.beat_order();
         let mut view = BeatView {
@@ -199,12 +206,17 @@ impl Learning {
                 (view.situation, view.told, view.hint) =
                     (blanks.situation.clone(), told(&blanks.told), hint(&blanks.hint));
                 let blank = |(index, blank): (usize, &crate::lesson::Blank)| {
-                    let is_right = open.blank_grades.as_ref().and_then(|grades| grades.get(index).copied());
-                    let text = open.blank_texts.get(index).cloned().unwrap_or_default();
-                    let rule = (is_right == Some(false)).then(|| blank.rule.clone());
-                    BlankView { label: blanks.label(index), text, is_right, rule }
+                    blank_view(open, index, blanks.label(index), &blank.rule)
                 };
                 view.exercise = ExerciseView::Fill(blanks.blanks.iter().enumerate().map(blank).collect());
+            }
+            _ if let Some(OpenProblem { problem, .. }) = &open.problem => {
+                (view.ask, view.situation) = (problem.ask.clone(), problem.situation.clone());
+                (view.told, view.hint) = (told(&problem.told), hint(&problem.hint));
+                let fields = problem.fields.iter().enumerate();
+                view.exercise = ExerciseView::Fill(
+                    fields.map(|(index, field)| blank_view(open, index, field.label.clone(), &field.rule)).collect(),
+                );
             }
             Exercise::Ask(_) | Exercise::Predict(..) => {
                 let question = visible.question_view();
@@ -220,7 +232,7 @@ impl Learning {
     /// whether the cut is consistent.
     pub(crate) fn beat_cut(&self, shown: &Shown) -> Option<(Vec<u32>, bool)> {
         let open = self.open.as_ref().filter(|_| shown.is_in_lesson())?;
-        let task = self.lessons().get(&open.lesson_id)?.beats.get(open.beat_index)?.task.as_ref()?;
+        let task = open.beat.task.as_ref()?;
         let Goal::Cut { .. } = task.until else { return None };
         let order = shown.recording().causal_order();
         let cut = shown.causality.cut.clone().unwrap_or_else(|| order.frontier_at(open.start_event));

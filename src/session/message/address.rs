@@ -6,6 +6,7 @@ use super::{
 };
 use crate::lab;
 use crate::lesson::Attempt;
+use crate::lesson::practice::PRACTICE_LINK_PREFIX;
 use crate::question::QuestionRef;
 
 const HOW_TO_BREAK: &str = "To break this run, click a process to crash it, click a message to drop it, or click the now \
@@ -43,6 +44,7 @@ pub fn open_message(run: String) -> SessionMessage {
     match (parse_question(&run), parse_lesson(&run)) {
         _ if run == WRITE_FRAGMENT => WriteMessage::Show.into(),
         _ if run.starts_with(lab::LAB_LINK_PREFIX) => LabMessage::Open(run).into(),
+        _ if run.starts_with(PRACTICE_LINK_PREFIX) => LessonMessage::Open(run).into(),
         _ if Attempt::is_link(&run) => ChallengeMessage::OpenLink(run).into(),
         (Some(question), _) => QuestionMessage::Open(question).into(),
         (_, Some(lesson)) => lesson.into(),

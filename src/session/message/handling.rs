@@ -5,9 +5,9 @@
 use crate::question::GivenAnswer;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
-    ActMessage, CheckMessage, DiagramMessage, ExploreMessage, Input, LessonMessage, OpenMessage, PanelMessage,
-    PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage, SessionMessage,
-    SweepMessage, ViewMessage, WriteMessage,
+    ActMessage, AssignmentMessage, CheckMessage, DiagramMessage, ExploreMessage, Input, LessonMessage, OpenMessage,
+    PanelMessage, PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage,
+    SessionMessage, SweepMessage, ViewMessage, WriteMessage,
 };
 
 /// The row of most messages, from which the others differ.
@@ -64,10 +64,14 @@ impl Input {
             Input::Work(_) | Input::Speaker(_) | Input::Scenario(_) | Input::PlayOnTo(_) => FULL_PAGE,
             Input::SideBySide(_) => Handling { changes_address: false, ..FULL_PAGE },
             Input::FileArrived | Input::Show { .. } | Input::RestoreCut(_) => TOOL,
+            Input::Assignment(AssignmentMessage::News(_)) => Handling { changes_address: false, ..SEARCH },
+            Input::Assignment(AssignmentMessage::SetSpecification(_)) => Handling { edits_program: true, ..TOOL },
+            Input::Assignment(_) => TOOL,
             Input::Pin(_) => FIRST_VISIT,
             Input::GuidesArrived(_) => Handling { keeps_notice: true, changes_address: false, ..TOOL },
             Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },
-            Input::ShowLessonIdea | Input::ShowWhy(_) | Input::Tool(_) | Input::Go(_) => TOOL,
+            Input::Problem(_) | Input::ShowLessonIdea | Input::ShowWhy(_) | Input::Tool(_) | Input::Go(_) => TOOL,
+            Input::Sheet(_) => TOOL,
             Input::Play(message) => playground_row(message),
         }
     }

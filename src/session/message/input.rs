@@ -13,8 +13,11 @@ use crate::session::message::{
 pub enum Input {
     Released(SessionMessage),
     Work(WorkMessage),
+    Assignment(super::AssignmentMessage),
     Speaker(SpeakerMessage),
     Pin(PinMessage),
+    Problem(super::ProblemMessage),
+    Sheet(super::SheetMessage),
     Play(super::PlayMessage),
     /// Shows the steps that violated the property with this index, in the Timeline and under Check.
     ShowWhy(u8),

@@ -5,6 +5,9 @@
 pub(crate) mod address;
 mod charts;
 mod analysis;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod assignment;
 mod challenge;
 mod continuation;
 mod drawer;
@@ -27,7 +30,13 @@ mod opening;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod playground;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod problem;
 mod questions;
+// Only the page uses all of it.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod sheet;
 // Only the page uses all of it.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod route;
@@ -47,6 +56,7 @@ pub use analysis::{
     CheckMessage, CheckProgress, CompareMessage, CoverageReply, HistoryMessage, PropertyReply, SweepMessage,
     SweepSorting,
 };
+pub use assignment::{AssignmentMessage, Pane, StageNews, StageTask};
 pub use challenge::ChallengeMessage;
 pub use charts::ChartsCommand;
 pub(super) use continuation::{
@@ -64,10 +74,12 @@ pub use lecture::{LectureField, LectureId, LectureMessage, PresentMessage, Speak
 pub use lesson::LessonMessage;
 pub use opening::ReadMessage;
 pub use playground::{PlayButton, PlayMessage};
+pub(crate) use problem::ProblemMessage;
 pub use questions::{DraftField, ExerciseMessage, QuestionMessage};
 pub use run::{BranchMessage, OpenMessage, PlaybackMessage, RunMessage, SetupMessage};
 pub use scenario::ScenarioMessage;
 pub use setup::{ExportField, FieldId, LinkField, NewEntryForm, ScriptMessage};
+pub(crate) use sheet::SheetMessage;
 pub use side_by_side::SideBySideCommand;
 pub use view::{
     ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Panel, PanelMessage, Picture, PinMessage,

@@ -35,21 +35,28 @@ pub enum Page {
     Practice,
     /// The introduction of the open lesson.
     Idea,
+    /// A generated problem with blanks, on its own or in a lesson.
+    Problem,
     /// The results of the lesson that has just ended.
     Summary,
     Lab,
+    Assignment,
     Teach,
     /// The steps and notes of the selected lecture.
     Lecture,
     /// The title slide of the lecture that is being given.
     TitleSlide,
     Grades,
+    /// The form for a problem sheet.
+    Sheet,
+    /// Asks for the ID that selects a student's version of a sheet.
+    StudentId,
     Create,
     Draw,
 }
 
 /// The pages that `?page=` can name. The address of any other page is a fragment.
-const NAMED_PAGES: [(&str, Page); 10] = [
+const NAMED_PAGES: [(&str, Page); 11] = [
     ("scenarios", Page::Scenarios),
     ("code", Page::Code),
     ("practice", Page::Practice),
@@ -58,6 +65,7 @@ const NAMED_PAGES: [(&str, Page); 10] = [
     ("lecture", Page::Lecture),
     ("title-slide", Page::TitleSlide),
     ("grades", Page::Grades),
+    ("sheet", Page::Sheet),
     ("create", Page::Create),
     ("draw", Page::Draw),
 ];
@@ -69,9 +77,11 @@ impl Page {
     /// The released panel that is open while this page is shown.
     pub fn panel(self) -> Panel {
         match self {
-            Page::Run | Page::Home | Page::TitleSlide => Panel::None,
+            Page::Run | Page::Home | Page::Problem | Page::TitleSlide => Panel::None,
             Page::Practice | Page::Idea | Page::Summary | Page::Teach | Page::Lecture | Page::Grades => Panel::Learn,
             Page::Scenarios | Page::Code => Panel::Explore,
+            Page::Sheet | Page::StudentId => Panel::Learn,
+            Page::Assignment => Panel::Learn,
             Page::Lab => Panel::Lab,
             Page::Create => Panel::Open,
             Page::Draw => Panel::Draw,
@@ -83,8 +93,11 @@ impl Page {
         match self {
             Page::Run | Page::Home => None,
             Page::Scenarios | Page::Code => Some("Algorithms"),
-            Page::Practice | Page::Idea | Page::Summary | Page::Lab => Some("Practice"),
-            Page::Teach | Page::Lecture | Page::TitleSlide | Page::Grades => Some("Teach"),
+            Page::Practice | Page::Idea | Page::Problem | Page::Summary | Page::Lab | Page::Assignment => {
+                Some("Practice")
+            }
+            Page::Teach | Page::Lecture | Page::TitleSlide | Page::Grades | Page::Sheet => Some("Teach"),
+            Page::StudentId => Some("Practice"),
             Page::Create | Page::Draw => Some("Create"),
         }
     }

@@ -37,4 +37,5 @@ pub enum ItemKind {
     Program,
     Drawing,
     Question,
+    Solution,
 }

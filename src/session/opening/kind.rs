@@ -1,6 +1,8 @@
 //! The one place that decides what kind of file or link a text is.
 
-use crate::lesson::{Homework, LecturePlan, LessonWork};
+use crate::assignment::is_assignment;
+use crate::lesson::practice::PRACTICE_LINK_PREFIX;
+use crate::lesson::{Homework, LecturePlan, LessonWork, read_assignment_link};
 use crate::program::is_program;
 use crate::session::drawing::draw::DrawingPanel;
 use crate::store::is_backup;
@@ -11,6 +13,8 @@ pub(in crate::session) enum TextKind {
     /// An export of all the user's work.
     Backup,
     Program,
+    AssignmentFile,
+    AssignmentLink,
     LectureFile,
     LessonFile,
     /// One or more links to work that students have handed in.
@@ -20,6 +24,8 @@ pub(in crate::session) enum TextKind {
     Homework,
     /// A link to a drawing with blanks to fill in.
     Worksheet,
+    /// A link to a generated problem.
+    Problem,
     /// Anything else: a link or file of a run, a drawing, or a log. [`crate::document`] tells those apart.
     Run,
 }
@@ -29,13 +35,16 @@ impl TextKind {
         // Whole files come before links, because a file may quote a link.
         match text {
             _ if is_backup(text) => TextKind::Backup,
+            _ if is_assignment(text) => TextKind::AssignmentFile,
             _ if is_program(text) => TextKind::Program,
             _ if LecturePlan::is_file(text) => TextKind::LectureFile,
             _ if Homework::is_file(text) => TextKind::LessonFile,
             _ if LessonWork::is_link(text) => TextKind::Submissions,
+            _ if read_assignment_link(text).is_some() => TextKind::AssignmentLink,
             _ if LecturePlan::is_link(text) => TextKind::LectureLink,
             _ if Homework::read(text).is_some() => TextKind::Homework,
             _ if DrawingPanel::is_link(text) => TextKind::Worksheet,
+            _ if text.contains(PRACTICE_LINK_PREFIX) && !text.trim().contains(char::is_whitespace) => TextKind::Problem,
             _ => TextKind::Run,
         }
     }
@@ -53,6 +62,8 @@ mod tests {
             ("#own-lecture=x", TextKind::LectureLink),
             ("#homework=x", TextKind::Homework),
             ("#worksheet=x", TextKind::Worksheet),
+            ("#practice=x", TextKind::Problem),
+            ("#assignment=x", TextKind::AssignmentLink),
             ("#s=x", TextKind::Run),
         ] {
             let link = format!("https://example.org/{fragment}");

@@ -211,7 +211,12 @@ fn open_without_preview(name: &str, text: &str) -> Option<Response> {
         // An error in the first line hides that a text is a program, but the name of its file still shows it.
         TextKind::Run if !name.ends_with(".orr") || matches!(open_native(text), Some(Ok(_))) => None,
         TextKind::Program | TextKind::Run => Some(close_panel().and(WriteContinuation::OpenFile(text.to_owned()))),
-        TextKind::Submissions | TextKind::LectureLink | TextKind::Homework | TextKind::Worksheet
+        TextKind::Submissions
+        | TextKind::LectureLink
+        | TextKind::Homework
+        | TextKind::Worksheet
+        | TextKind::Problem
+        | TextKind::AssignmentLink
             if !is_only_a_link(text) =>
         {
             None
@@ -220,6 +225,9 @@ fn open_without_preview(name: &str, text: &str) -> Option<Response> {
         | TextKind::LectureLink
         | TextKind::Homework
         | TextKind::Worksheet
+        | TextKind::Problem
+        | TextKind::AssignmentFile
+        | TextKind::AssignmentLink
         | TextKind::LectureFile
         | TextKind::LessonFile => Some(close_panel().then(RunMessage::Opening(OpenMessage::Begin(text.to_owned())))),
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::lesson::{CHALLENGES_FILE_ID, leak_goal_texts};
-use crate::session::message::{ChallengeMessage, Input, OpenMessage, Panel, RunMessage};
+use crate::session::message::{AssignmentMessage, ChallengeMessage, Input, OpenMessage, Panel, RunMessage};
 use crate::session::opening::kind::TextKind;
 use crate::session::opening::replay::{begin_reading_document, finish_replay, replay_slice, stop_opening};
 use crate::session::response::Response;
@@ -42,9 +42,13 @@ impl Session {
     fn begin_opening(&mut self, text: &str) {
         let (stage, features) = &mut self.parts();
         let response = match TextKind::of(text) {
+            TextKind::AssignmentFile | TextKind::AssignmentLink => {
+                Response::send(AssignmentMessage::Open(text.to_owned()))
+            }
             TextKind::Submissions => features.learning.open_submissions(text),
             TextKind::LectureFile | TextKind::LectureLink => features.lectures.import_lecture(text),
             TextKind::LessonFile | TextKind::Homework => features.learning.open_homework(text, stage),
+            TextKind::Problem => features.learning.open_problem(text, stage),
             TextKind::Worksheet => features.drawing.open_worksheet(text, stage, &features.work.drawings),
             TextKind::Backup | TextKind::Program | TextKind::Run => return begin_reading_document(stage, text),
         };

@@ -4,8 +4,10 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
+use crate::lesson::practice::PracticeTry;
 use crate::lesson::{LecturePlan, Progress, clean_learner_name};
 use crate::model::digest_of;
+use crate::session::assignment::desk::Solution;
 use crate::session::drawing::saved::SavedDrawing;
 use crate::session::lesson::blanks::TypedBlanks;
 use crate::session::session::{Session, Workspace};
@@ -27,7 +29,7 @@ pub struct Kind {
 }
 
 /// Every kind of work. Earlier releases use the same keys and values, so these can only gain optional fields.
-pub static KINDS: [Kind; 8] = [
+pub static KINDS: [Kind; 10] = [
     Kind {
         section: list("orrery.programs", read_item::<StoredProgram>, Some("name")),
         nouns: Some(("program", "programs")),
@@ -83,6 +85,20 @@ pub static KINDS: [Kind; 8] = [
         revision: |workspace| workspace.learning.typed_blanks.revision().into(),
         get: |workspace| json!(workspace.learning.typed_blanks.items()),
         set: |session, value| session.workspace.learning.typed_blanks.load(from_json(value)),
+    },
+    Kind {
+        section: list("orrery.practice", read_item::<PracticeTry>, None),
+        nouns: None,
+        revision: |workspace| workspace.learning.practice.tries.revision().into(),
+        get: |workspace| json!(workspace.learning.practice.tries.items()),
+        set: |session, value| session.workspace.learning.practice.tries.load(from_json(value)),
+    },
+    Kind {
+        section: list("orrery.assignments", read_item::<Solution>, None),
+        nouns: Some(("assignment", "assignments")),
+        revision: |workspace| workspace.assignments.saved.revision().into(),
+        get: |workspace| json!(workspace.assignments.saved.items()),
+        set: |session, value| session.workspace.assignments.saved.load(from_json(value)),
     },
 ];
 

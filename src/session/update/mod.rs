@@ -2,6 +2,7 @@
 //!
 //! Only this folder and `tools.rs` know all features. The features never call back.
 
+mod assignments;
 mod files;
 mod kinds;
 mod limits;

@@ -59,8 +59,18 @@ impl Session {
             Page::Draw if self.workspace.drawing.text.is_empty() => self.update(DrawMessage::Show),
             page => self.update(PanelMessage::Show(page.panel())),
         }
+        if route.page == Page::Grades {
+            self.check_class();
+        }
         self.navigation.is_run_unopened &= route.page != Page::Run;
         self.navigation.route = route;
+    }
+
+    /// Opens a run for the current page to show, without going to the run's own page.
+    pub(super) fn keeping_page(&mut self, open_run: impl FnOnce(&mut Session)) {
+        let (panel, route) = (self.view.panel, self.current_route());
+        open_run(self);
+        (self.view.panel, self.navigation.route, self.navigation.run_serial) = (panel, route, self.run.opened);
     }
 
     pub(super) fn open_panel(&mut self, panel: Panel) {
@@ -93,6 +103,7 @@ impl Session {
                 return self.handle(Input::Go(Page::Teach.into()));
             }
             (Panel::None, Page::Home) if has_nothing_to_show => return,
+            (Panel::None, _) if learning.is_at_problem(self) => Page::Problem,
             (Panel::None, _) => Page::Run,
             (Panel::Learn, _) if learning.has_idea() => Page::Idea,
             // After a reload, for example, these pages are empty.
@@ -106,6 +117,7 @@ impl Session {
             (Panel::Open, _) => Page::Create,
             (Panel::Draw, _) => Page::Draw,
             (Panel::Lab, _) => Page::Lab,
+            _ if learning.is_at_problem(self) => Page::Problem,
             _ => Page::Run,
         };
         let plan = self.recording().plan();

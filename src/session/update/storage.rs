@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::history::counted;
 use crate::session::DrawingPanel;
-use crate::session::message::{ItemKind, Panel, PanelMessage, WorkMessage};
+use crate::session::message::{AssignmentMessage, ItemKind, Panel, PanelMessage, WorkMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::session::Session;
 use crate::session::update::kinds::KINDS;
@@ -40,6 +40,9 @@ pub(in crate::session) fn update_work(session: &mut Session, message: WorkMessag
             features.writing.undo_delete();
             return Response::forward(PanelMessage::Dismiss);
         }
+        WorkMessage::Open(ItemKind::Solution, index) => return Response::send(AssignmentMessage::OpenSaved(index)),
+        WorkMessage::Delete(ItemKind::Solution, index) => session.workspace.assignments.saved.delete(index),
+        WorkMessage::UndoDelete(ItemKind::Solution) => session.workspace.assignments.saved.undo_delete(),
         WorkMessage::SaveUnsubmitted(text) => return features.writing.save_unsubmitted_text(text, stage),
         message => return features.work.update(message, stage, features.writing),
     }

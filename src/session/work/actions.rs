@@ -47,8 +47,9 @@ impl SavedWork {
             | WorkMessage::Export
             | WorkMessage::Import(_)
             | WorkMessage::DiscardUnreadable
-            | WorkMessage::Open(ItemKind::Drawing, _)
-            | WorkMessage::UndoDelete(ItemKind::Program)
+            | WorkMessage::Open(ItemKind::Drawing | ItemKind::Solution, _)
+            | WorkMessage::Delete(ItemKind::Solution, _)
+            | WorkMessage::UndoDelete(ItemKind::Program | ItemKind::Solution)
             | WorkMessage::SaveUnsubmitted(_) => {}
         }
         Response::default()

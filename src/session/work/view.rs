@@ -50,6 +50,12 @@ impl ItemList {
                     deleted: work.drawings.deleted().map(SavedDrawing::title),
                 }
             }
+            ItemKind::Solution => {
+                let shelf = &session.workspace.assignments.saved;
+                let rows =
+                    shelf.items().iter().map(|item| ItemRow { title: item.title.clone(), remark: item.status() });
+                ItemList { rows: rows.collect(), deleted: shelf.deleted().map(|item| item.title.clone()) }
+            }
             ItemKind::Question => {
                 let (shelf, title) =
                     (&work.questions.shelf, |title: Option<&str>| title.unwrap_or("Question").to_owned());

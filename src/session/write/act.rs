@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use crate::assignment::is_graded_run;
 use crate::document::{Density, scenario_errors};
 use crate::model::strip_bom;
 use crate::program::{MAX_SOURCE_BYTES, ProgramError, is_program};
@@ -300,7 +301,9 @@ fn show_editor() -> Response {
 
 /// Leaves the lesson if one is open.
 pub(super) fn leave_lesson(learning: &Learning) -> Response {
-    learning.open.as_ref().map(|_| Response::forward(LessonMessage::Leave)).into()
+    // Leaving a problem leads to Practice, which must not cover the editor.
+    let leave = |_| Response::forward(LessonMessage::Leave).and(SessionChange::SetPanel(Panel::None));
+    learning.open.as_ref().map(leave).into()
 }
 
 /// Text of the program that the run follows; empty if it follows none.
@@ -308,13 +311,13 @@ pub(in crate::session) fn program_text(shown: &Shown) -> &str {
     shown.recording().plan().program.as_ref().map_or("", |program| program.text.as_str())
 }
 
-/// Whether the page shows a program beside its run.
+/// Whether the page shows a program beside its run. A solution is only edited on the page of its assignment.
 pub(crate) fn is_writing(shown: &Shown) -> bool {
-    shown.is_watched() && shown.recording().plan().program.is_some()
+    shown.is_watched() && shown.recording().plan().program.is_some() && !is_graded_run(program_text(shown))
 }
 
 /// The text with the correction that an error suggests.
-fn with_correction(text: &str, error: &ProgramError) -> Option<String> {
+pub(in crate::session) fn with_correction(text: &str, error: &ProgramError) -> Option<String> {
     let correction = error.correction()?;
     let location = error.location;
     let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();

@@ -100,6 +100,22 @@ pub struct WriteView {
     pub can_undo: bool,
 }
 
+/// What an editor shows, here or in an assignment.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct EditorView {
+    pub text: String,
+    pub coloured_names: ColouredNames,
+    pub lines: Vec<LineView>,
+    pub error_locations: Vec<SourceLocation>,
+    pub first_error: Option<ProgramErrorView>,
+}
+
+impl From<WriteView> for EditorView {
+    fn from(WriteView { text, coloured_names, lines, error_locations, first_error, .. }: WriteView) -> EditorView {
+        EditorView { text, coloured_names, lines, error_locations, first_error }
+    }
+}
+
 /// Events that have numbers in the picture, from 1 on: those of the line that is looked at, or those that explain a
 /// violation.
 pub(crate) fn numbered_events(shown: &Shown) -> Rc<Vec<u32>> {
@@ -242,7 +258,7 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
     }
 }
 
-fn highlighted_line(LineTrace { line, value, run_count: times }: LineTrace) -> LineView {
+pub(in crate::session) fn highlighted_line(LineTrace { line, value, run_count: times }: LineTrace) -> LineView {
     let value = if times > 1 { format!("{value} × {times}").trim_start().to_owned() } else { value };
     LineView { line, tone: LineTone::Highlighted, value, event_numbers: Vec::new() }
 }

@@ -5,6 +5,7 @@ use wasm_bindgen::JsValue;
 use yew::html::Scope;
 
 use super::browser;
+use crate::lesson::practice::PRACTICE_LINK_PREFIX;
 use crate::lesson::{Attempt, HOMEWORK_LINK_PREFIX};
 use crate::question::QuestionRef;
 use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
@@ -19,6 +20,9 @@ use crate::{explore, lab};
 /// The lesson that is shown, or that is to begin as soon as its files are here.
 fn lesson_fragment(session: &Session) -> Option<String> {
     let (id, index) = session.workspace.learning.lesson_and_beat(session)?;
+    if id.starts_with(PRACTICE_LINK_PREFIX) {
+        return Some(id.to_owned());
+    }
     let link = lesson_link(session, id);
     Some(if session.workspace.learning.is_at_opening_idea() { link } else { format!("{link}/{}", index + 1) })
 }
@@ -36,7 +40,7 @@ pub fn task_fragment(session: &Session) -> Option<String> {
 
 /// Whether this fragment holds a run, as opposed to naming a question, a lesson, or a lab.
 fn holds_run(fragment: &str) -> bool {
-    ![QUESTION_PREFIX, LESSON_PREFIX, HOMEWORK_LINK_PREFIX, lab::LAB_LINK_PREFIX]
+    ![QUESTION_PREFIX, LESSON_PREFIX, PRACTICE_LINK_PREFIX, HOMEWORK_LINK_PREFIX, lab::LAB_LINK_PREFIX]
         .iter()
         .any(|prefix| fragment.starts_with(prefix))
 }
@@ -186,7 +190,7 @@ impl Address {
         let is_on_the_way = session.run.opening.is_some() || session.awaited_question().is_some();
         let has_moved = match route.page {
             Page::Run => is_new_run || route != self.route && !is_on_the_way,
-            Page::Idea => is_new_run || route != self.route,
+            Page::Idea | Page::Problem => is_new_run || route != self.route,
             _ => route != self.route,
         };
         if self.is_navigating || self.is_embedded {
@@ -312,6 +316,8 @@ impl Address {
             Page::Home if has_home_query() => return Some(browser::path() + &browser::query()),
             Page::Home => return Some(browser::path()),
             Page::Lab => Some(session.workspace.labs.link.clone()),
+            Page::StudentId => session.workspace.learning.awaiting_id.as_ref().map(|homework| homework.link.clone()),
+            Page::Assignment => Some(session.workspace.assignments.open.as_ref()?.link.clone().unwrap_or_default()),
             Page::Draw => session.workspace.drawing.worksheet_link(),
             _ => None,
         };

@@ -73,17 +73,21 @@ pub fn playback_button(
 }
 
 pub fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
-    let playing = shown.playback.playing;
     // Playback stops at an open question.
     let is_blocked =
         question.is_some_and(|question| question.phase == Phase::Open && shown.playback.event >= question.stop);
+    step_controls(shown.playback.event == 0, shown.playback.playing, is_blocked, dispatch)
+}
+
+/// The four playback buttons, for anything that has steps.
+pub fn step_controls(is_at_start: bool, playing: bool, is_blocked: bool, dispatch: &Callback<Input>) -> Html {
     let button =
         |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
     let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
-            { button(PlaybackMessage::Start, "go only-wide", "Go to the start", shown.playback.event == 0, GlyphKind::IconStart) }
-            { button(PlaybackMessage::Step(-1), "go", "Back one step", shown.playback.event == 0, GlyphKind::IconPrev) }
+            { button(PlaybackMessage::Start, "go only-wide", "Go to the start", is_at_start, GlyphKind::IconStart) }
+            { button(PlaybackMessage::Step(-1), "go", "Back one step", is_at_start, GlyphKind::IconPrev) }
             { button(PlaybackMessage::TogglePlay, "go boxed", play.1, is_blocked, play.0) }
             { button(PlaybackMessage::Step(1), "go", "Forward one step", is_blocked, GlyphKind::IconNext) }
         </>

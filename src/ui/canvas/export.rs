@@ -138,6 +138,9 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
         // The session that is shown while a question is open has no drawing.
         return draw::fill_print_sheet(&full_session.workspace.drawing);
     }
+    if full_session.current_route().page == Page::Sheet {
+        return crate::ui::places::sheet::fill_print_sheet(&full_session.workspace.learning.sheet_form);
+    }
     if full_session.current_route().page != Page::Run || browser::has_own_page() {
         return None;
     }
@@ -160,7 +163,7 @@ pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
 /// Takes the sheet away again.
 pub fn remove_print_sheet() {
     let page = browser::document();
-    if let Some(print_sheet) = page.and_then(|page| page.query_selector(".paper").ok().flatten()) {
+    if let Some(print_sheet) = page.and_then(|page| page.query_selector(".paper, .handouts").ok().flatten()) {
         print_sheet.remove();
     }
 }

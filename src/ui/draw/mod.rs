@@ -4,7 +4,8 @@ mod paper;
 mod picture;
 mod side;
 
-pub use paper::fill_print_sheet;
+pub use paper::{fill_print_sheet, print};
+pub use side::COUNTING_LABELS;
 
 use std::rc::Rc;
 

@@ -23,7 +23,7 @@ const CLOCKS: [(Option<LogicalClock>, &str); 5] = [
     (Some(LogicalClock::Hybrid), "hybrid"),
 ];
 
-const COUNTING_LABELS: [&str; 4] =
+pub const COUNTING_LABELS: [&str; 4] =
     ["every event", "every event and message (Fidge 1988)", "all events except receives", "send events only"];
 
 const BLANKS_LABELS: [&str; 4] =

@@ -6,6 +6,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::idea::guides_of_lesson;
 use crate::session::{BeatView, BlankView, CutRow, ExerciseView, Input, LessonMessage, Phase, Session};
 use crate::ui::browser::browser;
+use crate::ui::problem;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
@@ -31,6 +32,9 @@ impl LessonFocus {
 /// The way back to the open lesson, above a run that isn't part of it.
 pub fn lesson_strip(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(beat) = session.beat_view().filter(|beat| beat.is_elsewhere) else { return html! {} };
+    if let Some(strip) = problem::back_strip(session, &beat, dispatch) {
+        return strip;
+    }
     html! {
         <section class="lesson" aria-label={format!("Lesson: {}", beat.title)} inert={session.view.panel.is_modal()}>
             <div class="lesson-task">
@@ -177,7 +181,7 @@ pub(super) fn navigation_buttons(beat: &BeatView, dispatch: &Callback<Input>) ->
     }
 }
 
-pub(super) fn next_button(beat: &BeatView, class: &'static str, dispatch: &Callback<Input>) -> Html {
+pub fn next_button(beat: &BeatView, class: &'static str, dispatch: &Callback<Input>) -> Html {
     let label = match (beat.place + 1 == beat.done.len(), matches!(beat.phase, Phase::Running | Phase::Told)) {
         (true, _) => "Finish the lesson",
         (false, true) => "Next",

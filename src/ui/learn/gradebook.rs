@@ -12,8 +12,12 @@ use crate::ui::places::heading;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
+/// The columns that generated problems add.
+const PROBLEM_COLUMNS: [&str; 2] = ["Student ID", "Mistakes"];
+
 pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
-    let is_grading = gradebook.rows.iter().any(|row| row.waiting().is_some());
+    let (done, count) = (gradebook.rows.iter().filter(|row| row.waiting().is_none()).count(), gradebook.rows.len());
+    let is_grading = done < count;
     let csv = gradebook.csv_file();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &csv));
     let only_submission = gradebook.rows.first().and_then(Row::graded).filter(|_| gradebook.rows.len() == 1);
@@ -27,6 +31,7 @@ pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
             }) }
             if is_grading {
                 <p role="status">{ "Grading the submissions …" }</p>
+                <label><progress max={count.to_string()} value={done.to_string()}></progress>{ format!(" {done} of {count} done") }</label>
             } else if let Some(graded) = only_submission {
                 { one_submission(graded) }
             } else {
@@ -62,17 +67,25 @@ pub fn paste_form(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
 fn one_submission(graded: &Graded) -> Html {
     let report = &graded.report;
     let author = if report.name.is_empty() { String::new() } else { format!(", by {}", report.name) };
-    let first_tries = match graded.first_try_totals() {
-        Some((right, _)) => format!(", {right} on the first try."),
-        None => ". This link doesn't record every first try.".to_owned(),
+    let outcome = match graded.first_try_totals() {
+        _ if graded.program.is_some() => "stages passed.".to_owned(),
+        Some((right, _)) => format!("correct, {right} on the first try."),
+        None => "correct. This link doesn't record every first try.".to_owned(),
     };
     html! {
         <>
             <h2>{ format!("Submission: {}{author}", report.lesson) }</h2>
-            <p role="status">{ format!("{} of {} correct{first_tries}", report.right, report.beats.len()) }</p>
+            <p role="status">{ format!("{} of {} {outcome}", report.right, report.beats.len()) }</p>
+            for (column, text) in PROBLEM_COLUMNS.iter().zip(problem_cells(graded)).filter(|(_, text)| !text.is_empty()) {
+                <p><b>{ format!("{column}: ") }</b>{ text }</p>
+            }
             { answers(graded) }
         </>
     }
+}
+
+fn problem_cells(graded: &Graded) -> [String; 2] {
+    graded.problems.as_ref().map(|record| record.cells()).unwrap_or_default()
 }
 
 fn answers(graded: &Graded) -> Html {
@@ -83,44 +96,64 @@ fn answers(graded: &Graded) -> Html {
                 let noun = if *tries == 1 { "try" } else { "tries" };
                 format!("{tries} {noun}. The first was {}: {answer}", mark.label())
             }
-            None if beat.mark == Grade::Missing => String::new(),
+            None if beat.mark == Grade::Missing || graded.program.is_some() => String::new(),
             None => "The first try wasn't recorded.".to_owned(),
         };
         html! {
             <li><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span>
-                <span>{ beat.answer.clone() }<small>{ history }</small></span>{ grade_label(beat.mark) }</li>
+                <span>{ beat.answer.clone() }<small>{ history }</small></span>{ grade_label(beat.mark, graded.program.is_some()) }</li>
         }
     };
-    html! { <ol class="handed">{ for graded.report.beats.iter().zip(&graded.first_tries).map(part) }</ol> }
+    html! {
+        <>
+            <ol class="handed">{ for graded.report.beats.iter().zip(&graded.first_tries).map(part) }</ol>
+            if let Some(program) = &graded.program { <pre class="handed-program">{ program.clone() }</pre> }
+        </>
+    }
 }
 
-fn grade_label(grade: Grade) -> Html {
+fn grade_label(grade: Grade, is_stage: bool) -> Html {
+    let label = match grade {
+        _ if !is_stage => grade.label(),
+        Grade::Right => "passed",
+        Grade::Wrong => "failed",
+        Grade::Missing => "not run",
+    };
     let glyph = match grade {
         Grade::Right => Some(GlyphKind::IconTick),
         Grade::Wrong => Some(GlyphKind::IconClose),
         Grade::Missing => None,
     };
-    html! { <b>if let Some(glyph) = glyph { { icon(glyph) } }{ grade.label() }</b> }
+    html! { <b>if let Some(glyph) = glyph { { icon(glyph) } }{ label }</b> }
 }
 
 fn class_table(gradebook: &Gradebook) -> Html {
     let problem_count = gradebook.rows.iter().filter_map(Row::problem).count();
+    let is_programming =
+        gradebook.rows.iter().filter_map(Row::graded).map(|graded| graded.program.is_some()).min() == Some(true);
+    let (noun, columns): (_, &[&str]) = match is_programming {
+        true => ("program", &["Assignment", "Stages passed"]),
+        false => ("link", &["Lesson", "Correct", "Correct on first try", "Tries"]),
+    };
     let problems = match problem_count {
-        0 => "Every link was graded.".to_owned(),
-        1 => "1 link could not be graded.".to_owned(),
-        count => format!("{count} links could not be graded."),
+        0 => format!("Every {noun} was graded."),
+        1 => format!("1 {noun} could not be graded."),
+        count => format!("{count} {noun}s could not be graded."),
     };
     let repeats = match gradebook.repeats {
         0 => String::new(),
         1 => " 1 link is a duplicate, so it isn't listed separately.".to_owned(),
         count => format!(" {count} links are duplicates, so they aren't listed separately."),
     };
+    let extra_columns = if gradebook.has_generated_problems() { PROBLEM_COLUMNS.len() } else { 0 };
     let row = |row: &Row| match &row.state {
-        RowState::Graded(graded) => html! { <StudentRow graded={graded.clone()} /> },
+        RowState::Graded(graded) => {
+            html! { <StudentRow graded={graded.clone()} has_tries={!is_programming} {extra_columns} /> }
+        }
         RowState::Problem(problem) => html! {
             <tr class="is-unread">
                 <th scope="row">{ icon(GlyphKind::IconClose) }{ format!("Line {}", row.line) }</th>
-                <td colspan="4">{ format!("Not graded: {problem}.") }</td>
+                <td colspan={(columns.len() + extra_columns).to_string()}>{ format!("Not graded: {problem}.") }</td>
             </tr>
         },
         RowState::Waiting(_) => html! {},
@@ -131,7 +164,8 @@ fn class_table(gradebook: &Gradebook) -> Html {
             <p role="status">{ problems }{ repeats }</p>
             <table class="class">
                 <thead><tr>
-                    for heading in ["Name", "Lesson", "Correct", "Correct on first try", "Tries"] { <th scope="col">{ heading }</th> }
+                    for heading in ["Name"].iter().chain(columns) { <th scope="col">{ *heading }</th> }
+                    for heading in &PROBLEM_COLUMNS[..extra_columns] { <th scope="col">{ *heading }</th> }
                 </tr></thead>
                 <tbody>{ for gradebook.rows.iter().map(row) }</tbody>
             </table>
@@ -142,11 +176,13 @@ fn class_table(gradebook: &Gradebook) -> Html {
 #[derive(PartialEq, Properties)]
 struct StudentProps {
     graded: Graded,
+    has_tries: bool,
+    extra_columns: usize,
 }
 
 /// A student's totals. The answers are only drawn on request, because a large class has a great many of them.
 #[function_component]
-fn StudentRow(StudentProps { graded }: &StudentProps) -> Html {
+fn StudentRow(StudentProps { graded, has_tries, extra_columns }: &StudentProps) -> Html {
     let is_open = use_state(|| false);
     let toggled = is_open.clone();
     let onclick = Callback::from(move |_: MouseEvent| toggled.set(!*toggled));
@@ -162,10 +198,10 @@ fn StudentRow(StudentProps { graded }: &StudentProps) -> Html {
                 <th scope="row"><button type="button" aria-expanded={is_open.to_string()} {onclick}>{ icon(GlyphKind::IconNext) }{ name }</button></th>
                 <td>{ report.lesson.clone() }</td>
                 <td>{ format!("{} of {}", report.right, report.beats.len()) }</td>
-                <td>{ right_at_first }</td>
-                <td>{ tries }</td>
+                if *has_tries { <td>{ right_at_first }</td><td>{ tries }</td> }
+                for text in problem_cells(graded).into_iter().take(*extra_columns) { <td class="wraps">{ text }</td> }
             </tr>
-            if *is_open { <tr><td colspan="5">{ answers(graded) }</td></tr> }
+            if *is_open { <tr><td colspan={(5 + extra_columns).to_string()}>{ answers(graded) }</td></tr> }
         </>
     }
 }

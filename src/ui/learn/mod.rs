@@ -7,6 +7,6 @@ pub mod lectures;
 mod simple;
 pub mod summary;
 
-pub use beat::{LessonFocus, lesson_strip};
+pub use beat::{LessonFocus, lesson_strip, next_button};
 pub use idea::idea_page;
-pub use simple::lesson_parts;
+pub use simple::{lesson_menu, lesson_parts};

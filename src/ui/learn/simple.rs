@@ -5,9 +5,11 @@ use yew::prelude::*;
 use super::beat::{exercise, hint_button, navigation_buttons, next_button, progress_dots};
 use crate::session::lesson::acts::move_name;
 use crate::session::page::heading::Heading;
-use crate::session::{BeatView, ExerciseView, Input, Phase, Session};
+use crate::session::{BeatView, ExerciseView, Input, LessonMessage, Phase, Session};
 use crate::ui::calm::{self, WatchParts, foot};
+use crate::ui::problem::problem_buttons;
 use crate::ui::watch::move_menu;
+use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::menu;
 
 /// The parts of the page while a lesson's run is shown.
@@ -22,7 +24,7 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
         // The audience of a presentation works on the exercise, so the projector shows only its text.
         _ if session.view.presenting.is_some() => None,
         ExerciseView::Answer => None,
-        ExerciseView::Act { faults, .. } => Some(task_status(&beat, *faults, session.task_progress())),
+        ExerciseView::Act { faults, .. } => Some(task_status(session, &beat, *faults)),
         _ => Some(html! { <div class="lesson-work">{ exercise(&beat, dispatch) }</div> }),
     };
     let is_stepping = beat.told.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
@@ -36,16 +38,18 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
 }
 
 /// How to make a move, how many faults are left, and the feedback or the hint.
-fn task_status(beat: &BeatView, faults: Option<(usize, u16)>, progress: Option<String>) -> Html {
+fn task_status(session: &Session, beat: &BeatView, faults: Option<(usize, u16)>) -> Html {
+    let conventions = session.workspace.learning.problem_view().map(|view| view.state.problem.conventions.clone());
     let notes: Vec<&String> = beat.remark.iter().chain(beat.hint.iter().flatten()).collect();
     html! {
         <div class="task-status">
-            if let Some(progress) = progress { <p><b>{ progress }</b></p> }
+            if let Some(progress) = session.task_progress() { <p><b>{ progress }</b></p> }
             if let Some((used, allowed @ 1..)) = faults { <p><b>{ format!("Faults used: {used} of {allowed}") }</b></p> }
-            if notes.is_empty() && beat.phase == Phase::Open {
+            if conventions.is_none() && notes.is_empty() && beat.phase == Phase::Open {
                 <p>{ "Click a message or a process to act on it, or choose from “Make a move.”" }</p>
             }
             <div role="status">{ for notes.into_iter().map(|note| html! { <p class="task-remark">{ note.clone() }</p> }) }</div>
+            if let Some(conventions) = conventions { <p><b>{ "Conventions. " }</b>{ conventions }</p> }
         </div>
     }
 }
@@ -53,27 +57,43 @@ fn task_status(beat: &BeatView, faults: Option<(usize, u16)>, progress: Option<S
 fn footer(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Html {
     let shown = session.visible();
     let question = shown.question_view();
+    let problem = session.workspace.learning.problem_view();
     let is_done = matches!(beat.phase, Phase::Running | Phase::Told);
     html! {
         <footer class="foot lesson-bar">
             <section aria-label={format!("Lesson: {}", beat.title)}>
                 <div class="foot-next">
                     if let Some(question) = &question { { foot::question_buttons(shown, question, dispatch) } }
-                    { hint_button(beat, "wide", dispatch) }
+                    if problem.is_none() { { hint_button(beat, "wide", dispatch) } }
                     if let (ExerciseView::Act { groups, .. }, Phase::Open) = (&beat.exercise, beat.phase) {
                         { move_menu(groups, move_name, dispatch) }
                     }
-                    { next_button(beat, if is_done { "wide primary onward" } else { "wide" }, dispatch) }
+                    if let Some(problem) = &problem {
+                        { problem_buttons(problem, beat, dispatch) }
+                    } else {
+                        { next_button(beat, if is_done { "wide primary onward" } else { "wide" }, dispatch) }
+                    }
                 </div>
                 <div class="foot-time">{ foot::playback_controls(shown, question.as_ref(), dispatch) }</div>
-                <details class="foot-menu lesson-menu" onkeydown={menu::close_on_escape}>
-                    <summary class="wide has-menu" title="Restart this part, go back, or leave the lesson">
-                        <b>{ beat.title.clone() }</b><span>{ format!("{} of {}", beat.place + 1, beat.done.len()) }</span>{ progress_dots(beat) }
-                    </summary>
-                    <div class="foot-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(beat, dispatch) }</div>
-                </details>
+                if problem.is_some_and(|problem| problem.is_practice) {
+                    <button type="button" class="wide" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Try again" }</button>
+                } else {
+                    { lesson_menu(beat, dispatch) }
+                }
                 <p class="foot-hint">{ foot::hint(shown, question.as_ref()) }</p>
             </section>
         </footer>
+    }
+}
+
+/// The lesson's title and progress, which open the ways to move in it.
+pub fn lesson_menu(beat: &BeatView, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <details class="foot-menu lesson-menu" onkeydown={menu::close_on_escape}>
+            <summary class="wide has-menu" title="Restart this part, go back, or leave the lesson">
+                <b>{ beat.title.clone() }</b><span>{ format!("{} of {}", beat.place + 1, beat.done.len()) }</span>{ progress_dots(beat) }
+            </summary>
+            <div class="foot-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(beat, dispatch) }</div>
+        </details>
     }
 }

@@ -70,6 +70,7 @@ impl App {
                 SessionMessage::Panel(PanelMessage::Show(Panel::Search)) => true,
                 SessionMessage::Panel(PanelMessage::Show(Panel::Keys)) => matches!(page, Page::Home | Page::TitleSlide),
                 SessionMessage::Present(_) if page == Page::TitleSlide => true,
+                SessionMessage::Present(_) if page == Page::Problem => true,
                 SessionMessage::Lecture(LectureMessage::AddShown) if page == Page::Lab => true,
                 SessionMessage::Present(PresentMessage::Toggle) if page == Page::Lab => {
                     session.workspace.lectures.is_at_paused_lecture(&session)

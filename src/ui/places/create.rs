@@ -4,7 +4,7 @@ use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::{file_button, heading};
+use super::{Choosing, file_button, heading};
 use crate::recorded::FieldNames;
 use crate::session::address::WRITE_FRAGMENT;
 use crate::session::route::{Page, Route};
@@ -31,7 +31,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                         <a class="boxed" href={draw.query()} onclick={on_follow_send(dispatch, Input::Go(draw.clone()))}>{ "Start drawing" }</a>
                     }) }
                     { tile("Open a log or a saved run", "Drop one file, or one file per process, anywhere on this page.",
-                        file_button("Choose files", true, link.callback(AppMessage::OpenFiles))) }
+                        file_button("Choose files", Choosing::Files, link.callback(AppMessage::OpenFiles))) }
                 </div>
                 { import(session, dispatch) }
             </div>

@@ -3,6 +3,7 @@
 mod algorithm;
 mod create;
 mod practice;
+pub mod sheet;
 mod teach;
 
 use web_sys::{File, HtmlInputElement};
@@ -14,7 +15,7 @@ use super::browser::browser;
 use super::calm::{HEADING_ID, header};
 use super::learn::{self, gradebook, lectures, summary};
 use super::widgets::icon::icon;
-use super::{draw, hub, lab};
+use super::{assignment, draw, hub, lab};
 use crate::explore::{chapters, name_and_purpose};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::route::{Page, Route};
@@ -28,11 +29,15 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
         Page::Scenarios | Page::Code => algorithm::page(session, route, dispatch),
         Page::Practice => practice::page(session, route.algorithm.as_deref(), link, dispatch),
         Page::Idea => learn::idea_page(session, dispatch).unwrap_or_default(),
+        Page::Problem => super::problem::page(session, &app.palette.colours, dispatch).unwrap_or_default(),
         Page::Summary => summary::page(session, link, dispatch),
+        Page::Assignment => assignment::page(app, link, dispatch),
         Page::Lab => lab::page(&app.session, dispatch),
         Page::Teach => teach::page(session, link, dispatch),
         Page::Lecture => lectures::page(session, link, dispatch),
         Page::Grades => gradebook::page(&session.workspace.learning.submissions, dispatch),
+        Page::Sheet => sheet::page(session, link, dispatch),
+        Page::StudentId => sheet::student_page(session, dispatch),
         Page::Create => create::page(session, link, dispatch),
         Page::Draw => draw::page(session, (&app.session, &app.palette.colours), dispatch),
     };
@@ -52,13 +57,19 @@ pub fn title(session: &Session, route: &Route) -> Option<String> {
     let own = match route.page {
         Page::Run | Page::Home | Page::Practice | Page::Teach | Page::Create => None,
         Page::Idea => workspace.learning.shown_idea(session).map(|(lesson, _)| lesson.title.clone()),
+        Page::Problem => session.beat_view().map(|beat| beat.title),
         Page::Summary => workspace.learning.lesson_end().map(|end| format!("Results: {}", end.title)),
+        Page::Assignment => {
+            workspace.assignments.open.as_ref().map(|desk| format!("Assignment: {}", desk.solution.title))
+        }
         Page::Lab => workspace.labs.open.as_ref().map(|lab| lab.kind.title().to_owned()),
         Page::Lecture => workspace.lectures.selected_lecture(&workspace.learning).map(|lecture| lecture.title),
         Page::TitleSlide => workspace.lectures.current_lecture().map(|lecture| lecture.title.clone()),
         Page::Scenarios => Some("Scenarios".to_owned()),
         Page::Code => Some("Code".to_owned()),
         Page::Grades => Some("Grades".to_owned()),
+        Page::Sheet => Some(sheet::TITLE.to_owned()),
+        Page::StudentId => workspace.learning.awaiting_id.as_ref().map(|homework| homework.lesson.title.clone()),
         Page::Draw => Some("Draw".to_owned()),
     };
     let title = own.or(route.page.place().map(str::to_owned))?;
@@ -96,7 +107,7 @@ fn algorithm_choice(page: Page, chosen: Option<&str>, dispatch: &Callback<Input>
 }
 
 /// A list under its heading, unless it is empty.
-fn column(title: &'static str, rows: Vec<Html>) -> Html {
+pub fn column(title: &'static str, rows: Vec<Html>) -> Html {
     html! { if !rows.is_empty() { <section aria-label={title}><h2>{ title }</h2><ul class="rows">{ for rows }</ul></section> } }
 }
 
@@ -112,13 +123,21 @@ pub fn on_click_copy(link: &Scope<App>, fragment: &str) -> Callback<MouseEvent> 
 }
 
 /// A button that sends a link to the clipboard. `subject` tells it apart from others with the same label.
-fn copy_button(link: &Scope<App>, label: &'static str, subject: &str, fragment: &str) -> Html {
+pub fn copy_button(link: &Scope<App>, label: &'static str, subject: &str, fragment: &str) -> Html {
     let onclick = on_click_copy(link, fragment);
     html! { <button type="button" aria-label={format!("{label}: {subject}")} {onclick}>{ icon(GlyphKind::IconCopy) }{ label }</button> }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Choosing {
+    OneFile,
+    Files,
+    Folder,
+}
+
 /// A button that lets the user choose files.
-fn file_button(label: &'static str, multiple: bool, on_chosen: Callback<Vec<File>>) -> Html {
+pub fn file_button(label: &'static str, choosing: Choosing, on_chosen: Callback<Vec<File>>) -> Html {
+    let (multiple, webkitdirectory) = (choosing != Choosing::OneFile, choosing == Choosing::Folder);
     let onchange = move |event: Event| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
         let files = input.files().map(|files| (0..files.length()).filter_map(|index| files.get(index)).collect());
@@ -126,7 +145,7 @@ fn file_button(label: &'static str, multiple: bool, on_chosen: Callback<Vec<File
         input.set_value("");
         on_chosen.emit(files.unwrap_or_default());
     };
-    html! { <label class="boxed file-button">{ label }<input class="unseen" type="file" {multiple} {onchange} /></label> }
+    html! { <label class="boxed file-button">{ label }<input class="unseen" type="file" {multiple} {webkitdirectory} {onchange} /></label> }
 }
 
 /// What to say in place of a list whose files haven't arrived.

@@ -14,9 +14,11 @@ use crate::session::lesson::scores::Score;
 use crate::session::route::Page;
 use crate::session::{ChallengeMessage, Input, LabMessage, LessonMessage, QuestionMessage, Session, Sight};
 use crate::ui::app::App;
+use crate::ui::assignment;
 use crate::ui::browser::address;
 use crate::ui::challenge::act_count_text;
 use crate::ui::learn::summary::name_field;
+use crate::ui::problem::progress;
 use crate::ui::widgets::buttons::{app_link, on_click_send};
 use crate::ui::widgets::icon::icon;
 
@@ -28,20 +30,24 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
     let lessons = learning.homework_and_lessons().filter(|lesson| algorithm.is_none_or(|id| runs(lesson, id)));
     let lessons: Vec<Scored<'_>> = lessons.map(|lesson| (lesson, learning.score(lesson, session))).collect();
     let labs = column("Labs", lab_rows(session, algorithm, dispatch));
-    let has_progress = learning.homework_and_lessons().any(|lesson| learning.has_started(lesson));
+    let has_progress = !learning.practice.tries.items().is_empty()
+        || learning.homework_and_lessons().any(|lesson| learning.has_started(lesson));
     // Lessons arrive in any order. Listing them one by one would move rows under the pointer.
     let is_loading = session.wanted_lessons().iter().any(|id| ALL_LESSON_IDS.contains(id));
     html! {
         <>
             { heading("Practice", "Your progress is saved in this browser.", algorithm_choice(Page::Practice, algorithm, dispatch)) }
+            if algorithm.is_none() { { progress::overview(&learning.practice, dispatch) } }
             if !is_loading { { next_lesson(session, &lessons, dispatch) } }
             { missed_questions(&lessons, dispatch) }
             <div class="cols">
+                if let Some(algorithm) = algorithm { { column("Exam problems", progress::rows_of(&learning.practice, algorithm, dispatch)) } }
                 if is_loading || learning.lessons().iter().next().is_none() {
                     { missing_list(session, "lessons") }
                 } else {
                     { column("Lessons", lessons.iter().map(|scored| lesson_row(session, scored, link, dispatch)).collect()) }
                 }
+                { assignment::practice_column(session, algorithm, dispatch) }
                 { challenges(session, algorithm, dispatch) }
                 if algorithm.is_none() {
                     <div class="stacked-columns">{ labs }{ column("Tools to try", sight_rows(dispatch)) }</div>

@@ -3,11 +3,12 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::{copy_button, file_button, heading, missing_list};
+use super::{Choosing, copy_button, file_button, heading, missing_list};
 use crate::lesson::Lesson;
 use crate::session::route::{Page, Route};
 use crate::session::{Input, LectureId, LectureMessage, Panel, PanelMessage, Session};
 use crate::ui::app::{App, AppMessage};
+use crate::ui::assignment;
 use crate::ui::browser::address;
 use crate::ui::learn::{gradebook, lectures};
 use crate::ui::widgets::buttons::{on_click_send, on_follow_send};
@@ -30,15 +31,19 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                         <p>{ format!("Choose a lesson below, or {advice} Each student sends a link back.") }</p>
                         <div class="lesson-doors">
                             { first_step }
-                            { file_button("Load a lesson from a file", false, load_lesson) }
+                            { file_button("Load a lesson from a file", Choosing::OneFile, load_lesson) }
                         </div>
                     </div>
+                    { super::sheet::tile(dispatch) }
                     if rows.is_empty() { { missing_list(session, "lessons") } } else { <ul class="rows">{ for rows }</ul> }
                 </section>
-                <section aria-label="Grading">
-                    <h2>{ "Grade" }</h2>
-                    { gradebook::paste_form(&session.workspace.learning.submissions, dispatch) }
-                </section>
+                <div class="stacked-columns">
+                    <section aria-label="Grading">
+                        <h2>{ "Grade" }</h2>
+                        { gradebook::paste_form(&session.workspace.learning.submissions, dispatch) }
+                    </section>
+                    { assignment::teach_list(session, link, dispatch) }
+                </div>
             </div>
         </>
     }

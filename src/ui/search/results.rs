@@ -143,7 +143,10 @@ fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<I
 pub fn needs_no_run(command: &Input) -> bool {
     use SessionMessage::{Challenge, Draw, Lesson, Read, View};
     match command {
-        Input::Go(_) | Input::Work(_) | Input::Released(Lesson(_) | Challenge(_) | Draw(_) | Read(_)) => true,
+        Input::Go(_)
+        | Input::Problem(_)
+        | Input::Work(_)
+        | Input::Released(Lesson(_) | Challenge(_) | Draw(_) | Read(_)) => true,
         Input::Released(SessionMessage::Lab(message)) => !matches!(message, LabMessage::TooLate(_)),
         Input::Released(SessionMessage::Panel(message)) => {
             matches!(message, PanelMessage::Show(Panel::Learn | Panel::Open))

@@ -20,7 +20,7 @@ fn button(dispatch: &Callback<Input>, message: impl Into<Input>, label: &'static
 /// Everything that the user has made, with the buttons that export and import it.
 pub fn section(session: &Session, dispatch: &Callback<Input>) -> Html {
     let status = StoreStatus::of(session);
-    let kinds = [ItemKind::Program, ItemKind::Drawing, ItemKind::Question];
+    let kinds = [ItemKind::Program, ItemKind::Solution, ItemKind::Drawing, ItemKind::Question];
     html! {
         <section class="work" aria-labelledby={HEADING_ID}>
             <h2 id={HEADING_ID}>{ "Your work" }</h2>
@@ -58,6 +58,7 @@ pub fn item_list(session: &Session, kind: ItemKind, dispatch: &Callback<Input>) 
     }
     let (heading_id, heading) = match kind {
         ItemKind::Program => ("your-programs", "Your programs"),
+        ItemKind::Solution => ("your-assignments", "Your programming assignments"),
         ItemKind::Drawing => ("your-drawings", "Your drawings"),
         ItemKind::Question => ("your-questions", "Your unfinished questions"),
     };

@@ -39,6 +39,7 @@ impl Backend for LocalStorage {
 
 /// Loads the user's work into the session. An embedded page neither loads nor saves anything.
 pub fn connect(session: &mut Session) {
+    session.workspace.learning.practice.clock = Some(|| js_sys::Date::now() as u64);
     if !browser::is_embedded() {
         session.workspace.writing.name_before_reload = tab::program();
         connect_store(session, Rc::new(LocalStorage));

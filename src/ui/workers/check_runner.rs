@@ -8,7 +8,8 @@ use gloo_timers::callback::Timeout;
 use yew::Callback;
 
 use super::web_worker::WebWorker;
-use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, Input, RunningCheck};
+use crate::assignment::StageCheck;
+use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, Input, RunningCheck, StageNews, StageTask};
 use crate::ui::browser::browser;
 
 /// Time between two reports of progress, ms.
@@ -17,84 +18,148 @@ const REPORT_INTERVAL_MS: f64 = 150.0;
 const SLICE_MS: f64 = 8.0;
 
 thread_local! {
-    static RUNNING_CHECK: RefCell<Option<RunningCheck>> = const { RefCell::new(None) };
+    static JOB: RefCell<Option<Job>> = const { RefCell::new(None) };
+}
+
+/// A search of the open run, or a stage of an assignment.
+enum Job {
+    Search(Box<RunningCheck>),
+    Stage(Box<StageCheck>),
+}
+
+impl Job {
+    fn begin(task: &str) -> Option<Job> {
+        Some(match serde_json::from_str(task) {
+            Ok(StageTask { work, stage }) => {
+                Job::Stage(Box::new(StageCheck::new(work.assignment.text()?, &work.source, stage).ok()?))
+            }
+            Err(_) => Job::Search(Box::new(CheckTask::begin(task).ok()?)),
+        })
+    }
+
+    /// Works for about this long. Returns the progress as JSON, and whether the job is over.
+    fn work(&mut self, millis: f64) -> (String, bool) {
+        match self {
+            Job::Search(search) => {
+                let progress = search.work(millis, browser::now_ms);
+                (serde_json::to_string(&progress).unwrap_or_default(), progress.over)
+            }
+            Job::Stage(stage) => {
+                let deadline = browser::now_ms() + millis;
+                let news = loop {
+                    match stage.work() {
+                        Some(outcome) => break StageNews::Done(Box::new(outcome)),
+                        None if browser::now_ms() >= deadline => break StageNews::Searching(stage.progress()),
+                        None => {}
+                    }
+                };
+                (serde_json::to_string(&news).unwrap_or_default(), matches!(news, StageNews::Done(_)))
+            }
+        }
+    }
 }
 
 /// In a worker: takes the task of a search. Returns whether it could be read.
 pub fn prepare(task: &str) -> bool {
-    let running = CheckTask::begin(task).ok();
-    RUNNING_CHECK.set(running);
-    RUNNING_CHECK.with_borrow(Option::is_some)
+    JOB.set(Job::begin(task));
+    JOB.with_borrow(Option::is_some)
 }
 
 /// In a worker: searches for `millis` milliseconds. Returns the progress as JSON; empty if there is nothing to do.
 pub fn advance_search(millis: f64) -> String {
-    let progress = RUNNING_CHECK.with_borrow_mut(|running| Some(running.as_mut()?.work(millis, browser::now_ms)));
-    progress.and_then(|progress| serde_json::to_string(&progress).ok()).unwrap_or_default()
+    JOB.with_borrow_mut(|job| job.as_mut().map(|job| job.work(millis).0)).unwrap_or_default()
 }
 
-/// Runs one search. To drop it is to stop it.
-pub struct CheckRunner {
-    pub check_number: u32,
-    _search: Rc<Search>,
-}
+/// Takes the progress as JSON, which is empty if the search has failed. Returns whether the search is over.
+pub type Report = Callback<String, bool>;
+
+/// Runs one search at a time. To drop it is to stop it.
+pub struct CheckRunner(Rc<Search>);
 
 struct Search {
-    check_number: u32,
-    task: String,
-    dispatch: Callback<Input>,
+    task: RefCell<(String, Report)>,
     worker: RefCell<Option<WebWorker>>,
+    /// Whether the worker has ever answered. If it fails after that, the same search would take the page down too.
+    has_answered: Cell<bool>,
+    is_finished: Cell<bool>,
     /// The search and the timer of its next slice, when it runs in the page's own thread.
-    in_page: RefCell<(Option<RunningCheck>, Option<Timeout>)>,
+    in_page: RefCell<(Option<Job>, Option<Timeout>)>,
     /// Time of the last report, when the page itself does the search.
     reported_at: Cell<f64>,
 }
 
 impl CheckRunner {
-    pub fn start(check: &CheckJob, dispatch: Callback<Input>) -> CheckRunner {
-        let (number, task) = (check.number, check.task.to_text());
+    pub fn of_search(check: &CheckJob, dispatch: Callback<Input>) -> CheckRunner {
+        let number = check.number;
+        let report = Callback::from(move |answer: String| {
+            let progress: Option<CheckProgress> = serde_json::from_str(&answer).ok();
+            let is_over = progress.as_ref().is_none_or(|progress| progress.over);
+            let message =
+                progress.map_or(CheckMessage::Failed(number), |progress| CheckMessage::News(number, progress));
+            dispatch.emit(message.into());
+            is_over
+        });
+        CheckRunner::start(check.task.to_text(), report)
+    }
+
+    pub fn start(task: String, report: Report) -> CheckRunner {
         let search = Rc::new(Search {
-            check_number: number,
-            task,
-            dispatch,
+            task: RefCell::new((task, report)),
             worker: RefCell::default(),
+            has_answered: Cell::default(),
+            is_finished: Cell::default(),
             in_page: RefCell::default(),
             reported_at: Cell::default(),
         });
-        let worker = search.start_worker();
-        match worker {
-            Some(worker) => {
-                *search.worker.borrow_mut() = Some(worker);
-                search.request_work();
-            }
-            None => search.fall_back_to_page(),
-        }
-        CheckRunner { check_number: number, _search: search }
+        search.worker.replace(search.start_worker());
+        search.request_work();
+        CheckRunner(search)
+    }
+
+    /// Whether its search has ended without a failure, so that it can take another.
+    pub fn is_finished(&self) -> bool {
+        self.0.is_finished.get()
+    }
+
+    pub fn restart(&self, task: String, report: Report) {
+        self.0.worker.borrow_mut().take_if(|worker| worker.prepare(&[task.as_str().into()]).is_none());
+        self.0.task.replace((task, report));
+        self.0.is_finished.set(false);
+        self.0.request_work();
     }
 }
 
 impl Search {
     fn start_worker(self: &Rc<Self>) -> Option<WebWorker> {
         let search = Rc::downgrade(self);
-        WebWorker::new(&[self.task.clone().into()], move |answer| {
+        WebWorker::new(&[self.task.borrow().0.as_str().into()], move |answer| {
             if let Some(search) = search.upgrade() {
-                search.receive(answer.get(0).as_string());
+                search.receive(answer.get(0).as_string().unwrap_or_default());
             }
         })
     }
 
-    fn request_work(&self) {
-        if let Some(worker) = &*self.worker.borrow() {
-            worker.post_task(&[REPORT_INTERVAL_MS]);
+    fn request_work(self: &Rc<Self>) {
+        match &*self.worker.borrow() {
+            Some(worker) => worker.post_task(&[REPORT_INTERVAL_MS]),
+            None => self.fall_back_to_page(),
         }
     }
 
-    fn receive(self: &Rc<Self>, answer: Option<String>) {
-        let progress: Option<CheckProgress> = answer.and_then(|text| serde_json::from_str(&text).ok());
-        let Some(progress) = progress else { return self.fall_back_to_page() };
-        let is_over = progress.over;
-        self.dispatch.emit(CheckMessage::News(self.check_number, progress).into());
-        if !is_over {
+    /// Passes on the progress, and returns whether the search is over.
+    fn report(&self, answer: String) -> bool {
+        let (report, has_failed) = (self.task.borrow().1.clone(), answer.is_empty());
+        let is_over = report.emit(answer);
+        self.is_finished.set(is_over && !has_failed);
+        is_over
+    }
+
+    fn receive(self: &Rc<Self>, answer: String) {
+        if answer.is_empty() && !self.has_answered.get() {
+            return self.fall_back_to_page();
+        }
+        self.has_answered.set(true);
+        if !self.report(answer) {
             self.request_work();
         }
     }
@@ -104,28 +169,22 @@ impl Search {
     fn fall_back_to_page(self: &Rc<Self>) {
         self.defer(|search| {
             search.worker.borrow_mut().take();
-            match CheckTask::begin(&search.task) {
-                Ok(running) => {
-                    search.in_page.borrow_mut().0 = Some(running);
-                    search.run_slice();
-                }
-                Err(_) => search.dispatch.emit(CheckMessage::Failed(search.check_number).into()),
-            }
+            search.in_page.borrow_mut().0 = Job::begin(&search.task.borrow().0);
+            search.run_slice();
         });
     }
 
     fn run_slice(self: Rc<Self>) {
-        let Some(mut running) = self.in_page.borrow_mut().0.take() else { return };
-        let progress = running.work(SLICE_MS, browser::now_ms);
-        self.in_page.borrow_mut().0 = Some(running);
-        if !progress.over {
+        let progress = self.in_page.borrow_mut().0.as_mut().map(|job| job.work(SLICE_MS));
+        let (answer, is_over) = progress.unwrap_or((String::new(), true));
+        if !is_over {
             self.defer(Search::run_slice);
             if browser::now_ms() - self.reported_at.get() < REPORT_INTERVAL_MS {
                 return;
             }
         }
         self.reported_at.set(browser::now_ms());
-        self.dispatch.emit(CheckMessage::News(self.check_number, progress).into());
+        self.report(answer);
     }
 
     fn defer(self: &Rc<Self>, work: impl FnOnce(Rc<Search>) + 'static) {

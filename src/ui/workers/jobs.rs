@@ -8,6 +8,7 @@ use gloo_timers::callback::Timeout;
 use yew::Callback;
 
 use super::check_runner::CheckRunner;
+use super::stage_runner::StageRunners;
 use super::sweep_runner::SweepRunner;
 use crate::session::{Input, OpenMessage, PanelMessage, RunMessage};
 use crate::ui::api::check_api;
@@ -37,7 +38,9 @@ pub struct BackgroundJobs {
 #[derive(Default)]
 pub struct ToolJobs {
     sweep_runner: Option<SweepRunner>,
-    check_runner: Option<CheckRunner>,
+    /// The search, with its number.
+    check_runner: Option<(u32, CheckRunner)>,
+    stage_runners: StageRunners,
     saving: Saving,
     /// Whether the run was being presented at the last sync.
     was_presenting: bool,
@@ -115,9 +118,10 @@ pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &C
         prefetch_for_lecture(dispatch.clone());
     }
     let search = state.workspace.checks.last.as_ref().filter(|check| check.running);
-    if jobs.check_runner.as_ref().map(|check_runner| check_runner.check_number) != search.map(|check| check.number) {
-        jobs.check_runner = search.map(|check| CheckRunner::start(check, dispatch.clone()));
+    if jobs.check_runner.as_ref().map(|(number, _)| *number) != search.map(|check| check.number) {
+        jobs.check_runner = search.map(|check| (check.number, CheckRunner::of_search(check, dispatch.clone())));
     }
+    jobs.stage_runners.sync(&state, dispatch);
     let sweep = state.workspace.sweeps.last.as_ref().filter(|sweep| sweep.running);
     if jobs.sweep_runner.as_ref().map(|sweep_runner| sweep_runner.sweep_number) != sweep.map(|sweep| sweep.number) {
         jobs.sweep_runner = sweep.map(|sweep| SweepRunner::start(sweep, session.clone(), dispatch.clone()));

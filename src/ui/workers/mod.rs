@@ -2,5 +2,6 @@
 
 pub mod check_runner;
 pub mod jobs;
+pub mod stage_runner;
 pub mod sweep_runner;
 pub mod web_worker;

@@ -20,10 +20,15 @@ impl WebWorker {
         let error_handler = Closure::new(move |_: JsValue| on_answer(Array::new()));
         worker.set_onmessage(Some(message_handler.as_ref().unchecked_ref()));
         worker.set_onerror(Some(error_handler.as_ref().unchecked_ref()));
-        let init_message = Array::of2(&browser::script_url()?.into(), &wasm_bindgen::module());
-        arguments.iter().for_each(|argument| _ = init_message.push(argument));
-        worker.post_message(&init_message).ok()?;
-        Some(WebWorker { worker, _on_message: message_handler, _on_error: error_handler })
+        let worker = WebWorker { worker, _on_message: message_handler, _on_error: error_handler };
+        worker.prepare(arguments).map(|()| worker)
+    }
+
+    /// Gives the worker a job, in place of the one that it had.
+    pub fn prepare(&self, arguments: &[JsValue]) -> Option<()> {
+        let message = Array::of2(&browser::script_url()?.into(), &wasm_bindgen::module());
+        arguments.iter().for_each(|argument| _ = message.push(argument));
+        self.worker.post_message(&message).ok()
     }
 
     /// Sends the worker its next task, in numbers.

@@ -7,9 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::session::{HighlightKind, Input, LineMapping, LineTone, LineView, WorkMessage, WriteMessage, WriteView};
-use crate::ui::browser::browser;
-use crate::ui::widgets::buttons::on_click_send;
+use crate::embedded::embedded_text;
+use crate::session::write::view::EditorView;
+use crate::session::{HighlightKind, LineMapping, LineTone, LineView, ProgramErrorView};
+use crate::ui::browser::{browser, sheets};
 use crate::ui::work;
 
 /// Number of columns that are surely visible. If a line and its value need more, the value is put after the line, so
@@ -25,16 +26,27 @@ const CLOSING_DELAY_MS: u32 = 10_000;
 /// Spaces of one level.
 const INDENT: &str = "    ";
 
-#[derive(Properties)]
-pub struct Props {
-    pub view: WriteView,
-    pub dispatch: Callback<Input>,
+/// What the user has done in the editor.
+pub enum EditAction {
+    SetText(String),
+    /// The page is about to close with this text in the editor.
+    Close(String),
+    SelectLine(u16),
+    Leave,
+    ApplyCorrection,
 }
 
-/// Ignores `dispatch`, which is new on each render but does the same.
+#[derive(Properties)]
+pub struct Props {
+    pub view: EditorView,
+    pub is_read_only: bool,
+    pub on_action: Callback<EditAction>,
+}
+
+/// Ignores `on_action`, which is new on each render but does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.view == other.view
+        self.view == other.view && self.is_read_only == other.is_read_only
     }
 }
 
@@ -64,6 +76,7 @@ impl Component for Editor {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
+        sheets::adopt_styles(embedded_text!("static/write.css"));
         let text = ctx.props().view.text.clone();
         Editor {
             viewport: NodeRef::default(),
@@ -96,7 +109,7 @@ impl Component for Editor {
             }
             Message::Submit => {
                 if self.submit_timer.take().is_some() {
-                    ctx.props().dispatch.emit(WriteMessage::SetText(self.text.clone()).into());
+                    ctx.props().on_action.emit(EditAction::SetText(self.text.clone()));
                 }
                 false
             }
@@ -105,7 +118,7 @@ impl Component for Editor {
                     let link = ctx.link().clone();
                     self.submit_timer =
                         Some(Timeout::new(CLOSING_DELAY_MS, move || link.send_message(Message::Submit)));
-                    ctx.props().dispatch.emit(WorkMessage::SaveUnsubmitted(self.text.clone()).into());
+                    ctx.props().on_action.emit(EditAction::Close(self.text.clone()));
                 }
                 false
             }
@@ -141,14 +154,17 @@ impl Component for Editor {
             .map(|(text, line)| self.draw_line(ctx, (line, text), line_view_of(line), &shift));
         let label = format!("Program editor, {} lines. Press Escape to leave it.", self.text.lines().count());
         html! {
-            <div class="script-room" ref={self.viewport.clone()}>
-                <div class="script-page">
-                    <ol>{ for lines }</ol>
-                    <textarea id={EDITOR_ID} ref={self.text_area.clone()} aria-label={label} spellcheck="false" autocomplete="off"
-                        autocapitalize="off" wrap="off" value={self.text.clone()} oninput={link.callback(|_: InputEvent| Message::Typed)}
-                        onkeydown={link.callback(Message::Key)} onblur={link.callback(|_: FocusEvent| Message::Submit)} />
+            <>
+                <div class="script-room" ref={self.viewport.clone()}>
+                    <div class="script-page">
+                        <ol>{ for lines }</ol>
+                        <textarea id={EDITOR_ID} ref={self.text_area.clone()} aria-label={label} spellcheck="false" autocomplete="off" readonly={ctx.props().is_read_only}
+                            autocapitalize="off" wrap="off" value={self.text.clone()} oninput={link.callback(|_: InputEvent| Message::Typed)}
+                            onkeydown={link.callback(Message::Key)} onblur={link.callback(|_: FocusEvent| Message::Submit)} />
+                    </div>
                 </div>
-            </div>
+                <div class="script-strip" aria-live="polite">{ view.first_error.as_ref().map(|error| error_strip(error, &ctx.props().on_action)) }</div>
+            </>
         }
     }
 }
@@ -163,7 +179,7 @@ impl Editor {
         line_view: Option<&LineView>,
         shift: &LineMapping,
     ) -> Html {
-        let (view, dispatch) = (&ctx.props().view, &ctx.props().dispatch);
+        let Props { view, on_action, .. } = ctx.props();
         let error_location = view.error_locations.iter().find(|location| shift.to_old(line) == Some(location.line));
         let class = match (error_location, line_view.map(|line_view| line_view.tone)) {
             (Some(_), _) => "is-wrong",
@@ -201,7 +217,7 @@ impl Editor {
         html! {
             <li {class}>
                 <button type="button" tabindex="-1" aria-label={format!("Events for line {line}")} title="Show the events that ran this line"
-                    onclick={on_click_send(dispatch, WriteMessage::SelectLine(line))}>{ line.to_string() }</button>
+                    onclick={on_action.reform(move |_| EditAction::SelectLine(line))}>{ line.to_string() }</button>
                 <code aria-hidden="true">{ for view.coloured_names.highlight_line(text).into_iter().map(piece) }{ underline }</code>
                 { value }
             </li>
@@ -220,20 +236,21 @@ impl Editor {
         let text = area.value();
         let before_caret = utf16_prefix(&text, from);
         let line_prefix = before_caret.rsplit('\n').next().unwrap_or_default();
-        let send = |message: WriteMessage| ctx.props().dispatch.emit(message.into());
+        let send = |action: EditAction| ctx.props().on_action.emit(action);
         match event.key().as_str() {
             "Escape" => {
                 // Cannot fail for an element that is on the page.
                 let _ = area.blur();
-                send(WriteMessage::DeselectLine);
+                send(EditAction::Leave);
             }
+            _ if ctx.props().is_read_only => return,
             "Enter" if has_command_key => {
                 let line_number = before_caret.matches('\n').count() + 1;
-                send(WriteMessage::SelectLine(u16::try_from(line_number).unwrap_or(u16::MAX)));
+                send(EditAction::SelectLine(u16::try_from(line_number).unwrap_or(u16::MAX)));
             }
             "." if has_command_key => {
                 Component::update(self, ctx, Message::Submit);
-                send(WriteMessage::ApplyCorrection);
+                send(EditAction::ApplyCorrection);
             }
             "Enter" if !event.shift_key() => {
                 let indent: String = line_prefix.chars().take_while(|letter| matches!(letter, ' ' | '\t')).collect();
@@ -255,6 +272,18 @@ impl Editor {
         }
         event.prevent_default();
         event.stop_propagation();
+    }
+}
+
+/// The first error, under the program, with a button that applies the correction if one is known.
+fn error_strip(error: &ProgramErrorView, on_action: &Callback<EditAction>) -> Html {
+    html! {
+        <p>
+            <b>{ format!("Line {}", error.line) }</b><span>{ error.sentence.clone() }</span>
+            if let Some(correction) = &error.correction {
+                <button type="button" class="boxed" title="Ctrl ." onclick={on_action.reform(|_| EditAction::ApplyCorrection)}>{ format!("Change to “{correction}”") }</button>
+            }
+        </p>
     }
 }
 

@@ -3,7 +3,10 @@
 use std::rc::Rc;
 
 use super::{Storage, Tab};
+use crate::lesson::practice::{ProblemKind, ProblemRef};
 use crate::lesson::{Exercise, Homework};
+use crate::session::message::WorkMessage;
+use crate::session::work::actions::FileRequest;
 use crate::session::{ExerciseView, LectureMessage, LessonMessage, Panel, ReadMessage};
 
 fn choose(text: &str) -> Tab {
@@ -69,4 +72,30 @@ fn typed_blanks_survive_a_reload_until_the_student_starts_over() {
         reloaded.send(start_over);
         assert_eq!(first_blank(&tab_at_blanks(&storage)), "");
     }
+}
+
+#[test]
+fn first_tries_in_two_tabs_add_up_and_each_problem_counts_once() {
+    let storage = Rc::default();
+    let mut tabs = [Tab::open(&storage), Tab::open(&storage)];
+    let mut summaries = Vec::new();
+    for (index, seed) in [(0, 1), (1, 2), (0, 2), (1, 3)] {
+        let tab = &mut tabs[index];
+        let name = ProblemRef::parse(&format!("concurrent/1/{seed}")).unwrap();
+        tab.send(LessonMessage::Open(name.link()));
+        tab.send(LessonMessage::Fill(0, name.generate().answers().remove(0)));
+        tab.send(LessonMessage::Check);
+        summaries.push(Tab::open(&storage).session.workspace.learning.practice.mastery(name.kind).summary(0));
+    }
+    assert_eq!(summaries, ["Two more to go", "One more to go", "One more to go", "Mastered"]);
+
+    tabs[0].send(WorkMessage::Export);
+    let Some(FileRequest::Backup { text, .. }) = tabs[0].session.workspace.work.file_request.take() else {
+        panic!("there is no backup")
+    };
+    let mut elsewhere = Tab::open(&Rc::default());
+    elsewhere.send(WorkMessage::Import(text));
+    assert!(
+        elsewhere.session.workspace.learning.practice.mastery(ProblemKind::find("concurrent").unwrap()).is_mastered()
+    );
 }

@@ -1,0 +1,90 @@
+//! What `orrery grade` prints about one program. The names in its JSON are public: add, never rename.
+
+use std::io::Write;
+
+use serde_json::{Value, json};
+
+use crate::assignment::{Assignment, AssignmentError, StageFailure, StageOutcome};
+use crate::command::counterexample;
+use crate::command::error::CommandError;
+use crate::command::plain_check::write_list;
+use crate::document::Document;
+use crate::model::name_processes;
+use crate::program_run::algorithm_of;
+
+pub struct Report<'a> {
+    pub assignment: &'a Assignment,
+    pub outcomes: &'a [StageOutcome],
+    /// The failure of the last of these stages, and its run.
+    pub failure: Option<&'a StageFailure>,
+    pub document: Option<&'a Document>,
+}
+
+impl Report<'_> {
+    /// The run that fails and the event after which it begins. From here on, processes go by their names in that run.
+    fn open_run(&self) -> Option<(&Document, u32)> {
+        let run = self.failure?.run.as_ref()?;
+        name_processes(algorithm_of(&run.plan).process_names().unwrap_or_default());
+        Some((self.document?, run.start_event))
+    }
+
+    pub fn write_text(&self, saved: Option<&str>, out: &mut impl Write) -> Result<(), CommandError> {
+        let width = self.assignment.stages.iter().map(|stage| stage.id.len()).max().unwrap_or(0);
+        for (index, stage) in self.assignment.stages.iter().enumerate() {
+            let result = match self.outcomes.get(index) {
+                None => "not run".to_owned(),
+                Some(outcome) if !outcome.is_passed() => format!("FAILED: {}", outcome.summary),
+                Some(outcome) if outcome.states == 0 => "passed".to_owned(),
+                Some(outcome) => format!("passed: {}", outcome.summary),
+            };
+            writeln!(out, "{:width$}  {result}", stage.id)?;
+        }
+        let Some(failure) = self.failure else { return Ok(()) };
+        if let Some((document, start_event)) = self.open_run() {
+            counterexample::write_steps(document, start_event, None, out)?;
+        }
+        writeln!(out, "\nwhy          {}", counterexample::abridged(&failure.explanation))?;
+        write_list("observed     ", &failure.run.as_ref().map(|run| run.accounts()).unwrap_or_default(), out)?;
+        write_list("depends on   ", &failure.causes, out)?;
+        match self.document.filter(|_| saved.is_some()) {
+            Some(document) => counterexample::write_saved(document, saved, out),
+            None => Ok(()),
+        }
+    }
+
+    pub fn write_json(&self, out: &mut impl Write) -> Result<(), CommandError> {
+        let stages = self.assignment.stages.iter().enumerate().map(|(index, stage)| {
+            let outcome = self.outcomes.get(index);
+            json!({
+                "id": stage.id,
+                "title": stage.title,
+                "verdict": outcome.map_or("not run", |outcome| verdict(outcome.is_passed())),
+                "states": outcome.map(|outcome| outcome.states),
+                "summary": outcome.map(StageOutcome::sentence),
+            })
+        });
+        let failed = self.assignment.stages.iter().zip(self.outcomes).find(|(_, outcome)| !outcome.is_passed());
+        let events = self.open_run().map(|(document, start_event)| counterexample::events(document, start_event));
+        let report = json!({
+            "verdict": verdict(failed.is_none()),
+            "stage": failed.map(|(stage, _)| &stage.id),
+            "property": self.failure.map(|failure| &failure.property),
+            "explanation": self.failure.map(|failure| &failure.explanation),
+            "stages": stages.collect::<Value>(),
+            "events": events.transpose()?.unwrap_or_default(),
+        });
+        Ok(writeln!(out, "{report}")?)
+    }
+}
+
+fn verdict(is_passed: bool) -> &'static str {
+    if is_passed { "passed" } else { "failed" }
+}
+
+pub fn write_refusal(path: &str, errors: &[AssignmentError], out: &mut impl Write) -> Result<(), CommandError> {
+    let record = |error: &AssignmentError| json!({ "file": path, "line": error.location.line, "column": error.location.column, "message": error.sentence() });
+    let errors: Value = errors.iter().map(record).collect();
+    let report = json!({ "verdict": "refused", "stage": null, "property": null, "stages": [], "errors": errors });
+    writeln!(out, "{report}")?;
+    Ok(out.flush()?)
+}

@@ -1,0 +1,174 @@
+//! Programming assignments in links and in the gradebook, where each stage is one part.
+//!
+//! A submission carries the student's source and no grade. Grading it takes seconds, so its row waits until the page or
+//! the command hands in the outcomes.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::gradebook::{Gradebook, Graded, RowState};
+use super::grading::Grade;
+use super::packed::{PackedError, pack_link, unpack_body};
+use super::report::{GradedBeat, SubmissionReport};
+use super::submission::{HandIn, clean_learner_name};
+use crate::assignment::{Assignment, AssignmentSource, StageOutcome, grade_stages};
+
+pub const ASSIGNMENT_LINK_PREFIX: &str = "#assignment=";
+/// Comes before a teacher's packed file. No id has a period.
+const OWN: &str = "own.";
+/// The longest link to an assignment, in characters. It leaves room for the program in the link that a student submits.
+const MAX_LINK_CHARS: usize = 10_000;
+
+/// The fragment that opens an assignment.
+pub fn assignment_link(source: &AssignmentSource) -> Result<String, PackedError> {
+    let body = match source {
+        AssignmentSource::BuiltIn(id) => id.clone(),
+        AssignmentSource::Own(text) => {
+            pack_link(OWN, text).filter(|body| body.len() <= MAX_LINK_CHARS).ok_or(PackedError::Long)?
+        }
+    };
+    Ok(format!("{ASSIGNMENT_LINK_PREFIX}{body}"))
+}
+
+/// Reads a fragment or a whole link. Returns `None` if the text isn't a link to an assignment.
+pub fn read_assignment_link(text: &str) -> Option<Result<AssignmentSource, PackedError>> {
+    let (_, body) = text.trim().split_once(ASSIGNMENT_LINK_PREFIX).filter(|_| !text.trim().contains('\n'))?;
+    Some(match body.strip_prefix(OWN) {
+        Some(packed) => unpack_body(packed).map(|text: String| AssignmentSource::of_text(&text)),
+        None if body.len() > MAX_LINK_CHARS => Err(PackedError::Long),
+        None => Ok(AssignmentSource::BuiltIn(body.to_owned())),
+    })
+}
+
+/// A student's program, with the assignment that it answers.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ProgramWork {
+    pub assignment: AssignmentSource,
+    pub source: String,
+}
+
+impl ProgramWork {
+    /// The fragment that a student submits.
+    pub fn to_link(&self, name: &str) -> Result<String, PackedError> {
+        self.clone().hand_in(name).to_link().ok_or(PackedError::Long)
+    }
+
+    fn hand_in(self, name: &str) -> HandIn {
+        let (lesson, name) = (self.assignment.key(), clean_learner_name(name));
+        HandIn { lesson, work: Vec::new(), name, homework: None, program: Some(self) }
+    }
+
+    fn read_assignment(&self) -> Result<Assignment, String> {
+        let text = self.assignment.text().ok_or("there is no such assignment")?;
+        Assignment::read(text).map_err(|errors| format!("its assignment can't be read: {}", errors[0]))
+    }
+
+    /// Grades the stages on this thread. A program that the gradebook wouldn't let wait has no outcomes.
+    pub fn outcomes(&self) -> Vec<StageOutcome> {
+        let graded = |assignment| grade_stages(&assignment, &self.source, &mut |_, _| {}).ok();
+        self.read_assignment().ok().and_then(graded).unwrap_or_default()
+    }
+
+    /// The state of this program's row if there is nothing to run, because one of its two files is refused.
+    pub(super) fn refused_row(&self, name: &str) -> Option<RowState> {
+        match self.read_assignment() {
+            Ok(assignment) => {
+                let errors = assignment.admit(&self.source).err()?;
+                let answer = format!("Refused on line {}. {}", errors[0].location.line, errors[0].sentence());
+                Some(self.graded_row(name, &assignment, &[(Grade::Wrong, answer)]))
+            }
+            Err(problem) => Some(RowState::Problem(problem)),
+        }
+    }
+
+    fn graded_row(&self, name: &str, assignment: &Assignment, marks: &[(Grade, String)]) -> RowState {
+        let right = marks.iter().take(assignment.stages.len()).take_while(|(mark, _)| *mark == Grade::Right).count();
+        let mut beats = Vec::new();
+        for (index, stage) in assignment.stages.iter().enumerate() {
+            let (mark, answer) =
+                marks.get(index).filter(|_| index <= right).cloned().unwrap_or((Grade::Missing, String::new()));
+            beats.push(GradedBeat { situation: stage.description.clone(), ask: stage.title.clone(), answer, mark });
+        }
+        let (lesson, first_tries) = (self.assignment.label(&assignment.title), vec![None; beats.len()]);
+        RowState::Graded(Graded {
+            report: SubmissionReport { name: name.to_owned(), lesson, right, beats },
+            first_tries,
+            problems: None,
+            program: Some(self.source.clone()),
+        })
+    }
+}
+
+impl Gradebook {
+    /// Adds a row for a program that came as a file.
+    pub fn add_program(&mut self, name: &str, work: ProgramWork) {
+        self.add(self.rows.len() + 1, Ok(work.hand_in(name)));
+    }
+
+    /// Adds a row for a file that can't be read.
+    pub fn add_unreadable(&mut self, name: &str, reason: &str) {
+        self.add(self.rows.len() + 1, Err(format!("{name}: {reason}")));
+    }
+
+    /// Gives every row that waits with this program a problem instead of a grade.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub fn give_up_on(&mut self, work: &ProgramWork, reason: &str) {
+        self.settle(work, &|name| RowState::Problem(format!("{name}: {reason}")));
+    }
+
+    /// The programs that still have to be graded, each once.
+    pub fn waiting_programs(&self) -> Vec<ProgramWork> {
+        let mut seen = BTreeSet::new();
+        let waiting = self.rows.iter().filter_map(|row| row.waiting()?.program.as_ref());
+        waiting.filter(|work| seen.insert(*work)).cloned().collect()
+    }
+
+    /// Grades every row that waits with this program. The stages after the first failure count as not done.
+    pub fn record_program(&mut self, work: &ProgramWork, outcomes: &[StageOutcome]) {
+        let Ok(assignment) = work.read_assignment() else { return };
+        let mark = |outcome: &StageOutcome| {
+            (if outcome.is_passed() { Grade::Right } else { Grade::Wrong }, outcome.sentence())
+        };
+        let marks: Vec<(Grade, String)> = outcomes.iter().map(mark).collect();
+        self.settle(work, &|name| work.graded_row(name, &assignment, &marks));
+    }
+
+    fn settle(&mut self, work: &ProgramWork, state_for: &dyn Fn(&str) -> RowState) {
+        for row in &mut self.rows {
+            if let Some(hand_in) = row.waiting().filter(|hand_in| hand_in.program.as_ref() == Some(work)) {
+                row.state = state_for(&hand_in.name);
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::assignment::BUILT_IN;
+
+    #[test]
+    fn a_link_carries_a_built_in_assignment_by_its_id_and_any_other_whole() {
+        let built_in = AssignmentSource::of_text(&BUILT_IN[0].source.replace('\n', "\r\n"));
+        assert_eq!(assignment_link(&built_in).unwrap(), "#assignment=exactly-once");
+        let own = AssignmentSource::of_text(&BUILT_IN[0].source.replace("100000", "1000"));
+        let link = assignment_link(&own).unwrap();
+        assert_eq!(read_assignment_link(&format!("https://example.org/{link}\n")), Some(Ok(own)));
+        assert_eq!(read_assignment_link(&link[..100]), Some(Err(PackedError::Damaged)));
+    }
+
+    #[test]
+    fn equal_programs_are_graded_once_and_a_stage_after_a_failure_does_not_count() {
+        let source = Assignment::read(BUILT_IN[0].source).unwrap().starter;
+        let work = ProgramWork { assignment: AssignmentSource::of_text(BUILT_IN[0].source), source };
+        let mut gradebook = Gradebook::read(&["Ada", "Bo"].map(|name| work.to_link(name).unwrap()).join("\n")).unwrap();
+        assert_eq!(gradebook.waiting_programs(), std::slice::from_ref(&work));
+        let outcome = |failure| StageOutcome { states: 0, summary: String::new(), failure };
+        gradebook.record_program(&work, &[None, Some(Default::default()), None].map(outcome));
+        let report = &gradebook.rows[1].graded().unwrap().report;
+        let marks: Vec<Grade> = report.beats.iter().map(|beat| beat.mark).collect();
+        assert_eq!((&*report.name, report.right, marks), ("Bo", 1, vec![Grade::Right, Grade::Wrong, Grade::Missing]));
+    }
+}

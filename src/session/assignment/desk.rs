@@ -1,0 +1,320 @@
+//! The open assignment with the user's program, which is saved after every edit.
+
+use serde::{Deserialize, Serialize};
+
+use super::check::Check;
+use crate::assignment::{
+    Assignment, AssignmentError, AssignmentProblem, AssignmentSource, Replay, SourceFile, StageFailure, StageRun,
+    built_in, is_assignment,
+};
+use crate::lesson::{ASSIGNMENT_LINK_PREFIX, ProgramWork, assignment_link, read_assignment_link};
+use crate::program::ProgramError;
+use crate::session::message::route::Page;
+use crate::session::message::{AssignmentMessage, Pane, PlaybackMessage, StageTask};
+use crate::session::response::Response;
+use crate::session::shown::Shown;
+use crate::session::write::act::with_correction;
+use crate::session::write::difference::LineMapping;
+use crate::session::write::lines::executed_lines;
+use crate::store::Shelf;
+
+/// The first line of a teacher's copy. It also keeps the copy from counting as the built-in assignment.
+const ADAPTED_NOTE: &str = "# Students can read this file, but they can't change it.\n";
+
+/// A solution as it is stored.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Solution {
+    pub assignment: AssignmentSource,
+    pub title: String,
+    pub program: String,
+    /// How many stages this very program has passed, and how many there are.
+    pub score: Option<(u32, u32)>,
+    /// Whether the user is writing the assignment too.
+    pub is_author: bool,
+}
+
+impl Solution {
+    fn blank(assignment: AssignmentSource) -> Solution {
+        Solution { assignment, title: "Assignment".to_owned(), program: String::new(), score: None, is_author: false }
+    }
+
+    pub fn work(&self) -> ProgramWork {
+        ProgramWork { assignment: self.assignment.clone(), source: self.program.clone() }
+    }
+
+    pub fn specification(&self) -> &str {
+        self.assignment.text().unwrap_or_default()
+    }
+
+    pub fn status(&self) -> String {
+        self.score.map_or("started".to_owned(), |(passed, count)| format!("{passed} of {count} stages passed"))
+    }
+}
+
+#[derive(Default)]
+pub struct Assignments {
+    pub open: Option<Desk>,
+    pub saved: Shelf<Solution>,
+    /// The programs of a class that aren't graded yet.
+    pub class: Vec<Check>,
+    /// Counts the assignments that were opened, so that each gets an editor of its own.
+    pub opened: u32,
+}
+
+pub struct Desk {
+    pub solution: Solution,
+    /// `None` while the teacher's file has errors.
+    pub assignment: Option<Assignment>,
+    pub errors: Vec<AssignmentError>,
+    /// The fragment that opens it. It is kept here so that the code which writes it stays out of a link's download.
+    pub link: Option<String>,
+    pub pane: Pane,
+    pub check: Option<Check>,
+    /// The last replay of the counterexample, and the program that it ran.
+    pub replay: Option<(Replay, String)>,
+    /// Whether the session has yet to open [`Desk::run`].
+    pub is_run_new: bool,
+}
+
+impl Assignments {
+    pub(in crate::session) fn update(&mut self, message: AssignmentMessage, shown: &Shown) -> Response {
+        match message {
+            AssignmentMessage::Open(text) => self.open_text(&text),
+            AssignmentMessage::OpenSaved(index) => {
+                self.saved.items().get(index).cloned().map(|solution| self.open_solution(solution)).into()
+            }
+            AssignmentMessage::Adapt => self.adapt(),
+            message => {
+                let Some(desk) = &mut self.open else { return Response::default() };
+                let previous = desk.solution.clone();
+                let response = desk.update(message, shown);
+                if desk.solution != previous {
+                    self.saved.save(Some(&previous), desk.solution.clone());
+                }
+                response
+            }
+        }
+    }
+
+    /// The stages to check next, most urgent first. Each program of a class has only one, so no work is wasted.
+    pub fn tasks(&self) -> impl Iterator<Item = StageTask> {
+        let own = self.open.iter().filter_map(|desk| desk.check.as_ref()).flat_map(Check::tasks);
+        own.chain(self.class.iter().filter_map(|check| check.tasks().next()))
+    }
+
+    pub fn solution_of(&self, assignment: &AssignmentSource) -> Option<&Solution> {
+        self.saved.items().iter().find(|solution| solution.assignment == *assignment)
+    }
+
+    fn open_text(&mut self, text: &str) -> Response {
+        let is_file = is_assignment(text);
+        let source = match read_assignment_link(text).filter(|_| !is_file) {
+            None => AssignmentSource::of_text(text),
+            Some(Ok(source)) if source.text().is_some() => source,
+            Some(Ok(_)) => return refusal("Orrery has no assignment with that name. Choose one from this page"),
+            Some(Err(error)) => return refusal(&error.to_string()),
+        };
+        let is_own_file = is_file && matches!(source, AssignmentSource::Own(_));
+        let solution = self.solution_of(&source).cloned();
+        let response =
+            self.open_solution(solution.unwrap_or(Solution { is_author: is_own_file, ..Solution::blank(source) }));
+        if let Some(desk) = self.open.as_ref().filter(|_| is_own_file) {
+            self.saved.save(None, desk.solution.clone());
+        }
+        response
+    }
+
+    fn open_solution(&mut self, solution: Solution) -> Response {
+        match &mut self.open {
+            // The check and its counterexample are still there after a visit to another page.
+            Some(desk) if desk.solution == solution => desk.is_run_new = true,
+            open => (*open, self.opened) = (Some(Desk::new(solution)), self.opened + 1),
+        }
+        Response::go_to(Page::Assignment)
+    }
+
+    fn adapt(&mut self) -> Response {
+        let Some(original) = self.open.as_ref().map(|desk| desk.solution.clone()) else { return Response::default() };
+        let text = original.specification();
+        let assignment = AssignmentSource::Own(format!("{ADAPTED_NOTE}{}", text.trim_start_matches(ADAPTED_NOTE)));
+        let copy = Solution { assignment, score: None, is_author: true, ..original };
+        self.saved.save(None, copy.clone());
+        self.open_solution(copy)
+    }
+}
+
+fn refusal(reason: &str) -> Response {
+    Response::go_to(Page::Practice).and(Response::refuse(format!("The assignment can't be opened: {reason}.")))
+}
+
+/// The fragment that opens a built-in assignment.
+pub fn built_in_link(id: &str) -> String {
+    debug_assert!(built_in(id).is_some());
+    format!("{ASSIGNMENT_LINK_PREFIX}{id}")
+}
+
+/// The error as the language reports it, if it is one of the language's.
+pub(super) fn language_error(error: &AssignmentError) -> Option<ProgramError> {
+    let AssignmentProblem::Language(problem) = &error.problem else { return None };
+    Some(ProgramError { location: error.location, problem: problem.clone() })
+}
+
+impl Desk {
+    fn new(solution: Solution) -> Desk {
+        let pane = if solution.is_author { Pane::Specification } else { Pane::Task };
+        let mut desk = Desk {
+            solution,
+            assignment: None,
+            errors: Vec::new(),
+            link: None,
+            pane,
+            check: None,
+            replay: None,
+            is_run_new: false,
+        };
+        desk.read_specification();
+        desk
+    }
+
+    fn update(&mut self, message: AssignmentMessage, shown: &Shown) -> Response {
+        match message {
+            AssignmentMessage::Show(pane) => self.pane = pane,
+            AssignmentMessage::SetProgram(text) => self.set_text(SourceFile::Submission, text),
+            AssignmentMessage::SetSpecification(text) => self.set_text(SourceFile::Assignment, text),
+            AssignmentMessage::ApplyCorrection => _ = self.apply_correction(),
+            AssignmentMessage::FindLine(line) => return self.find_line(line, shown),
+            AssignmentMessage::Check | AssignmentMessage::Replay if !self.errors.is_empty() => {
+                let error = &self.errors[0];
+                self.pane = if error.file == SourceFile::Assignment { Pane::Specification } else { Pane::Program };
+                return Response::refuse(format!("Fix the error on line {} first.", error.location.line));
+            }
+            AssignmentMessage::Check => {
+                self.check = self.assignment.as_ref().map(|it| Check::new(self.solution.work(), it.stages.len()));
+                self.replay = None;
+            }
+            AssignmentMessage::Cancel => self.cancel(),
+            AssignmentMessage::Replay => _ = self.replay(),
+            AssignmentMessage::News(news) => {
+                if let Some(check) = &mut self.check
+                    && check.receive(&news.0, &news.1)
+                {
+                    self.solution.score = Some((check.passed() as u32, check.stages.len() as u32));
+                    self.show_run();
+                }
+            }
+            // These aren't about the open assignment.
+            AssignmentMessage::Open(_)
+            | AssignmentMessage::OpenSaved(_)
+            | AssignmentMessage::Adapt
+            | AssignmentMessage::GradeFiles(_) => {}
+        }
+        Response::default()
+    }
+
+    /// The file that is in the editor, and its text.
+    pub fn edited(&self) -> (SourceFile, &str) {
+        match self.pane {
+            Pane::Specification => (SourceFile::Assignment, self.solution.specification()),
+            _ => (SourceFile::Submission, &self.solution.program),
+        }
+    }
+
+    /// What has gone wrong in the last replay, or else in the last check.
+    pub fn failure(&self) -> Option<&StageFailure> {
+        match &self.replay {
+            Some((replay, _)) => replay.failure.as_ref(),
+            None => Some(self.check.as_ref()?.failure()?.1),
+        }
+    }
+
+    /// The run beside the code, and the program that made it.
+    pub fn run(&self) -> Option<(&StageRun, &str)> {
+        match &self.replay {
+            Some((replay, program)) => Some((&replay.run, program)),
+            None => Some((self.failure()?.run.as_ref()?, &self.check.as_ref()?.work.source)),
+        }
+    }
+
+    fn set_text(&mut self, file: SourceFile, text: String) {
+        match file {
+            SourceFile::Submission if text != self.solution.program => {
+                self.solution.program = text;
+                self.cancel();
+                self.read_program();
+            }
+            SourceFile::Assignment if self.solution.is_author && text != self.solution.specification() => {
+                // A program that is still the starter follows the teacher's changes to it.
+                if self.assignment.as_ref().is_some_and(|old| old.starter == self.solution.program) {
+                    self.solution.program.clear();
+                }
+                (self.solution.assignment, self.check, self.replay) = (AssignmentSource::Own(text), None, None);
+                self.read_specification();
+            }
+            _ => return,
+        }
+        self.solution.score = None;
+    }
+
+    fn read_specification(&mut self) {
+        self.link = assignment_link(&self.solution.assignment).ok();
+        match Assignment::read(self.solution.specification()) {
+            Ok(assignment) => {
+                self.solution.title = self.solution.assignment.label(&assignment.title);
+                if self.solution.program.trim().is_empty() {
+                    self.solution.program.clone_from(&assignment.starter);
+                }
+                self.assignment = Some(assignment);
+                self.read_program();
+            }
+            Err(errors) => (self.assignment, self.errors, self.pane) = (None, errors, Pane::Specification),
+        }
+    }
+
+    fn read_program(&mut self) {
+        if let Some(assignment) = &self.assignment {
+            self.errors = assignment.admit(&self.solution.program).err().unwrap_or_default();
+        }
+    }
+
+    fn apply_correction(&mut self) -> Option<()> {
+        let (file, text) = self.edited();
+        let error = language_error(self.errors.iter().find(|error| error.file == file)?)?;
+        let corrected = with_correction(text, &error)?;
+        self.set_text(file, corrected);
+        Some(())
+    }
+
+    fn cancel(&mut self) {
+        if let Some(check) = self.check.as_mut().filter(|check| check.is_running()) {
+            check.is_canceled = true;
+        }
+    }
+
+    fn replay(&mut self) -> Option<()> {
+        let (check, program) = (self.check.as_ref()?, &self.solution.program);
+        let run = check.failure()?.1.run.as_ref()?;
+        let replay = run.replay(self.solution.specification(), program, check.passed()).ok()?;
+        self.replay = Some((replay, program.clone()));
+        self.show_run();
+        Some(())
+    }
+
+    fn show_run(&mut self) {
+        self.is_run_new = self.run().is_some();
+        if self.pane != Pane::Specification {
+            self.pane = if self.is_run_new { Pane::Counterexample } else { Pane::Task };
+        }
+    }
+
+    fn find_line(&self, line: u16, shown: &Shown) -> Response {
+        let Some((run, program)) = self.run().filter(|_| self.pane != Pane::Specification) else {
+            return Response::default();
+        };
+        let (old, current) = (LineMapping::between(program, &self.solution.program).to_old(line), shown.playback.event);
+        let mut events = (current + 1..=run.events).chain(0..=current);
+        match events.find(|event| executed_lines(shown, *event).iter().any(|trace| Some(trace.line) == old)) {
+            Some(event) => Response::send(PlaybackMessage::Seek(event)),
+            None => Response::notify(format!("Line {line} never runs in this counterexample.")),
+        }
+    }
+}

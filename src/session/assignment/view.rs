@@ -1,0 +1,176 @@
+//! What the page of an assignment says: its heading, its stages, and the marks in its editor.
+
+use orrery_core::internal::with_commas;
+
+use super::check::Check;
+use super::desk::{Desk, language_error};
+use crate::assignment::{SourceFile, StageFailure};
+use crate::session::message::StageNews;
+use crate::session::shown::Shown;
+use crate::session::write::colours::ColouredNames;
+use crate::session::write::difference::LineMapping;
+use crate::session::write::lines::{executed_lines, program};
+use crate::session::write::view::{EditorView, LineTone, LineView, ProgramErrorView, highlighted_line};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StageStatus {
+    Unchecked,
+    /// With the share of its budget that is used up, in percent.
+    Running(u8),
+    Passed,
+    Failed,
+}
+
+pub struct StageRow {
+    pub title: String,
+    pub status: StageStatus,
+    /// What the stage tries.
+    pub description: String,
+    /// What came of it so far.
+    pub result: String,
+}
+
+#[derive(Default)]
+pub struct Verdict {
+    /// The words in color before the headline, and whether they are good news.
+    pub lead: Option<(String, bool)>,
+    pub headline: String,
+    pub detail: String,
+}
+
+fn neutral(headline: impl Into<String>, detail: &str) -> Verdict {
+    Verdict { lead: None, headline: headline.into(), detail: detail.to_owned() }
+}
+
+fn reasons(failure: &StageFailure) -> String {
+    failure.causes.iter().fold(failure.explanation.clone(), |text, cause| format!("{text} {cause}"))
+}
+
+impl Desk {
+    /// Whether the program has changed since the last check.
+    pub fn is_outdated(&self) -> bool {
+        self.check.as_ref().is_some_and(|check| check.work.source != self.solution.program)
+    }
+
+    pub fn verdict(&self) -> Verdict {
+        let Some(assignment) = &self.assignment else {
+            return neutral("The specification has an error.", "Its task and stages will appear once that is fixed.");
+        };
+        if let Some((replay, _)) = &self.replay {
+            let advice = "A replay is only one run, so check all stages to see whether the bug is gone.";
+            return neutral(&replay.sentence, &replay.failure.as_ref().map_or(advice.to_owned(), reasons));
+        }
+        let Some(check) = self.check.as_ref().filter(|check| !self.is_outdated() || check.failure().is_some()) else {
+            let advice = match self.solution.is_author {
+                true => "Edit the specification, and test it with a correct program and a few wrong ones.",
+                false => "Write the state and the handlers, and then check them. You can check as often as you like.",
+            };
+            return neutral(&assignment.title, advice);
+        };
+        let (number, count) = (check.passed() + 1, check.stages.len());
+        match check.failure() {
+            Some((outcome, failure)) => Verdict {
+                lead: Some((format!("Stage {number} failed."), false)),
+                headline: outcome.sentence(),
+                detail: reasons(failure),
+            },
+            None if check.is_canceled => neutral("You canceled the check.", "A stage only passes if it finishes."),
+            None if check.is_interrupted() => neutral(
+                format!("The browser stopped stage {number}."),
+                "It may have run out of memory. Close other tabs, and check again.",
+            ),
+            None if check.is_running() => {
+                neutral(format!("Checking stage {number} of {count} …"), &assignment.stages[number - 1].description)
+            }
+            None => Verdict {
+                lead: Some(("Every stage passed.".to_owned(), true)),
+                ..neutral(
+                    "",
+                    "Orrery found no violation in the runs that it tried. That isn't a proof, because each search has a limit.",
+                )
+            },
+        }
+    }
+
+    pub fn stage_rows(&self) -> Vec<StageRow> {
+        let stages = self.assignment.iter().flat_map(|assignment| &assignment.stages);
+        let rows = stages.enumerate().map(|(index, stage)| {
+            let (status, result) = match (&self.check, self.solution.score) {
+                (Some(check), _) => stage_result(check, index),
+                (None, Some((passed, _))) if index < passed as usize => {
+                    (StageStatus::Passed, "It passed your last check.".to_owned())
+                }
+                (None, _) => (StageStatus::Unchecked, String::new()),
+            };
+            let (status, result) = match status {
+                StageStatus::Passed if self.is_outdated() => {
+                    (StageStatus::Unchecked, "It passed before your last change.".to_owned())
+                }
+                status => (status, result),
+            };
+            StageRow { title: stage.title.clone(), status, description: stage.description.clone(), result }
+        });
+        rows.collect()
+    }
+
+    /// The line at the bottom of the page.
+    pub fn progress_text(&self) -> String {
+        match self.solution.score {
+            Some(_) => format!("{}.", self.solution.status()),
+            None if self.is_outdated() => "Your changes aren't checked yet.".to_owned(),
+            None => "You can submit at any stage.".to_owned(),
+        }
+    }
+
+    /// `shown` is the run beside the code, if there is one.
+    pub fn editor_view(&self, shown: &Shown) -> EditorView {
+        let (file, text) = self.edited();
+        let errors = || self.errors.iter().filter(|error| error.file == file);
+        let checked = self.run().map(|(_, checked)| checked).filter(|_| file == SourceFile::Submission);
+        let definition = checked.and_then(|_| program(shown));
+        EditorView {
+            text: text.to_owned(),
+            coloured_names: definition.map(|it| ColouredNames::of_definition(&it)).unwrap_or_default(),
+            lines: checked.map(|checked| self.marked_lines(shown, checked)).unwrap_or_default(),
+            error_locations: errors().map(|error| error.location).collect(),
+            first_error: errors().next().map(|error| ProgramErrorView {
+                line: error.location.line,
+                sentence: error.sentence(),
+                correction: language_error(error).and_then(|error| error.correction().map(str::to_owned)),
+            }),
+        }
+    }
+
+    /// The lines that the current step ran, wherever later edits have moved them.
+    fn marked_lines(&self, shown: &Shown, checked: &str) -> Vec<LineView> {
+        let failed = self.failure().and_then(|failure| failure.line).map(|line| LineView {
+            line,
+            tone: LineTone::Violated,
+            value: "fails here".to_owned(),
+            event_numbers: Vec::new(),
+        });
+        let executed = executed_lines(shown, shown.playback.event).into_iter().map(highlighted_line);
+        let (mapping, length) = (LineMapping::between(checked, &self.solution.program), checked.lines().count());
+        let own = failed.into_iter().chain(executed).filter(|view| usize::from(view.line) <= length);
+        own.filter_map(|view| Some(LineView { line: mapping.to_new(view.line)?, ..view })).collect()
+    }
+}
+
+fn stage_result(check: &Check, index: usize) -> (StageStatus, String) {
+    match &check.stages[index] {
+        _ if index > check.passed() => (StageStatus::Unchecked, String::new()),
+        Some(StageNews::Done(outcome)) if outcome.is_passed() => (StageStatus::Passed, outcome.sentence()),
+        Some(StageNews::Done(outcome)) => (StageStatus::Failed, outcome.sentence()),
+        _ if !check.is_running() => (StageStatus::Unchecked, "It didn't finish.".to_owned()),
+        Some(StageNews::Searching(progress)) => {
+            (StageStatus::Running(progress.percent), format!("{} states so far", with_commas(progress.states)))
+        }
+        _ => (StageStatus::Running(0), "Starting …".to_owned()),
+    }
+}
+
+/// What happens in the current step of the run beside the code.
+pub fn step_sentence(shown: &Shown) -> String {
+    let step = shown.narration(shown.playback.event);
+    format!("{} {}", step.headline, step.reason)
+}

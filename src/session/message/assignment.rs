@@ -1,0 +1,60 @@
+//! Messages about programming assignments, and the work that the page does for them in the background.
+
+use serde::{Deserialize, Serialize};
+
+use crate::assignment::{StageOutcome, StageProgress};
+use crate::lesson::ProgramWork;
+use crate::session::message::Input;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum AssignmentMessage {
+    /// Opens the link to an assignment, or a teacher's file.
+    Open(String),
+    /// Opens the saved solution with this index.
+    OpenSaved(usize),
+    /// Lets a teacher edit a copy of the open assignment.
+    Adapt,
+    Show(Pane),
+    SetProgram(String),
+    SetSpecification(String),
+    ApplyCorrection,
+    /// Goes to the next step of the counterexample that runs this line.
+    FindLine(u16),
+    Check,
+    Cancel,
+    /// Repeats the counterexample's requests and faults with the current program.
+    Replay,
+    News(Box<(StageTask, StageNews)>),
+    /// Grades a class. Each file has a name, and a program or the reason why it can't be read.
+    GradeFiles(Vec<(String, Result<ProgramWork, String>)>),
+}
+
+impl From<AssignmentMessage> for Input {
+    fn from(message: AssignmentMessage) -> Input {
+        Input::Assignment(message)
+    }
+}
+
+/// A part of the page. A narrow window shows only one at a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pane {
+    Task,
+    Program,
+    Specification,
+    Counterexample,
+}
+
+/// One stage that has to be checked for one program.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct StageTask {
+    pub work: ProgramWork,
+    pub stage: usize,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum StageNews {
+    Searching(StageProgress),
+    Done(Box<StageOutcome>),
+    /// The browser ended the check, for example because it ran out of memory.
+    Interrupted,
+}

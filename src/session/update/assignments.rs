@@ -1,0 +1,72 @@
+//! Connects programming assignments to the run, which shows their counterexamples, and to the table of grades.
+
+use crate::assignment::{Assignment, run_document};
+use crate::lesson::{Gradebook, ProgramWork};
+use crate::session::assignment::check::Check;
+use crate::session::message::route::Page;
+use crate::session::message::{AssignmentMessage, StageNews, StageTask};
+use crate::session::response::{Response, SessionChange};
+use crate::session::session::{Session, Workspace};
+
+const INTERRUPTED: &str = "the browser stopped its check, so grade it with the command “orrery grade” instead";
+
+impl Session {
+    pub(in crate::session) fn update_assignment(&mut self, message: AssignmentMessage) {
+        match message {
+            AssignmentMessage::GradeFiles(files) => return self.grade_files(files),
+            AssignmentMessage::News(ref news) => self.record_for_class(&news.0, &news.1),
+            _ => self.feedback.notice = None,
+        }
+        let Workspace { assignments, shown, .. } = &mut self.workspace;
+        let response = assignments.update(message, shown);
+        self.respond(response);
+        if self.current_route().page == Page::Assignment {
+            self.open_counterexample();
+        }
+    }
+
+    fn open_counterexample(&mut self) -> Option<()> {
+        let desk = self.workspace.assignments.open.as_mut().filter(|desk| desk.is_run_new)?;
+        desk.is_run_new = false;
+        let property = desk.failure().and_then(|failure| failure.property.as_deref());
+        let text = run_document(desk.run()?.0, &desk.solution.title, property).to_json().ok()?;
+        self.keeping_page(|session| session.respond(SessionChange::ReadDocument(text).into()));
+        Some(())
+    }
+
+    fn grade_files(&mut self, files: Vec<(String, Result<ProgramWork, String>)>) {
+        let mut gradebook = Gradebook::default();
+        for (name, work) in files {
+            match work {
+                Ok(work) => gradebook.add_program(&name, work),
+                Err(reason) => gradebook.add_unreadable(&name, &reason),
+            }
+        }
+        self.workspace.learning.submissions = gradebook;
+        self.respond(Response::go_to(Page::Grades));
+    }
+
+    /// Starts to check the programs in the table of grades, and forgets those that are no longer in it.
+    pub(super) fn check_class(&mut self) {
+        let mut earlier = std::mem::take(&mut self.workspace.assignments.class);
+        let check = |work: ProgramWork| match earlier.iter().position(|check| check.work == work) {
+            Some(index) => Some(earlier.remove(index)),
+            None => {
+                let stage_count = Assignment::read(work.assignment.text()?).ok()?.stages.len();
+                Some(Check::new(work, stage_count))
+            }
+        };
+        let waiting = self.workspace.learning.submissions.waiting_programs();
+        self.workspace.assignments.class = waiting.into_iter().filter_map(check).collect();
+    }
+
+    fn record_for_class(&mut self, task: &StageTask, news: &StageNews) {
+        let Workspace { assignments, learning, .. } = &mut self.workspace;
+        for check in assignments.class.extract_if(.., |check| check.receive(task, news)) {
+            match check.is_interrupted() {
+                true => learning.submissions.give_up_on(&check.work, INTERRUPTED),
+                false => learning.submissions.record_program(&check.work, &check.outcomes()),
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! The page of a programming assignment: the task and its stages, the editor, and a counterexample beside it.
+
+mod counterexample;
+mod lists;
+mod task;
+
+pub use lists::{practice_column, teach_list};
+
+use yew::html::Scope;
+use yew::prelude::*;
+
+use crate::assignment::{AssignmentSource, BUILT_IN, SourceFile};
+use crate::session::assignment::check::Check;
+use crate::session::assignment::desk::Desk;
+use crate::session::route::{Page, Route};
+use crate::session::{AssignmentMessage, Input, Pane, PanelMessage, Session, StoreStatus};
+use crate::ui::app::{App, AppMessage};
+use crate::ui::browser::browser;
+use crate::ui::calm::HEADING_ID;
+use crate::ui::learn::summary::name_field;
+use crate::ui::panels::share::base_url;
+use crate::ui::widgets::buttons::{on_click_send, on_follow_send};
+use crate::ui::write::{EditAction, Editor, Reference};
+
+pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
+    let session = &*app.session.borrow();
+    let Some(desk) = &session.workspace.assignments.open else { return html! {} };
+    let pane = if desk.pane == Pane::Counterexample && desk.run().is_none() { Pane::Task } else { desk.pane };
+    let shows = match pane {
+        Pane::Task => "shows-task",
+        Pane::Program | Pane::Specification => "shows-code",
+        Pane::Counterexample => "shows-run",
+    };
+    let is_code = matches!(pane, Pane::Program | Pane::Specification);
+    html! {
+        <div class={classes!("assignment", shows, desk.run().map(|_| "has-run"))}>
+            { heading(desk, dispatch) }
+            <div class="pane-tabs pane-bar" role="group" aria-label="Part of the assignment">
+                { tab("Task", Pane::Task, pane == Pane::Task, dispatch) }
+                { tab("Program", Pane::Program, is_code, dispatch) }
+                if desk.run().is_some() { { tab("Counterexample", Pane::Counterexample, pane == Pane::Counterexample, dispatch) } }
+            </div>
+            { task::pane(desk) }
+            { code(session, desk, dispatch) }
+            if let Some((run, _)) = desk.run() {
+                { counterexample::pane(&app.session, desk, run, dispatch) }
+            } else {
+                <section class="assignment-task is-beside" aria-label="Requirements" tabindex="0">{ task::requirements(desk) }</section>
+            }
+            { footer(app, desk, link, dispatch) }
+        </div>
+    }
+}
+
+fn tab(name: &'static str, pane: Pane, is_shown: bool, dispatch: &Callback<Input>) -> Html {
+    let onclick = on_click_send(dispatch, AssignmentMessage::Show(pane));
+    html! { <button type="button" aria-pressed={is_shown.to_string()} {onclick}>{ name }</button> }
+}
+
+fn heading(desk: &Desk, dispatch: &Callback<Input>) -> Html {
+    let (solution, verdict) = (&desk.solution, desk.verdict());
+    let place = Route::from(if solution.is_author { Page::Teach } else { Page::Practice });
+    let index =
+        BUILT_IN.iter().position(|it| matches!(&solution.assignment, AssignmentSource::BuiltIn(id) if id == it.id));
+    let number = index.map(|index| format!(" · Assignment {} of {}", index + 1, BUILT_IN.len()));
+    html! {
+        <div class="ask">
+            <p class="title-line">
+                <a class="card-link" href={place.query()} onclick={on_follow_send(dispatch, Input::Go(place.clone()))}>{ place.page.place().unwrap_or_default() }</a>
+                { format!("{} · {}", number.unwrap_or_default(), solution.title) }
+            </p>
+            <div aria-live="polite">
+                <h1 id={HEADING_ID} tabindex="-1">
+                    if let Some((lead, is_good)) = verdict.lead { <span class={classes!("verdict", is_good.then_some("is-correct"))}>{ lead }</span>{ " " } }
+                    { verdict.headline }
+                </h1>
+                <p class="second-line">{ verdict.detail }</p>
+            </div>
+        </div>
+    }
+}
+
+fn code(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
+    let (assignments, (file, text)) = (&session.workspace.assignments, desk.edited());
+    let is_program = file == SourceFile::Submission;
+    let is_read_only = !is_program && !desk.solution.is_author;
+    let send = dispatch.clone();
+    let on_action = Callback::from(move |action| {
+        send.emit(Input::from(match action {
+            EditAction::SetText(text) | EditAction::Close(text) if is_program => AssignmentMessage::SetProgram(text),
+            EditAction::SetText(text) | EditAction::Close(text) => AssignmentMessage::SetSpecification(text),
+            EditAction::SelectLine(line) => AssignmentMessage::FindLine(line),
+            EditAction::ApplyCorrection => AssignmentMessage::ApplyCorrection,
+            EditAction::Leave => return,
+        }));
+    });
+    let id = desk.assignment.as_ref().map_or("draft", |assignment| &assignment.id);
+    let (name, text) = (format!("{id}-{}.orr", if is_program { "solution" } else { "assignment" }), text.to_owned());
+    let saved = match StoreStatus::of(session).not_saved {
+        _ if is_read_only => "Read-only",
+        Some(_) => "Not saved",
+        None if assignments.saved.items().contains(&desk.solution) => "Saved",
+        None => "",
+    };
+    let editor = html! {
+        <Editor key={format!("{}-{is_program}", assignments.opened)} view={desk.editor_view(session)} {is_read_only} {on_action} />
+    };
+    html! {
+        <section class="script" aria-label="Program">
+            <div class="pane-bar">
+                { tab("Your program", Pane::Program, is_program, dispatch) }
+                { tab("Specification", Pane::Specification, !is_program, dispatch) }
+                <span class="pane-note">{ saved }</span>
+            </div>
+            { for [editor] }
+            <div class="script-foot">
+                <Reference />
+                <button type="button" class="wide" onclick={move |_| _ = browser::download(&name, "text/plain", &text)}>{ "Download" }</button>
+                if is_read_only {
+                    <button type="button" class="wide" onclick={on_click_send(dispatch, AssignmentMessage::Adapt)}>{ "Adapt it for your class" }</button>
+                }
+            </div>
+        </section>
+    }
+}
+
+/// Copies the teacher's or the student's link. It is made on the click, because packing it takes a moment.
+fn copy_link(session: &Session) -> AppMessage {
+    let desk = session.workspace.assignments.open.as_ref();
+    let fragment = desk.and_then(|desk| match desk.solution.is_author {
+        true => desk.link.clone(),
+        false => desk.solution.work().to_link(&session.workspace.learning.learner_name).ok(),
+    });
+    let refusal = PanelMessage::Say("This is too long for a link. Download it, and send the file instead.".to_owned());
+    fragment.map_or(AppMessage::Session(refusal.into()), |fragment| AppMessage::CopyToClipboard(base_url() + &fragment))
+}
+
+fn footer(app: &App, desk: &Desk, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
+    let (session, is_author) = (app.session.clone(), desk.solution.is_author);
+    let (label, message) = match desk.check.as_ref().is_some_and(Check::is_running) {
+        true => ("Cancel the check", AssignmentMessage::Cancel),
+        false => ("Check all stages", AssignmentMessage::Check),
+    };
+    html! {
+        <div class="foot assignment-foot">
+            <div class="foot-next">
+                if desk.run().is_some() {
+                    <button type="button" class="wide boxed" onclick={on_click_send(dispatch, AssignmentMessage::Replay)}>{ "Replay with my changes" }</button>
+                }
+                <button type="button" class="wide primary" onclick={on_click_send(dispatch, message)}>{ label }</button>
+            </div>
+            if is_author {
+                <p class="foot-hint">{ "The link has the specification, but not your program. It changes with every edit." }</p>
+            } else {
+                <p class="foot-hint">{ desk.progress_text() }</p>
+                { name_field(&app.session.borrow(), dispatch) }
+            }
+            <button type="button" class="wide" disabled={desk.assignment.is_none()} onclick={link.callback(move |_| copy_link(&session.borrow()))}>
+                { if is_author { "Copy the link for students" } else { "Copy the submission link" } }
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,74 @@
+//! The task of an assignment, with its stages, its interface, and its properties.
+
+use yew::prelude::*;
+
+use crate::assignment::Signature;
+use crate::session::StatusTone;
+use crate::session::assignment::desk::Desk;
+use crate::session::assignment::view::{StageRow, StageStatus};
+use crate::ui::drawer::status_icon;
+
+pub fn pane(desk: &Desk) -> Html {
+    html! {
+        <section class="assignment-task" aria-label="Task" tabindex="0">
+            if let Some(assignment) = &desk.assignment {
+                <h2>{ "Your task" }</h2>
+                for paragraph in assignment.task.iter().chain([&assignment.system]) { <p>{ paragraph.clone() }</p> }
+                <h2>{ "Stages" }</h2>
+                <ol class="stages" aria-label="Stages">{ for (1..).zip(desk.stage_rows()).map(stage) }</ol>
+            }
+            { requirements(desk) }
+        </section>
+    }
+}
+
+/// A wide window shows these where the counterexample will be, and under the stages once there is one.
+pub fn requirements(desk: &Desk) -> Html {
+    let violated = desk.failure().and_then(|failure| failure.property.as_ref());
+    html! {
+        <div class="requirements">
+            if let Some(assignment) = &desk.assignment {
+                <h2>{ "What must hold" }</h2>
+                for property in &assignment.properties {
+                    <p>
+                        <b>{ property.name.clone() }</b>
+                        if violated == Some(&property.name) { <b class="verdict">{ " (violated)" }</b> }
+                        { format!(": {}", property.sentence) }
+                    </p>
+                }
+                <h2>{ "Requests and indications" }</h2>
+                for request in &assignment.requests { { signature("on request", request) } }
+                for indication in &assignment.indications { { signature("indicate", indication) } }
+            }
+        </div>
+    }
+}
+
+fn signature(keyword: &str, signature: &Signature) -> Html {
+    html! {
+        <p>
+            <code>{ format!("{keyword} {}", signature.text) }</code>
+            if let Some(role) = &signature.role { { format!(" in the role {role}") } }
+            if !signature.condition.is_empty() { <small>{ "It only comes when " }<code>{ signature.condition.clone() }</code></small> }
+        </p>
+    }
+}
+
+fn stage((number, row): (u32, StageRow)) -> Html {
+    let (tone, word) = match row.status {
+        StageStatus::Unchecked => (StatusTone::Open, "not checked"),
+        StageStatus::Running(_) => (StatusTone::Open, "running"),
+        StageStatus::Passed => (StatusTone::Holds, "passed"),
+        StageStatus::Failed => (StatusTone::Broken, "failed"),
+    };
+    html! {
+        <li class={(row.status == StageStatus::Failed).then_some("is-failed")}>
+            { status_icon(tone) }
+            <details>
+                <summary>{ format!("{number}. {}", row.title) }<span class="unseen">{ format!(": {word}. ") }</span><small>{ row.result }</small></summary>
+                <small>{ row.description }</small>
+            </details>
+            if let StageStatus::Running(percent) = row.status { <progress max="100" value={percent.to_string()} aria-label="Search budget used"></progress> }
+        </li>
+    }
+}

@@ -1,0 +1,154 @@
+// Programming assignments, from a student's first mistake to the teacher's table of grades.
+
+import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { button, check, editor, headline, submission, write } from "./assignments.mjs";
+import { axe, command, goTo, notice, open, overflow, painted, press, reloadedBy, start, until } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const BROADCAST = "/#assignment=reliable-broadcast";
+const [NO_RELAY, RELAY] = ["no-relay", "reference"].map((name) => submission(`reliable-broadcast/${name}.orr`));
+const ENDLESS = "language 2\non request broadcast(x):\n    send GO to others\n    indicate deliver(me, x)\non GO:\n    send GO to others\n";
+
+async function visit(t, path, { prepare, ...options } = {}) {
+  const keepCopies = async (page) => {
+    await page.addInitScript(() => (navigator.clipboard.writeText = async (text) => void (globalThis.copied = text)));
+    await prepare?.(page);
+  };
+  const { page, context, faults } = await open(site, { path, view: null, height: 657, prepare: keepCopies, ...options });
+  t.after(async () => {
+    const found = await faults();
+    await context.close();
+    assert.deepEqual(found, []);
+  });
+  return page;
+}
+
+async function copy(page, name) {
+  await button(page, name).click();
+  await painted(page);
+  return page.evaluate(() => globalThis.copied);
+}
+
+function folderOf(t, files) {
+  const folder = mkdtempSync(join(tmpdir(), "class-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(join(folder, name, ".."), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return folder;
+}
+
+const reload = (page) => reloadedBy(page, () => page.reload());
+const stages = (page) => page.getByRole("list", { name: "Stages" }).locator("summary").allTextContents();
+const counterexample = (page) => page.getByRole("region", { name: "Counterexample" });
+
+test("a student finds a bug in its counterexample, replays the fix, and passes", async (t) => {
+  const page = await visit(t, "/?page=practice");
+  const listed = page.getByRole("region", { name: "Programming assignments" });
+  await listed.getByRole("link", { name: "Reliable broadcast" }).click();
+  await write(page, NO_RELAY);
+  assert.match(await check(page), /^Stage 3 failed\. “agreement” is violated/i);
+  const [, order, , cost] = await stages(page);
+  const stdout = command()("grade", "reliable-broadcast", join(folderOf(t, { "a.orr": NO_RELAY }), "a.orr"));
+  assert.ok(stdout.includes(order.match(/in [\d,]+ states/)[0]), `the page says “${order}”, and the command says ${stdout}`);
+  assert.match(cost, /not checked/);
+  assert.match(await counterexample(page).getByRole("list").textContent(), /crashes/);
+  await button(page, "Back one step").focus();
+  await press(page, "Home");
+  assert.match(await counterexample(page).textContent(), /Step 0 of/);
+  await button(page, "Events for line 9").click();
+  assert.match(await page.locator(".script .is-lit").last().textContent(), /indicate deliver\(origin, x\)/);
+  assert.deepEqual(await axe(page), []);
+
+  await button(page, "Open in the full view").click();
+  await button(page, "Tools").waitFor();
+  assert.equal(await editor(page).count(), 0);
+  await page.goBack();
+  await counterexample(page).waitFor();
+
+  await write(page, RELAY);
+  await button(page, "Replay with my changes").click();
+  await page.getByText("A replay is only one run").waitFor();
+  assert.ok(!(await stages(page)).some((stage) => stage.includes(": passed")), "a replay passes nothing");
+  assert.equal(await check(page), "Every stage passed.");
+  await reload(page);
+  assert.equal(await editor(page).inputValue(), RELAY);
+  await goTo(page, "Practice");
+  assert.match(await listed.textContent(), /Reliable broadcast4 of 4 stages passed/);
+});
+
+test("a cheat is refused at its line, a check can be canceled, and the last keystroke is saved", async (t) => {
+  // This worker never answers.
+  const prepare = (page) => page.route("**/worker*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  const page = await visit(t, "/?page=create", { prepare });
+  await press(page, "/");
+  await page.getByRole("combobox", { name: "Search" }).fill("reliable broadcast assignment");
+  await press(page, "Enter");
+  await write(page, NO_RELAY.replace("language 2", "language 2\nassumes no failures"));
+  assert.match(await page.locator(".script-strip").textContent(), /^Line 3The assignment sets the assumptions/);
+  await button(page, "Check all stages").click();
+  assert.match(await notice(page), /line 3/);
+  await write(page, RELAY);
+  await button(page, "Check all stages").click();
+  await button(page, "Cancel the check").press("Enter");
+  assert.equal(await headline(page).textContent(), "You canceled the check.");
+  await until(() => assert.equal(page.workers().length, 0));
+  await editor(page).fill("# unfinished");
+  await reload(page);
+  assert.equal(await editor(page).inputValue(), "# unfinished");
+  await goTo(page, "Create");
+  await page.getByRole("button", { name: /^Reliable broadcast ?started/ }).click();
+  assert.equal(await editor(page).inputValue(), "# unfinished");
+});
+
+test("a phone has tabs, and checks without a worker if it has to", async (t) => {
+  const page = await visit(t, BROADCAST, { width: 390, height: 844, theme: "dark", prepare: (page) => page.addInitScript(() => delete globalThis.Worker) });
+  assert.match(await check(page), /^Stage 1 failed/);
+  for (const name of ["Counterexample", "Program", "Task"]) {
+    await button(page, name).click();
+    assert.deepEqual(await page.getByRole("region").evaluateAll((all) => all.map((one) => one.ariaLabel)), [name]);
+    assert.equal(await overflow(page), 0);
+  }
+  assert.deepEqual(await axe(page), []);
+});
+
+test("a teacher writes an assignment, and grades a link and a folder with an endless program in it", async (t) => {
+  const teacher = await visit(t, "/?page=teach");
+  await button(teacher, "Write your own assignment").click();
+  const own = (await editor(teacher).inputValue()).replace('"Reliable broadcast"', '"Week 5"').replaceAll(/search \d+/g, "search 5000");
+  await write(teacher, `${own}\nstage`);
+  assert.equal(await headline(teacher).textContent(), "The specification has an error.");
+  await write(teacher, own);
+  await reload(teacher);
+  const link = await copy(teacher, "Copy the link for students");
+
+  const student = await visit(t, `/${new URL(link).hash}`);
+  assert.equal(await headline(student).textContent(), "Week 5");
+  await write(student, RELAY);
+  await button(student, "Specification").click();
+  await editor(student).press("Enter");
+  assert.equal(await editor(student).inputValue(), own, "the specification is read-only");
+  await student.getByLabel("Your name").fill("s17");
+  const handedIn = await copy(student, "Copy the submission link");
+
+  await goTo(teacher, "Teach");
+  await teacher.getByLabel("Paste the submission links").fill(handedIn);
+  await button(teacher, "Grade submissions").click();
+  await teacher.getByRole("heading", { name: /Week 5.*by s17/ }).waitFor();
+  assert.match(await teacher.getByRole("main").getByRole("status").textContent(), /^4 of 4/);
+
+  await goTo(teacher, "Teach");
+  const files = { "s1.orr": ENDLESS, "s2/main.orr": Buffer.from(`\ufeff${RELAY.replaceAll("\n", "\r\n")}`, "utf16le"), "s3.orr": "on on", ".DS_Store": "" };
+  await teacher.getByLabel("Choose a folder").setInputFiles(folderOf(t, files));
+  await teacher.getByRole("table").waitFor();
+  const rows = await teacher.locator("tbody tr").allInnerTexts();
+  assert.deepEqual(rows.map((row) => [row.match(/s\d\S*/)[0], row.match(/\d of 4/)[0]]), [["s1", "0 of 4"], ["s2/main", "4 of 4"], ["s3", "0 of 4"]]);
+});
