@@ -33,7 +33,7 @@ fn the_observer_sees_the_request_and_each_indication_up_to_a_crash() {
 
 #[test]
 fn the_two_files_share_strings_but_no_names() {
-    let program = "state: told: no | word, calm = 1, crashed = 2, stage = 3, task = 4, yes = \"yes\"\n\
+    let program = "state: told: no | maybe | word, calm = 1, crashed = 2, stage = 3, task = 4, yes = \"yes\"\n\
                    on request ask: indicate tell(yes)";
     assert!(grade(&own("told == [\"yes\"] and mood == calm", "1 ms ask at A"), program, "only").is_passed());
 }
