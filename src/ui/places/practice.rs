@@ -29,6 +29,7 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
     let algorithm = algorithm.filter(|id| name_and_purpose(id).is_some());
     let lessons = learning.homework_and_lessons().filter(|lesson| algorithm.is_none_or(|id| runs(lesson, id)));
     let lessons: Vec<Scored<'_>> = lessons.map(|lesson| (lesson, learning.score(lesson, session))).collect();
+    let assignments = assignment::practice_column(session, algorithm, dispatch);
     let labs = column("Labs", lab_rows(session, algorithm, dispatch));
     let has_progress = !learning.practice.tries.items().is_empty()
         || learning.homework_and_lessons().any(|lesson| learning.has_started(lesson));
@@ -47,12 +48,11 @@ pub fn page(session: &Session, algorithm: Option<&str>, link: &Scope<App>, dispa
                 } else {
                     { column("Lessons", lessons.iter().map(|scored| lesson_row(session, scored, link, dispatch)).collect()) }
                 }
-                { assignment::practice_column(session, algorithm, dispatch) }
                 { challenges(session, algorithm, dispatch) }
                 if algorithm.is_none() {
-                    <div class="stacked-columns">{ labs }{ column("Tools to try", sight_rows(dispatch)) }</div>
+                    <div class="stacked-columns">{ assignments }{ labs }{ column("Tools to try", sight_rows(dispatch)) }</div>
                 } else {
-                    { labs }
+                    { assignments }{ labs }
                 }
                 if let Some(algorithm) = algorithm { { column("Questions", question_rows(session, algorithm, dispatch)) } }
             </div>
