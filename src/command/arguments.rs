@@ -5,6 +5,7 @@ use std::ffi::OsString;
 use crate::catalog;
 use crate::check::{Budget, SchedulingMode, SearchOrder};
 use crate::history::{ConsistencyModel, Datum, HistoryFormat, SequentialSpec};
+use crate::lesson::practice::COUNTING_RULES;
 use crate::links::{LinkAbstraction, TimingModel};
 use crate::model::Time;
 use crate::recorded::{CountingRule, LogicalClock};
@@ -118,7 +119,9 @@ pub enum Command {
     },
     Practice(PracticeArguments),
     /// Generate a shell completion script.
-    Completion { shell: Shell },
+    Completion {
+        shell: Shell,
+    },
     /// Print the version (same as --version).
     #[command(hide = true)]
     Version,
@@ -312,7 +315,7 @@ pub struct DrawArguments {
     pub stamps: Option<LogicalClock>,
     /// Choose which events the clock counts. With fidge (Fidge's 1988 rule), a receive event also increments the
     /// sender's entry.
-    #[arg(long, value_name = "RULE", value_parser = one_of(values::COUNTING_RULES), default_value = "every")]
+    #[arg(long, value_name = "RULE", value_parser = one_of(COUNTING_RULES), default_value = "every")]
     pub counting: CountingRule,
     /// Leave timestamps blank to make a worksheet. The worksheet uses vector timestamps unless --stamps specifies
     /// a different clock.

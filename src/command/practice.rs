@@ -9,9 +9,9 @@ use clap::{Args, ValueHint};
 
 use super::error::CommandError;
 use super::files::{display_name, read_text};
-use super::values::{COUNTING_RULES, number_parser, one_of};
+use super::values::{number_parser, one_of};
 use crate::handout::{Handout, html_file};
-use crate::lesson::practice::{Conventions, KINDS, ProblemKind};
+use crate::lesson::practice::{COUNTING_RULES, Conventions, KINDS, ProblemKind};
 use crate::lesson::sheet::{DEFAULT_TITLE, Sheet};
 use crate::recorded::CountingRule;
 

@@ -8,7 +8,7 @@ use crate::document::MAX_EVENTS;
 use crate::history::{Datum, parse_value};
 use crate::links::{PRESETS, TimingModel};
 use crate::model::{SECOND, Set, Time};
-use crate::recorded::{CountingRule, FieldNames, LogicalClock};
+use crate::recorded::{FieldNames, LogicalClock};
 use crate::scene::draw::theme::Theme;
 use crate::scene::drawing::Blanks;
 use crate::scene::input::arrangement::ArenaLayout;
@@ -54,13 +54,6 @@ pub const CLOCKS: [(&str, LogicalClock); 4] = [
     ("vector", LogicalClock::Vector),
     ("matrix", LogicalClock::Matrix),
     ("hybrid", LogicalClock::Hybrid),
-];
-
-pub const COUNTING_RULES: [(&str, CountingRule); 4] = [
-    ("every", CountingRule::Every),
-    ("fidge", CountingRule::Fidge),
-    ("no-receipts", CountingRule::NoReceipts),
-    ("sendings", CountingRule::Sendings),
 ];
 
 pub const BLANKS: [(&str, Blanks); 4] =

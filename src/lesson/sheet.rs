@@ -13,6 +13,8 @@ pub const MAX_TITLE_CHARS: usize = 80;
 pub const MAX_ID_CHARS: usize = 80;
 pub const DEFAULT_TITLE: &str = "Problem sheet";
 const MAX_STUDENTS: usize = 1_000;
+/// How often a problem is drawn again because the sheet already has it.
+const MAX_REDRAWS: usize = 5;
 
 /// A sheet as homework links and submissions hold it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -63,6 +65,18 @@ fn derived_seed(seed: u32, text: &str) -> u32 {
     (1 + (digest.value() % 8_000_000) as u32) * SIZE_CLASSES
 }
 
+/// Replaces a problem that repeats an earlier one with another of the same size.
+fn unlike(earlier: &[ProblemRef], mut problem: ProblemRef) -> ProblemRef {
+    for _ in 0..MAX_REDRAWS {
+        let mut same_kind = earlier.iter().filter(|other| other.kind.id == problem.kind.id);
+        if !same_kind.any(|other| other.generate().looks_like(&problem.generate())) {
+            break;
+        }
+        problem.seed = problem.seed.wrapping_add(SIZE_CLASSES);
+    }
+    problem
+}
+
 impl Sheet {
     /// A sheet with one problem for each entry of `kinds`.
     pub fn new(
@@ -96,7 +110,9 @@ impl Sheet {
     pub fn versions_for(&self, students: &str) -> Result<Vec<Sheet>, SheetError> {
         let mut versions: Vec<Sheet> = Vec::new();
         let students = strip_bom(students).replace("\r\n", "\n");
-        let lines = (1..).zip(students.split(['\n', '\r'])).filter(|(_, text)| !text.trim().is_empty());
+        // A spreadsheet may quote the IDs, and add separators for its empty columns.
+        let ids = students.split(['\n', '\r']).map(|line| line.trim().trim_matches(['"', ',', ';']));
+        let lines = (1..).zip(ids).filter(|(_, text)| !text.trim().is_empty());
         for (line, text) in lines.take(MAX_STUDENTS + 1) {
             let version = self.version_for(text).map_err(|_| SheetError::ListedId(line))?;
             if versions.iter().any(|other| other.student == version.student) {
@@ -126,7 +142,7 @@ impl Sheet {
             if !self.student.is_empty() {
                 problem.seed = derived_seed(problem.seed, &student_id(&self.student)?) + problem.seed % SIZE_CLASSES;
             }
-            problems.push(problem);
+            problems.push(unlike(&problems, problem));
         }
         Ok(problems)
     }
@@ -167,6 +183,15 @@ mod tests {
     }
 
     #[test]
+    fn no_version_asks_the_same_problem_twice() {
+        let sheet = sheet(&[ProblemKind::find("bully").unwrap(); MAX_PROBLEMS]);
+        for version in sheet.versions_for("e\nf\ng\nh\ni\nj").unwrap().iter().chain([&sheet]) {
+            let situations = version.problems().unwrap().into_iter().map(|name| name.generate().situation.clone());
+            assert_eq!(situations.collect::<std::collections::BTreeSet<_>>().len(), MAX_PROBLEMS);
+        }
+    }
+
+    #[test]
     fn all_versions_have_the_same_size() {
         let size = |name: &ProblemRef| {
             let problem = name.generate();
@@ -189,6 +214,7 @@ mod tests {
         assert_eq!(read("\u{feff}Ann\r\n\r\n bo \rcy"), Ok("ann, bo, cy".to_owned()));
         assert_eq!(read("ann\r\n\r\nANN"), Err(SheetError::RepeatedId(3, "ann".to_owned())));
         assert_eq!(read("ann\nbo\t7"), Err(SheetError::ListedId(2)));
+        assert_eq!(read("\"ann\",\n,\nbo;;"), Ok("ann, bo".to_owned()));
         assert_eq!(read(" \n"), Err(SheetError::Students));
         assert_eq!(read(&list(0..=MAX_STUDENTS).replace(',', "\n")), Err(SheetError::Students));
     }

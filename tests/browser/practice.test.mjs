@@ -115,6 +115,11 @@ test("moves that don't break the algorithm are explained, and the solution's run
   await button(page, "Back to the problem").waitFor();
   const bar = await page.locator(".foot").boundingBox();
   assert.ok(bar.y + bar.height <= 657, "the playback bar is cut off");
+  await choose(page, "Back to the problem");
+  await page.getByText("The solution in words").click();
+  await page.getByText("The property is violated at 110 ms.").waitFor();
+  await choose(page, "Restore the rule");
+  await button(page, "Back to the problem").waitFor();
 });
 
 test("an algorithm's tab shows what is due, the search opens a type, and a lesson has problems", async (t) => {
@@ -135,6 +140,8 @@ test("an algorithm's tab shows what is due, the search opens a type, and a lesso
   await headline(page, "Give the Lamport timestamp of every event.");
   await typeAnswers(page, "1 1 1 2 3 3 4 2 5 5");
   await headline(page, "Correct.");
+  await choose(page, "Practice more problems like this");
+  await page.waitForURL(/#practice=lamport\/1\/[1-9]\d*$/);
   await page.getByRole("main").getByRole("link", { name: "Practice" }).click();
   await page.getByRole("listitem").filter({ hasText: "Lamport timestampsMastered" }).waitFor();
   await page.getByText("2 of 11 answered, 2 correct").waitFor();

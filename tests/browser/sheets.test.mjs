@@ -75,6 +75,7 @@ test("a student's ID selects a version, and the grades show that ID and the diag
   await ready(page);
   await page.getByLabel("Student ID").fill(" ANN7 ");
   await press(page, "Enter");
+  await page.getByText("· Student ID: ann7").waitFor();
   for (const time of [answer - 10, answer]) {
     await page.getByLabel("A suspects B at").fill(String(time));
     await press(page, "Enter");

@@ -3,7 +3,8 @@
 use super::ProblemError;
 use crate::recorded::CountingRule;
 
-const COUNTING_WORDS: [(&str, CountingRule); 4] = [
+/// The name of each rule in links and on the command line.
+pub const COUNTING_RULES: [(&str, CountingRule); 4] = [
     ("every", CountingRule::Every),
     ("fidge", CountingRule::Fidge),
     ("no-receipts", CountingRule::NoReceipts),
@@ -34,7 +35,7 @@ impl Conventions {
         let mut conventions = Conventions::default();
         for word in text.split('/').filter(|word| !word.is_empty()) {
             let number = |prefix: &str| word.strip_prefix(prefix)?.parse::<u8>().ok();
-            let counting = COUNTING_WORDS.iter().find(|(known, _)| *known == word);
+            let counting = COUNTING_RULES.iter().find(|(known, _)| *known == word);
             match (counting, number("start-"), number("step-")) {
                 (Some((_, counting)), ..) => conventions.counting = *counting,
                 (_, Some(initial @ 0..=9), _) => conventions.initial = initial,
@@ -48,7 +49,7 @@ impl Conventions {
 
     /// The words for whatever differs from the default, each after a slash.
     pub fn path(self) -> String {
-        let counting = COUNTING_WORDS[1..].iter().find(|(_, counting)| *counting == self.counting);
+        let counting = COUNTING_RULES[1..].iter().find(|(_, counting)| *counting == self.counting);
         let words = [
             counting.map(|(word, _)| format!("/{word}")),
             (self.initial != 0).then(|| format!("/start-{}", self.initial)),

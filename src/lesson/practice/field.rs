@@ -4,6 +4,9 @@
 use super::Table;
 use crate::recorded::parse_stamp;
 
+/// What students write in a blank that they could leave empty.
+const NOTHING: [&str; 9] = ["none", "nothing", "empty", "never", "n/a", "-", "∅", "{}", "[]"];
+
 /// One blank, with the answers that it accepts.
 #[derive(Clone, Debug)]
 pub struct Field {
@@ -48,6 +51,18 @@ pub fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
 /// The items of an answer.
 pub fn items(text: &str) -> Vec<&str> {
     text.split(',').map(str::trim).filter(|item| !item.is_empty()).collect()
+}
+
+/// Reads a whole number, which may be written as an amount, an error bound, or a decimal.
+fn read_number(text: &str, unit: &str) -> Option<String> {
+    let text = text.to_lowercase().replace(['−', '–', '—'], "-").replace("- ", "-");
+    if NOTHING.contains(&text.replace(' ', "").as_str()) {
+        return Some(String::new());
+    }
+    let text = ["$", "±", "+/-", "+-"].iter().find_map(|sign| text.strip_prefix(sign)).unwrap_or(&text);
+    let text = ["$", unit].iter().find_map(|unit| text.strip_suffix(unit)).unwrap_or(text).trim();
+    let digits = [".", ".0", ".00"].iter().find_map(|zeros| text.strip_suffix(zeros)).unwrap_or(text);
+    digits.parse::<i32>().ok().map(|number| number.to_string())
 }
 
 impl Field {
@@ -108,11 +123,7 @@ impl Entry {
         let text = text.trim();
         match self {
             _ if text.is_empty() => Some(String::new()),
-            Entry::Number(unit) => {
-                let digits = text.to_lowercase().replace(['−', '–'], "-");
-                let number = digits.strip_suffix(unit).unwrap_or(&digits).trim().parse::<i32>();
-                number.ok().map(|number| number.to_string())
-            }
+            Entry::Number(unit) => read_number(text, unit),
             Entry::Vector(length) => {
                 let length = usize::from(*length);
                 let stamp = parse_stamp(text, length).filter(|stamp| stamp.len() == length)?;
@@ -155,13 +166,19 @@ mod tests {
 
     #[test]
     fn a_typed_answer_can_be_spelled_in_several_ways() {
-        for text in ["-7", " −7 ms", "-07MS"] {
+        for text in ["-7", " −7 ms", "-07MS", "- 7", "-7.0 ms"] {
             assert_eq!(Entry::Number("ms").read(text).as_deref(), Some("-7"), "{text}");
+        }
+        for text in ["$70", "70 $", "+70", "±70", "+/- 70", "70.", "$70.00"] {
+            assert_eq!(Entry::Number("").read(text).as_deref(), Some("70"), "{text}");
+        }
+        for text in ["None", "empty", "never", "–", "{ }"] {
+            assert_eq!(Entry::Number("ms").read(text).as_deref(), Some(""), "{text}");
         }
         for text in ["[2,0,1]", "2 0 1", "201"] {
             assert_eq!(Entry::Vector(3).read(text).as_deref(), Some("2, 0, 1"), "{text}");
         }
-        for text in ["7.5", "7 s", "(2)", "18446744073709551615 0 0"] {
+        for text in ["7.5", "7 s", "7 0", "1.000", "$", "--7", "(2)", "18446744073709551615 0 0"] {
             assert_eq!((Entry::Number("ms").read(text), Entry::Vector(3).read(text)), (None, None), "{text}");
         }
     }

@@ -17,6 +17,8 @@ mod reference;
 #[cfg(test)]
 mod testing;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use conventions::COUNTING_RULES;
 pub use conventions::Conventions;
 pub use dice::{Dice, SIZE_CLASSES};
 pub use field::{Entry, Field, items, list};

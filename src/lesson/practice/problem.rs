@@ -74,6 +74,15 @@ pub struct NamedRun {
     pub document: Document,
 }
 
+impl Problem {
+    /// Whether a student would see no difference between the two.
+    pub fn looks_like(&self, other: &Problem) -> bool {
+        let contents = |figure: &Figure| (figure.table(), figure.description());
+        [&self.ask, &self.situation, &self.conventions] == [&other.ask, &other.situation, &other.conventions]
+            && self.figures.iter().map(contents).eq(other.figures.iter().map(contents))
+    }
+}
+
 impl Misconception {
     /// A misconception that leads to exactly one answer in each blank.
     pub fn new(diagnosis: Diagnosis, answers: Vec<String>) -> Misconception {

@@ -7,7 +7,7 @@ use crate::session::lesson::acts::move_name;
 use crate::session::page::heading::Heading;
 use crate::session::{BeatView, ExerciseView, Input, LessonMessage, Phase, Session};
 use crate::ui::calm::{self, WatchParts, foot};
-use crate::ui::problem::problem_buttons;
+use crate::ui::problem::{problem_buttons, task_notes};
 use crate::ui::watch::move_menu;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::menu;
@@ -24,7 +24,7 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
         // The audience of a presentation works on the exercise, so the projector shows only its text.
         _ if session.view.presenting.is_some() => None,
         ExerciseView::Answer => None,
-        ExerciseView::Act { faults, .. } => Some(task_status(session, &beat, *faults)),
+        ExerciseView::Act { faults, .. } => Some(task_status(session, &beat, *faults, dispatch)),
         _ => Some(html! { <div class="lesson-work">{ exercise(&beat, dispatch) }</div> }),
     };
     let is_stepping = beat.told.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
@@ -38,18 +38,18 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
 }
 
 /// How to make a move, how many faults are left, and the feedback or the hint.
-fn task_status(session: &Session, beat: &BeatView, faults: Option<(usize, u16)>) -> Html {
-    let conventions = session.workspace.learning.problem_view().map(|view| view.state.problem.conventions.clone());
+fn task_status(session: &Session, beat: &BeatView, faults: Option<(usize, u16)>, dispatch: &Callback<Input>) -> Html {
+    let problem = session.workspace.learning.problem_view();
     let notes: Vec<&String> = beat.remark.iter().chain(beat.hint.iter().flatten()).collect();
     html! {
         <div class="task-status">
             if let Some(progress) = session.task_progress() { <p><b>{ progress }</b></p> }
             if let Some((used, allowed @ 1..)) = faults { <p><b>{ format!("Faults used: {used} of {allowed}") }</b></p> }
-            if conventions.is_none() && notes.is_empty() && beat.phase == Phase::Open {
+            if problem.is_none() && notes.is_empty() && beat.phase == Phase::Open {
                 <p>{ "Click a message or a process to act on it, or choose from “Make a move.”" }</p>
             }
             <div role="status">{ for notes.into_iter().map(|note| html! { <p class="task-remark">{ note.clone() }</p> }) }</div>
-            if let Some(conventions) = conventions { <p><b>{ "Conventions. " }</b>{ conventions }</p> }
+            if let Some(problem) = &problem { { task_notes(problem, dispatch) } }
         </div>
     }
 }

@@ -62,6 +62,25 @@ pub fn problem_buttons(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callb
     }
 }
 
+/// The conventions of a problem that is solved in a run, and its solution in words once the student has watched it.
+pub fn task_notes(view: &ProblemView<'_>, dispatch: &Callback<Input>) -> Html {
+    let problem = &view.state.problem;
+    html! {
+        <>
+            <p><b>{ "Conventions. " }</b>{ problem.conventions.clone() }</p>
+            if view.state.opened_run.is_some() {
+                <details>
+                    <summary>{ "The solution in words" }</summary>
+                    for step in &problem.steps { <p>{ step.text.clone() }</p> }
+                    for (index, run) in (0..).zip(&problem.runs).skip(1) {
+                        <button type="button" class="boxed" onclick={on_click_send(dispatch, ProblemMessage::OpenRun(index))}>{ run.label.clone() }</button>
+                    }
+                </details>
+            }
+        </>
+    }
+}
+
 fn walk_controls(view: &ProblemView<'_>, walk: Walk, dispatch: &Callback<Input>) -> Html {
     let to_walk = dispatch.reform(|input: Input| match input {
         Input::Released(SessionMessage::Playback(message)) => ProblemMessage::Playback(message).into(),

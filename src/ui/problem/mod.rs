@@ -7,7 +7,7 @@ mod graph;
 pub mod progress;
 mod tables;
 
-pub use foot::{back_strip, problem_buttons};
+pub use foot::{back_strip, problem_buttons, task_notes};
 
 use std::rc::Rc;
 
@@ -75,6 +75,7 @@ fn heading(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callback<Input>) 
             <p class="title-line">
                 { app_link(dispatch, "?page=practice".to_owned(), Input::Go(Page::Practice.into()), "Practice".to_owned()) }
                 { format!(" · {}", beat.title) }
+                if !view.student.is_empty() { { format!(" · Student ID: {}", view.student) } }
                 if view.headline != beat.ask { { format!(" · {}", beat.ask) } }
             </p>
             <div aria-live="polite" aria-atomic="true">
@@ -104,6 +105,9 @@ fn side_panel(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callback<Input
     if view.verdict == Some(true) || walk.is_some_and(|walk| !walk.is_mistake) {
         offers
             .extend((0..).zip(&problem.runs).map(|(index, run)| (run.label.as_str(), ProblemMessage::OpenRun(index))));
+    }
+    if view.is_example && view.verdict == Some(true) {
+        offers.push(("Practice more problems like this", ProblemMessage::New));
     }
     let is_on_events = problem.fields.iter().all(|field| field.event.is_some());
     html! {

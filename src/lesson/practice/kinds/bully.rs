@@ -53,7 +53,10 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
     let winner = sent[2].first()?.id.from;
     let senders = ProcessId::all(count).map(|process| (process, counts(&|message| message.id.from == process)[0]));
     let (candidates, terms): (Vec<_>, Vec<_>) = senders.filter(|(_, sent)| *sent > 0).unzip();
-    let crashed = format!("{} {} down", with_and(&texts(down)), if down.len() == 1 { "is" } else { "are" });
+    let crashed = match down {
+        [only] => format!("process {only} is down"),
+        _ => format!("processes {} are down", with_and(&texts(down))),
+    };
     let only_starter = Diagnosis::new(
         "only-starter",
         "elections that others start",
@@ -82,7 +85,7 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
     let field = |((name, rule), total)| Field::new(name, Entry::Number(""), total, rule);
     let steps = [
         format!(
-            "{} each send ELECTION to every higher process. That makes {} = {elections} messages.",
+            "Processes {} each send ELECTION to every higher process. That makes {} = {elections} messages.",
             with_and(&texts(&candidates)),
             texts(terms).join(" + ")
         ),
@@ -90,7 +93,7 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
             "Of those, {} go to a crashed process. The other {answers} are answered with ALIVE.",
             elections - answers
         ),
-        format!("{winner} gets no answer, so it wins and sends COORDINATOR to the {announcements} processes below it."),
+        format!("Process {winner} gets no answer, so it wins and sends COORDINATOR to the {announcements} below it."),
     ];
     Some(Problem {
         ask: "How many messages of each type are sent?".to_owned(),

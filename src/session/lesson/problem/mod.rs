@@ -148,9 +148,11 @@ impl Learning {
                     "This is homework, so you can see the solution once you've solved it.".to_owned(),
                 );
             }
-            self.note_first_try(open, Outcome::Missed, None, shown);
-            if open.last_try.is_none() && open.phase == Phase::Open {
-                self.record_try(open, Work::Filled(Vec::new()));
+            if !self.has_solved(open) {
+                self.note_first_try(open, Outcome::Missed, None, shown);
+                if open.last_try.is_none() {
+                    self.record_try(open, Work::Filled(Vec::new()));
+                }
             }
         }
         let Some(state) = &mut open.problem else { return Response::default() };
@@ -188,7 +190,17 @@ impl Learning {
     }
 
     fn offers_solution(&self, open: &OpenBeat) -> bool {
-        open.phase != Phase::Open || self.homework(&open.lesson_id).is_none()
+        self.homework(&open.lesson_id).is_none() || self.has_solved(open)
+    }
+
+    /// Whether the student has solved the open problem, either now or on an earlier visit to its lesson.
+    fn has_solved(&self, open: &OpenBeat) -> bool {
+        match (&open.problem, self.progress.work_in(&open.lesson_id).get(open.beat_index)) {
+            _ if open.phase != Phase::Open => true,
+            // Moves are stored only once they reach the goal, so they don't have to be replayed.
+            (Some(state), Some(Some(work))) => matches!(work, Work::Acts(_)) || state.problem.is_solved_by(work),
+            _ => false,
+        }
     }
 
     /// Grades the blanks, or explains why the moves so far miss the goal.
@@ -212,8 +224,7 @@ impl Learning {
         self.note_first_try(open, outcome, problem.diagnose(&work).map(|found| found.name), shown);
         self.record_try(open, work.clone());
         // A wrong answer is submitted too, so that a teacher sees the mistake, but it never replaces a correct one.
-        let earlier = self.progress.work_in(&open.lesson_id).get(open.beat_index).and_then(Option::as_ref);
-        if !earlier.is_some_and(|earlier| problem.is_solved_by(earlier)) {
+        if !self.has_solved(open) {
             self.record_work(open, work);
         }
         if is_solved {

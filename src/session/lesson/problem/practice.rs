@@ -63,6 +63,7 @@ impl Learning {
         let link = link[link.find(PRACTICE_LINK_PREFIX).unwrap_or(0)..].trim().trim_end_matches('/');
         let in_mix = link.strip_prefix(MIX_LINK);
         let path = in_mix.or(link.strip_prefix(PRACTICE_LINK_PREFIX)).unwrap_or_default().trim_start_matches('/');
+        let (id, rest) = path.split_once('/').unwrap_or((path, ""));
         let mut dice = self.practice.dice(shown);
         let kind = match link {
             NEXT_LINK => Some(self.practice.most_urgent()),
@@ -71,10 +72,11 @@ impl Learning {
                 let others: Vec<_> = KINDS.iter().copied().filter(|kind| Some(kind.id) != last).collect();
                 Some(others[dice.below(others.len() as u32) as usize])
             }
-            _ => ProblemKind::find(path),
+            _ => ProblemKind::find(id),
         };
-        let fresh = kind.map(|kind| ProblemRef::new(kind, dice.between(1, MAX_NEW_SEED), Conventions::default()));
-        let name = match fresh.map_or_else(|| ProblemRef::parse(path), Ok) {
+        let has_version = rest.starts_with(|letter: char| letter.is_ascii_digit());
+        let fresh = |kind| Ok(ProblemRef::new(kind, dice.between(1, MAX_NEW_SEED), Conventions::parse(rest)?));
+        let name = match kind.filter(|_| !has_version).map_or_else(|| ProblemRef::parse(path), fresh) {
             Ok(name) => name,
             Err(error) => {
                 return Response::go_to(Page::Practice)

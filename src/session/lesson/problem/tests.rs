@@ -80,6 +80,33 @@ fn only_a_readable_first_try_without_help_counts_as_correct() {
 }
 
 #[test]
+fn a_link_without_a_seed_can_have_conventions() {
+    let name = view(&open("vector/no-receipts/start-1")).state.name.unwrap();
+    assert_eq!(name.to_string(), format!("vector/1/{}/no-receipts/start-1", name.seed));
+}
+
+#[test]
+fn solved_homework_still_shows_its_solution_later_and_that_is_no_try() {
+    let file = r#"{"id": "week-2", "title": "Week 2", "chapter": "Time", "minutes": 5, "learns": [],
+                   "beats": [{"problem": "detection/1/0"}, {"problem": "break/1/0"}, {"problem": "bully/1/0"}]}"#;
+    let mut session = Session::landing();
+    session.update(RunMessage::Open(file.to_owned()));
+    for _ in 0..2 {
+        solve(&mut session);
+        session.update(LessonMessage::Next);
+    }
+    answer(&mut session, &[1, 1, 1]);
+    let progress = session.workspace.learning.progress.clone();
+    for (part, is_shown) in [(0, true), (1, true), (2, false)] {
+        session.update(LessonMessage::Go(part));
+        session.handle(ProblemMessage::ShowSolution.into());
+        let state = view(&session).state;
+        assert_eq!(state.walk.is_some() || state.opened_run.is_some(), is_shown, "part {part}");
+    }
+    assert_eq!(session.workspace.learning.progress, progress);
+}
+
+#[test]
 fn a_mix_changes_the_type_and_names_it_only_after_an_answer() {
     let mut session = open("mix/cut/1/3");
     assert!(view(&session).hides_kind);

@@ -1,6 +1,7 @@
 //! The open problem as the page shows it.
 
 use super::{OpenProblem, Walk};
+use crate::lesson::Homework;
 use crate::lesson::practice::{MIX_LINK, Mark, Table};
 use crate::session::Phase;
 use crate::session::lesson::learning::Learning;
@@ -11,6 +12,10 @@ pub struct ProblemView<'a> {
     pub is_practice: bool,
     /// Whether its type is kept secret, because it is part of a mix and hasn't been answered.
     pub hides_kind: bool,
+    /// Whether it is the fixed example in a built-in lesson, from which the student can go on to new problems.
+    pub is_example: bool,
+    /// The ID that selected this version of the homework, or nothing.
+    pub student: &'a str,
     pub offers_solution: bool,
     pub is_editable: bool,
     pub verdict: Option<bool>,
@@ -31,10 +36,13 @@ impl Learning {
     pub(crate) fn problem_view(&self) -> Option<ProblemView<'_>> {
         let open = self.open.as_ref()?;
         let state = open.problem.as_ref()?;
+        let homework = self.homework(&open.lesson_id);
         let mut view = ProblemView {
             state,
             is_practice: open.is_practice(),
             hides_kind: open.lesson_id.starts_with(MIX_LINK) && open.phase == Phase::Open && state.checked.is_none(),
+            is_example: state.name.is_some() && homework.is_none() && !open.is_practice(),
+            student: homework.and_then(Homework::sheet).map_or("", |sheet| &sheet.student),
             offers_solution: self.offers_solution(open),
             is_editable: open.phase == Phase::Open && state.walk.is_none(),
             verdict: None,

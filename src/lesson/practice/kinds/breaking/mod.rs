@@ -210,6 +210,12 @@ mod tests {
     }
 
     #[test]
+    fn the_instances_that_no_tested_seed_draws_are_pinned_too() {
+        let digest = crate::model::digest_of(INSTANCES.replace('\r', "").as_str());
+        assert!(digest == 0xdf75_4a6d_93a2_5c6c, "the digest is {digest:#x}; add a version instead");
+    }
+
+    #[test]
     fn every_instance_needs_both_its_moves_and_the_changed_rule() {
         for line in INSTANCES.lines() {
             let ProblemTask { setup, solution, .. } = build(line).and_then(|problem| problem.task).expect(line);

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::lesson::practice::{Dice, Figure, list};
+use crate::lesson::practice::kinds::support::with_and;
+use crate::lesson::practice::{Dice, Figure};
 use crate::model::ProcessId;
 use crate::recorded::{ClockRule, RecordedRun, StampEntries, read_text};
 
@@ -150,10 +151,5 @@ impl Sketch {
 
 /// Names within a sentence.
 pub fn in_words(names: &[String]) -> String {
-    match names {
-        [] => "no event".to_owned(),
-        [only] => only.clone(),
-        [first, second] => format!("{first} and {second}"),
-        [others @ .., last] => format!("{}, and {last}", list(others)),
-    }
+    if names.is_empty() { "no event".to_owned() } else { with_and(names) }
 }

@@ -116,7 +116,7 @@ fn conventions(clock: Clock) -> String {
         CountingRule::NoReceipts => format!("Local events and sends add {increment}, but receives don't."),
         CountingRule::Sendings => format!("Only sends add {increment}."),
     };
-    format!("{start} {counting} A message carries the timestamp of its send event.")
+    format!("{start} {counting} An event's timestamp is the clock after it, and a message carries that of its send.")
 }
 
 fn clock_before(sketch: &Sketch, event: &SketchEvent) -> String {
