@@ -7,7 +7,9 @@ mod source;
 #[cfg(test)]
 mod tests;
 
-pub use built_in::{BUILT_IN, built_in};
+pub use built_in::BUILT_IN;
+#[cfg(not(target_arch = "wasm32"))]
+pub use built_in::built_in;
 pub use grade::{grade_stages, run_document};
 pub use orrery_core::internal::{
     Assignment, AssignmentError, AssignmentProblem, Replay, SourceFile, Stage, StageCheck, StageFailure, StageOutcome,

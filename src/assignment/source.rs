@@ -22,6 +22,11 @@ impl AssignmentSource {
         }
     }
 
+    /// The source that a student gets from the link to this draft.
+    pub fn as_shared(&self) -> AssignmentSource {
+        self.text().map_or_else(|| self.clone(), AssignmentSource::of_text)
+    }
+
     /// The teacher's file, unless there is no built-in assignment with this id.
     pub fn text(&self) -> Option<&str> {
         match self {

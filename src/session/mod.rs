@@ -54,7 +54,7 @@ pub use crate::document::Density;
 pub use api::records as outside;
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{AssignmentMessage, Pane, StageNews, StageTask};
+pub(crate) use message::{AssignmentMessage, LinkFor, Pane, StageNews, StageTask};
 
 pub use analysis::check::{
     CheckJob, CheckPanel, CheckTask, MAY_WAIT, RunningCheck, budget_words, reasons_not_promised,

@@ -36,6 +36,12 @@ async function copy(page, name) {
   return page.evaluate(() => globalThis.copied);
 }
 
+async function find(page, text) {
+  await press(page, "/");
+  await page.getByRole("combobox", { name: "Search" }).fill(text);
+  await press(page, "Enter");
+}
+
 function folderOf(t, files) {
   const folder = mkdtempSync(join(tmpdir(), "class-"));
   t.after(() => rmSync(folder, { recursive: true }));
@@ -89,24 +95,27 @@ test("a cheat is refused at its line, a check can be canceled, and the last keys
   // This worker never answers.
   const prepare = (page) => page.route("**/worker*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
   const page = await visit(t, "/?page=create", { prepare });
-  await press(page, "/");
-  await page.getByRole("combobox", { name: "Search" }).fill("reliable broadcast assignment");
-  await press(page, "Enter");
+  await find(page, "reliable broadcast assignment");
   await write(page, NO_RELAY.replace("language 2", "language 2\nassumes no failures"));
   assert.match(await page.locator(".script-strip").textContent(), /^Line 3The assignment sets the assumptions/);
   await button(page, "Check all stages").click();
   assert.match(await notice(page), /line 3/);
   await write(page, RELAY);
-  await button(page, "Check all stages").click();
+  await find(page, "Check all stages");
   await button(page, "Cancel the check").press("Enter");
   assert.equal(await headline(page).textContent(), "You canceled the check.");
   await until(() => assert.equal(page.workers().length, 0));
   await editor(page).fill("# unfinished");
   await reload(page);
   assert.equal(await editor(page).inputValue(), "# unfinished");
+  await editor(page).fill("# still unfinished");
+  await page.goBack();
+  const saved = page.getByRole("button", { name: /^Reliable broadcast ?started/ });
+  await saved.first().click();
+  assert.equal(await editor(page).inputValue(), "# still unfinished");
   await goTo(page, "Create");
-  await page.getByRole("button", { name: /^Reliable broadcast ?started/ }).click();
-  assert.equal(await editor(page).inputValue(), "# unfinished");
+  await saved.nth(1).click();
+  assert.equal(await editor(page).inputValue(), RELAY, "a program that was pasted over is kept");
 });
 
 test("a phone has tabs, and checks without a worker if it has to", async (t) => {
@@ -126,7 +135,7 @@ test("a teacher writes an assignment, and grades a link and a folder with an end
   const own = (await editor(teacher).inputValue()).replace('"Reliable broadcast"', '"Week 5"').replaceAll(/search \d+/g, "search 5000");
   await write(teacher, `${own}\nstage`);
   assert.equal(await headline(teacher).textContent(), "The specification has an error.");
-  await write(teacher, own);
+  await write(teacher, `${own}\n\n`);
   await reload(teacher);
   const link = await copy(teacher, "Copy the link for students");
 
@@ -146,7 +155,7 @@ test("a teacher writes an assignment, and grades a link and a folder with an end
   assert.match(await teacher.getByRole("main").getByRole("status").textContent(), /^4 of 4/);
 
   await goTo(teacher, "Teach");
-  const files = { "s1.orr": ENDLESS, "s2/main.orr": Buffer.from(`\ufeff${RELAY.replaceAll("\n", "\r\n")}`, "utf16le"), "s3.orr": "on on", ".DS_Store": "" };
+  const files = { "s1.orr": ENDLESS, "s2/main.orr": Buffer.from(`\ufeff${RELAY.replaceAll("\n", "\r\n")}`, "utf16le"), "s3.orr": "on on", "README.md": "Week 5", "task.orr": own, ".DS_Store": "" };
   await teacher.getByLabel("Choose a folder").setInputFiles(folderOf(t, files));
   await teacher.getByRole("table").waitFor();
   const rows = await teacher.locator("tbody tr").allInnerTexts();

@@ -5,7 +5,8 @@ mod refusals;
 mod runs;
 mod stages;
 
-use super::{Assignment, StageCheck, StageFailure, StageOutcome, built_in};
+use super::built_in::built_in;
+use super::{Assignment, StageCheck, StageFailure, StageOutcome};
 
 fn shipped(id: &str) -> &'static str {
     built_in(id).unwrap().source

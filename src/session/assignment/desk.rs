@@ -3,11 +3,13 @@
 use serde::{Deserialize, Serialize};
 
 use super::check::Check;
+use super::view::captions;
 use crate::assignment::{
     Assignment, AssignmentError, AssignmentProblem, AssignmentSource, Replay, SourceFile, StageFailure, StageRun,
-    built_in, is_assignment,
+    is_assignment,
 };
 use crate::lesson::{ASSIGNMENT_LINK_PREFIX, ProgramWork, assignment_link, read_assignment_link};
+use crate::model::Map;
 use crate::program::ProgramError;
 use crate::session::message::route::Page;
 use crate::session::message::{AssignmentMessage, Pane, PlaybackMessage, StageTask};
@@ -16,7 +18,7 @@ use crate::session::shown::Shown;
 use crate::session::write::act::with_correction;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::lines::executed_lines;
-use crate::store::Shelf;
+use crate::store::{Shelf, is_replacement};
 
 /// The first line of a teacher's copy. It also keeps the copy from counting as the built-in assignment.
 const ADAPTED_NOTE: &str = "# Students can read this file, but they can't change it.\n";
@@ -39,11 +41,17 @@ impl Solution {
     }
 
     pub fn work(&self) -> ProgramWork {
-        ProgramWork { assignment: self.assignment.clone(), source: self.program.clone() }
+        ProgramWork { assignment: self.assignment.as_shared(), source: self.program.clone() }
     }
 
     pub fn specification(&self) -> &str {
         self.assignment.text().unwrap_or_default()
+    }
+
+    /// Whether one edit has pasted over the old version, which is then kept as well.
+    fn replaces(&self, old: &Solution) -> bool {
+        is_replacement(&old.program, &self.program, false)
+            || is_replacement(old.specification(), self.specification(), false)
     }
 
     pub fn status(&self) -> String {
@@ -67,11 +75,14 @@ pub struct Desk {
     pub assignment: Option<Assignment>,
     pub errors: Vec<AssignmentError>,
     /// The fragment that opens it. It is kept here so that the code which writes it stays out of a link's download.
-    pub link: Option<String>,
+    pub address: String,
     pub pane: Pane,
     pub check: Option<Check>,
     /// The last replay of the counterexample, and the program that it ran.
     pub replay: Option<(Replay, String)>,
+    /// What the properties saw of [`Desk::run`]: a caption for each step, and a sentence for each process.
+    pub captions: Map<u32, String>,
+    pub accounts: Vec<String>,
     /// Whether the session has yet to open [`Desk::run`].
     pub is_run_new: bool,
 }
@@ -89,7 +100,7 @@ impl Assignments {
                 let previous = desk.solution.clone();
                 let response = desk.update(message, shown);
                 if desk.solution != previous {
-                    self.saved.save(Some(&previous), desk.solution.clone());
+                    self.saved.save(Some(&previous).filter(|old| !desk.solution.replaces(old)), desk.solution.clone());
                 }
                 response
             }
@@ -103,25 +114,23 @@ impl Assignments {
     }
 
     pub fn solution_of(&self, assignment: &AssignmentSource) -> Option<&Solution> {
-        self.saved.items().iter().find(|solution| solution.assignment == *assignment)
+        let key = assignment.key();
+        self.saved.items().iter().find(|solution| solution.assignment.as_shared().key() == key)
     }
 
     fn open_text(&mut self, text: &str) -> Response {
         let is_file = is_assignment(text);
         let source = match read_assignment_link(text).filter(|_| !is_file) {
             None => AssignmentSource::of_text(text),
-            Some(Ok(source)) if source.text().is_some() => source,
+            Some(Ok(source)) if source.text().is_some() || self.solution_of(&source).is_some() => source,
             Some(Ok(_)) => return refusal("Orrery has no assignment with that name. Choose one from this page"),
             Some(Err(error)) => return refusal(&error.to_string()),
         };
         let is_own_file = is_file && matches!(source, AssignmentSource::Own(_));
-        let solution = self.solution_of(&source).cloned();
-        let response =
-            self.open_solution(solution.unwrap_or(Solution { is_author: is_own_file, ..Solution::blank(source) }));
-        if let Some(desk) = self.open.as_ref().filter(|_| is_own_file) {
-            self.saved.save(None, desk.solution.clone());
-        }
-        response
+        // Only its author would want to open a file that has errors.
+        let is_author = is_own_file && Assignment::read(text).is_err();
+        let solution = self.solution_of(&source).cloned().unwrap_or(Solution { is_author, ..Solution::blank(source) });
+        if is_own_file { self.open_and_save(solution) } else { self.open_solution(solution) }
     }
 
     fn open_solution(&mut self, solution: Solution) -> Response {
@@ -133,13 +142,21 @@ impl Assignments {
         Response::go_to(Page::Assignment)
     }
 
+    fn open_and_save(&mut self, solution: Solution) -> Response {
+        let response = self.open_solution(solution);
+        if let Some(desk) = &self.open {
+            self.saved.save(None, desk.solution.clone());
+        }
+        response
+    }
+
     fn adapt(&mut self) -> Response {
         let Some(original) = self.open.as_ref().map(|desk| desk.solution.clone()) else { return Response::default() };
         let text = original.specification();
-        let assignment = AssignmentSource::Own(format!("{ADAPTED_NOTE}{}", text.trim_start_matches(ADAPTED_NOTE)));
+        let note = if matches!(original.assignment, AssignmentSource::BuiltIn(_)) { ADAPTED_NOTE } else { "" };
+        let assignment = AssignmentSource::Own(format!("{note}{text}"));
         let copy = Solution { assignment, score: None, is_author: true, ..original };
-        self.saved.save(None, copy.clone());
-        self.open_solution(copy)
+        self.open_and_save(copy)
     }
 }
 
@@ -147,10 +164,9 @@ fn refusal(reason: &str) -> Response {
     Response::go_to(Page::Practice).and(Response::refuse(format!("The assignment can't be opened: {reason}.")))
 }
 
-/// The fragment that opens a built-in assignment.
-pub fn built_in_link(id: &str) -> String {
-    debug_assert!(built_in(id).is_some());
-    format!("{ASSIGNMENT_LINK_PREFIX}{id}")
+/// The fragment that opens an assignment. One that is too long for a link is named by its key in the saved work.
+pub fn address_of(assignment: &AssignmentSource) -> String {
+    assignment_link(assignment).unwrap_or_else(|_| format!("{ASSIGNMENT_LINK_PREFIX}{}", assignment.key()))
 }
 
 /// The error as the language reports it, if it is one of the language's.
@@ -166,10 +182,12 @@ impl Desk {
             solution,
             assignment: None,
             errors: Vec::new(),
-            link: None,
+            address: String::new(),
             pane,
             check: None,
             replay: None,
+            captions: Map::new(),
+            accounts: Vec::new(),
             is_run_new: false,
         };
         desk.read_specification();
@@ -192,20 +210,25 @@ impl Desk {
                 self.check = self.assignment.as_ref().map(|it| Check::new(self.solution.work(), it.stages.len()));
                 self.replay = None;
             }
+            AssignmentMessage::Replay if self.run().is_none() => {
+                return Response::refuse("There is no counterexample to replay. Check all stages first.".to_owned());
+            }
             AssignmentMessage::Cancel => self.cancel(),
             AssignmentMessage::Replay => _ = self.replay(),
             AssignmentMessage::News(news) => {
                 if let Some(check) = &mut self.check
                     && check.receive(&news.0, &news.1)
                 {
-                    self.solution.score = Some((check.passed() as u32, check.stages.len() as u32));
+                    self.solution.score =
+                        (!check.is_interrupted()).then(|| (check.passed() as u32, check.stages.len() as u32));
                     self.show_run();
                 }
             }
-            // These aren't about the open assignment.
+            // These don't change the open assignment.
             AssignmentMessage::Open(_)
             | AssignmentMessage::OpenSaved(_)
             | AssignmentMessage::Adapt
+            | AssignmentMessage::CopyLink(_)
             | AssignmentMessage::GradeFiles(_) => {}
         }
         Response::default()
@@ -256,10 +279,11 @@ impl Desk {
     }
 
     fn read_specification(&mut self) {
-        self.link = assignment_link(&self.solution.assignment).ok();
+        let shared = self.solution.assignment.as_shared();
+        self.address = address_of(&shared);
         match Assignment::read(self.solution.specification()) {
             Ok(assignment) => {
-                self.solution.title = self.solution.assignment.label(&assignment.title);
+                self.solution.title = shared.label(&assignment.title);
                 if self.solution.program.trim().is_empty() {
                     self.solution.program.clone_from(&assignment.starter);
                 }
@@ -301,6 +325,7 @@ impl Desk {
 
     fn show_run(&mut self) {
         self.is_run_new = self.run().is_some();
+        (self.captions, self.accounts) = self.run().map(|(run, _)| (captions(run), run.accounts())).unwrap_or_default();
         if self.pane != Pane::Specification {
             self.pane = if self.is_run_new { Pane::Counterexample } else { Pane::Task };
         }

@@ -4,7 +4,8 @@ use orrery_core::internal::with_commas;
 
 use super::check::Check;
 use super::desk::{Desk, language_error};
-use crate::assignment::{SourceFile, StageFailure};
+use crate::assignment::{SourceFile, StageFailure, StageRun};
+use crate::model::Map;
 use crate::session::message::StageNews;
 use crate::session::shown::Shown;
 use crate::session::write::colours::ColouredNames;
@@ -56,13 +57,22 @@ impl Desk {
         let Some(assignment) = &self.assignment else {
             return neutral("The specification has an error.", "Its task and stages will appear once that is fixed.");
         };
-        if let Some((replay, _)) = &self.replay {
+        if let Some((replay, program)) = &self.replay {
+            if *program != self.solution.program {
+                return neutral(
+                    "You've changed the program since this replay.",
+                    "Replay it again, or check all stages.",
+                );
+            }
             let advice = "A replay is only one run, so check all stages to see whether the bug is gone.";
             return neutral(&replay.sentence, &replay.failure.as_ref().map_or(advice.to_owned(), reasons));
         }
         let Some(check) = self.check.as_ref().filter(|check| !self.is_outdated() || check.failure().is_some()) else {
             let advice = match self.solution.is_author {
-                true => "Edit the specification, and test it with a correct program and a few wrong ones.",
+                true => {
+                    "Edit the specification, and test it with a correct program and a few wrong ones. The link for \
+                         students leaves out your program, and it changes with every edit."
+                }
                 false => "Write the state and the handlers, and then check them. You can check as often as you like.",
             };
             return neutral(&assignment.title, advice);
@@ -167,6 +177,13 @@ fn stage_result(check: &Check, index: usize) -> (StageStatus, String) {
         }
         _ => (StageStatus::Running(0), "Starting …".to_owned()),
     }
+}
+
+/// The requests, indications, and crashes of each step, which are all that the properties can see.
+pub(super) fn captions(run: &StageRun) -> Map<u32, String> {
+    let seen = run.interface();
+    let steps = seen.chunk_by(|one, next| one.event == next.event);
+    steps.map(|step| (step[0].event, step.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(", "))).collect()
 }
 
 /// What happens in the current step of the run beside the code.

@@ -5,8 +5,8 @@
 use crate::lesson::practice::{MIX_LINK, NEXT_LINK};
 use crate::session::message::route::Page;
 use crate::session::message::{
-    Input, LessonMessage, Panel, PanelMessage, Picture, PinMessage, ProblemMessage, ScenarioMessage, SideBySideCommand,
-    SpeakerMessage, Tool, WorkMessage,
+    AssignmentMessage, Input, LessonMessage, LinkFor, Panel, PanelMessage, Picture, PinMessage, ProblemMessage,
+    ScenarioMessage, SideBySideCommand, SpeakerMessage, Tool, WorkMessage,
 };
 
 /// A command that sends any message, released or not.
@@ -111,6 +111,7 @@ pub fn input_commands() -> Vec<InputCommand> {
     .chain(side_by_side_commands())
     .chain(charts_commands())
     .chain(problem_commands())
+    .chain(assignment_commands())
     .collect()
 }
 
@@ -159,6 +160,16 @@ fn problem_commands() -> [InputCommand; 4] {
         command("Practice a mix", LessonMessage::Open(MIX_LINK.to_owned()).into()),
         command("New problem", ProblemMessage::New.into()),
         command("Step through the solution", ProblemMessage::ShowSolution.into()),
+    ]
+}
+
+fn assignment_commands() -> [InputCommand; 4] {
+    let command = |name, message| InputCommand { name, synonyms: &[], input: Input::Assignment(message) };
+    [
+        command("Check all stages", AssignmentMessage::Check),
+        command("Cancel the check of the stages", AssignmentMessage::Cancel),
+        command("Replay with my changes", AssignmentMessage::Replay),
+        command("Copy the submission link of my solution", AssignmentMessage::CopyLink(LinkFor::Teacher)),
     ]
 }
 

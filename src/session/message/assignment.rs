@@ -24,6 +24,7 @@ pub enum AssignmentMessage {
     Cancel,
     /// Repeats the counterexample's requests and faults with the current program.
     Replay,
+    CopyLink(LinkFor),
     News(Box<(StageTask, StageNews)>),
     /// Grades a class. Each file has a name, and a program or the reason why it can't be read.
     GradeFiles(Vec<(String, Result<ProgramWork, String>)>),
@@ -33,6 +34,14 @@ impl From<AssignmentMessage> for Input {
     fn from(message: AssignmentMessage) -> Input {
         Input::Assignment(message)
     }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkFor {
+    /// The specification alone.
+    Students,
+    /// The submission.
+    Teacher,
 }
 
 /// A part of the page. A narrow window shows only one at a time.

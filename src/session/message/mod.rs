@@ -56,7 +56,7 @@ pub use analysis::{
     CheckMessage, CheckProgress, CompareMessage, CoverageReply, HistoryMessage, PropertyReply, SweepMessage,
     SweepSorting,
 };
-pub use assignment::{AssignmentMessage, Pane, StageNews, StageTask};
+pub use assignment::{AssignmentMessage, LinkFor, Pane, StageNews, StageTask};
 pub use challenge::ChallengeMessage;
 pub use charts::ChartsCommand;
 pub(super) use continuation::{

@@ -1,12 +1,13 @@
 //! Connects programming assignments to the run, which shows their counterexamples, and to the table of grades.
 
 use crate::assignment::{Assignment, run_document};
-use crate::lesson::{Gradebook, ProgramWork};
+use crate::lesson::{Gradebook, ProgramWork, assignment_link};
 use crate::session::assignment::check::Check;
 use crate::session::message::route::Page;
-use crate::session::message::{AssignmentMessage, StageNews, StageTask};
+use crate::session::message::{AssignmentMessage, LinkFor, StageNews, StageTask};
 use crate::session::response::{Response, SessionChange};
 use crate::session::session::{Session, Workspace};
+use crate::session::work::actions::FileRequest;
 
 const INTERRUPTED: &str = "the browser stopped its check, so grade it with the command “orrery grade” instead";
 
@@ -15,6 +16,15 @@ impl Session {
         match message {
             AssignmentMessage::GradeFiles(files) => return self.grade_files(files),
             AssignmentMessage::News(ref news) => self.record_for_class(&news.0, &news.1),
+            AssignmentMessage::Check
+            | AssignmentMessage::Cancel
+            | AssignmentMessage::Replay
+            | AssignmentMessage::CopyLink(_)
+                if self.current_route().page != Page::Assignment =>
+            {
+                return self.stage().refuse("Open a programming assignment under Practice first.".to_owned());
+            }
+            AssignmentMessage::CopyLink(reader) => return self.copy_assignment_link(reader),
             _ => self.feedback.notice = None,
         }
         let Workspace { assignments, shown, .. } = &mut self.workspace;
@@ -22,6 +32,23 @@ impl Session {
         self.respond(response);
         if self.current_route().page == Page::Assignment {
             self.open_counterexample();
+        }
+    }
+
+    fn copy_assignment_link(&mut self, reader: LinkFor) {
+        let Some(desk) = self.workspace.assignments.open.as_ref().filter(|desk| desk.assignment.is_some()) else {
+            return self.stage().refuse("Fix the error in the specification first.".to_owned());
+        };
+        let work = desk.solution.work();
+        let link = match reader {
+            LinkFor::Students => assignment_link(&work.assignment),
+            LinkFor::Teacher => work.to_link(&self.workspace.learning.learner_name),
+        };
+        match link {
+            Ok(fragment) => self.workspace.work.file_request = Some(FileRequest::CopyLink(fragment)),
+            Err(_) => {
+                self.stage().refuse("This is too long for a link. Download it, and send the file instead.".to_owned())
+            }
         }
     }
 

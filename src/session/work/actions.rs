@@ -10,12 +10,13 @@ use crate::session::write::examples::algorithm_name_in;
 /// The most characters of a program's name that go into the name of its file.
 const MAX_FILE_STEM_CHARS: usize = 60;
 
-/// Something that only the page can do with files.
+/// Something that only the page can do with files and the clipboard.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileRequest {
     Program { name: String, text: String },
     Backup { name: &'static str, text: String },
     ChooseBackup,
+    CopyLink(String),
 }
 
 impl SavedWork {

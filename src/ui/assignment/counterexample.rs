@@ -53,20 +53,13 @@ pub fn pane(shared: &SharedSession, desk: &Desk, run: &StageRun, dispatch: &Call
                 <button type="button" class="pane-note" onclick={on_click_send(dispatch, Input::Go(Page::Run.into()))}>{ "Open in the full view" }</button>
             </div>
             <p class="run-step" aria-live="polite">{ with_names(session, &step_sentence(session)) }</p>
-            <Picture session={shared.clone()} captions={captions(run)} />
+            <Picture session={shared.clone()} captions={desk.captions.clone()} />
             { hidden_table(&spoken_state(session)) }
             <ul class="run-accounts" tabindex="0" aria-label="What each process did in the whole run">
-                for account in run.accounts() { <li>{ with_names(session, &account) }</li> }
+                for account in &desk.accounts { <li>{ with_names(session, account) }</li> }
             </ul>
         </section>
     }
-}
-
-/// The requests, indications, and crashes of each step, which are all that the properties can see.
-fn captions(run: &StageRun) -> Map<u32, String> {
-    let seen = run.interface();
-    let steps = seen.chunk_by(|one, next| one.event == next.event);
-    steps.map(|step| (step[0].event, step.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(", "))).collect()
 }
 
 #[derive(Properties)]

@@ -5,8 +5,9 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::assignment::{AssignmentSource, BUILT_IN, BuiltIn};
+use crate::history::counted;
 use crate::lesson::{ProgramWork, assignment_link};
-use crate::session::assignment::desk::{Solution, built_in_link};
+use crate::session::assignment::desk::{Solution, address_of};
 use crate::session::{AssignmentMessage, Input, PanelMessage, Session};
 use crate::ui::app::App;
 use crate::ui::browser::browser;
@@ -27,6 +28,7 @@ fn source(built_in: &BuiltIn) -> AssignmentSource {
 fn all(session: &Session) -> Vec<(String, AssignmentSource)> {
     let mut own = Vec::new();
     for Solution { title, assignment, .. } in session.workspace.assignments.saved.items() {
+        let assignment = &assignment.as_shared();
         if matches!(assignment, AssignmentSource::Own(_)) && !own.iter().any(|(_, known)| known == assignment) {
             own.push((title.clone(), assignment.clone()));
         }
@@ -34,7 +36,8 @@ fn all(session: &Session) -> Vec<(String, AssignmentSource)> {
     own.into_iter().chain(BUILT_IN.iter().map(|it| (it.title.to_owned(), source(it)))).collect()
 }
 
-fn open_link(title: String, fragment: String, dispatch: &Callback<Input>) -> Html {
+fn open_link(title: String, assignment: &AssignmentSource, dispatch: &Callback<Input>) -> Html {
+    let fragment = address_of(assignment);
     app_link(dispatch, fragment.clone(), AssignmentMessage::Open(fragment), title)
 }
 
@@ -42,9 +45,9 @@ pub fn practice_column(session: &Session, algorithm: Option<&str>, dispatch: &Ca
     let is_listed = |assignment: &AssignmentSource| {
         algorithm.is_none_or(|id| BUILT_IN.iter().any(|it| it.algorithm == id && source(it) == *assignment))
     };
-    let rows = all(session).into_iter().filter(|(_, it)| is_listed(it)).filter_map(|(title, assignment)| {
+    let rows = all(session).into_iter().filter(|(_, it)| is_listed(it)).map(|(title, assignment)| {
         let status = session.workspace.assignments.solution_of(&assignment).map(Solution::status);
-        Some(row(open_link(title, assignment_link(&assignment).ok()?, dispatch), status.unwrap_or_default()))
+        row(open_link(title, &assignment, dispatch), status.unwrap_or_default())
     });
     column("Programming assignments", rows.collect())
 }
@@ -52,13 +55,14 @@ pub fn practice_column(session: &Session, algorithm: Option<&str>, dispatch: &Ca
 pub fn teach_list(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let send = dispatch.clone();
     let write = move |_| {
-        send.emit(AssignmentMessage::Open(built_in_link(EXAMPLE)).into());
+        send.emit(AssignmentMessage::Open(address_of(&AssignmentSource::BuiltIn(EXAMPLE.to_owned()))).into());
         send.emit(AssignmentMessage::Adapt.into());
     };
-    let rows = all(session).into_iter().filter_map(|(title, assignment)| {
-        let fragment = assignment_link(&assignment).ok()?;
-        let copy = copy_button(link, "Copy link", &format!("{title} (programming)"), &fragment);
-        Some(html! { <li>{ open_link(title, fragment, dispatch) }{ copy }</li> })
+    let rows = all(session).into_iter().map(|(title, assignment)| {
+        let fragment = assignment_link(&assignment).ok();
+        let copy =
+            fragment.map(|fragment| copy_button(link, "Copy link", &format!("{title} (programming)"), &fragment));
+        html! { <li>{ open_link(title, &assignment, dispatch) }{ copy }</li> }
     });
     html! {
         <section aria-label="Programming assignments">
@@ -84,8 +88,7 @@ fn GradeFiles(props: &Props) -> Html {
     let on_chosen = Callback::from(move |files: Vec<File>| {
         let index = chosen.cast::<HtmlSelectElement>().and_then(|list| usize::try_from(list.selected_index()).ok());
         let Some((_, assignment)) = index.and_then(|index| assignments.get(index)).cloned() else { return };
-        let dispatch = dispatch.clone();
-        wasm_bindgen_futures::spawn_local(async move { dispatch.emit(read_class(assignment, files).await) });
+        wasm_bindgen_futures::spawn_local(grade_class(assignment, files, dispatch.clone()));
     });
     html! {
         <div class="tile grade-files">
@@ -108,13 +111,14 @@ fn path_of(file: &File) -> String {
     path.and_then(|path| Some(path.split_once('/')?.1.to_owned())).unwrap_or_else(|| file.name())
 }
 
-async fn read_class(assignment: AssignmentSource, files: Vec<File>) -> Input {
+async fn grade_class(assignment: AssignmentSource, files: Vec<File>, dispatch: Callback<Input>) {
+    let say = |text| dispatch.emit(PanelMessage::Say(text).into());
     let mut files: Vec<(String, File)> = files.into_iter().map(|file| (path_of(&file), file)).collect();
     files.retain(|(path, _)| !path.split('/').any(|name| name.starts_with('.')));
+    let skipped: Vec<_> = files.extract_if(.., |(path, _)| !path.to_lowercase().ends_with(".orr")).collect();
     if !(1..=MAX_FILES).contains(&files.len()) {
         let count = files.len();
-        return PanelMessage::Say(format!("You chose {count} files. Choose at least 1 and at most {MAX_FILES}."))
-            .into();
+        return say(format!("Orrery found {count} .orr files. Choose at least 1 and at most {MAX_FILES}."));
     }
     files.sort_by(|one, other| one.0.cmp(&other.0));
     let mut programs = Vec::new();
@@ -123,8 +127,17 @@ async fn read_class(assignment: AssignmentSource, files: Vec<File>) -> Input {
             true => Err("it is too large to be a program".to_owned()),
             false => browser::read_file_text(&file).await.map_err(|error| error.to_string()),
         };
+        if text.as_ref().is_ok_and(|text| AssignmentSource::of_text(text) == assignment) {
+            continue;
+        }
         let work = text.map(|source| ProgramWork { assignment: assignment.clone(), source });
         programs.push((path.trim_end_matches(".orr").to_owned(), work));
     }
-    AssignmentMessage::GradeFiles(programs).into()
+    dispatch.emit(AssignmentMessage::GradeFiles(programs).into());
+    if let Some((first, _)) = skipped.first() {
+        say(format!(
+            "Only .orr files are graded, so Orrery skipped {}, starting with {first}.",
+            counted(skipped.len(), "file", "files")
+        ));
+    }
 }

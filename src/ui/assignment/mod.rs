@@ -6,24 +6,22 @@ mod task;
 
 pub use lists::{practice_column, teach_list};
 
-use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::assignment::{AssignmentSource, BUILT_IN, SourceFile};
 use crate::session::assignment::check::Check;
 use crate::session::assignment::desk::Desk;
 use crate::session::route::{Page, Route};
-use crate::session::{AssignmentMessage, Input, Pane, PanelMessage, Session, StoreStatus};
-use crate::ui::app::{App, AppMessage};
+use crate::session::{AssignmentMessage, Input, LinkFor, Pane, Session, StoreStatus};
+use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::calm::HEADING_ID;
 use crate::ui::learn::summary::name_field;
-use crate::ui::panels::share::base_url;
 use crate::ui::widgets::buttons::{on_click_send, on_follow_send};
 use crate::ui::write::{EditAction, Editor, Reference};
 
-pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
-    let session = &*app.session.borrow();
+pub fn page(shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
+    let session = &*shared.borrow();
     let Some(desk) = &session.workspace.assignments.open else { return html! {} };
     let pane = if desk.pane == Pane::Counterexample && desk.run().is_none() { Pane::Task } else { desk.pane };
     let shows = match pane {
@@ -41,13 +39,13 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
                 if desk.run().is_some() { { tab("Counterexample", Pane::Counterexample, pane == Pane::Counterexample, dispatch) } }
             </div>
             { task::pane(desk) }
-            { code(session, desk, dispatch) }
+            { code(shared, desk, dispatch) }
             if let Some((run, _)) = desk.run() {
-                { counterexample::pane(&app.session, desk, run, dispatch) }
+                { counterexample::pane(shared, desk, run, dispatch) }
             } else {
                 <section class="assignment-task is-beside" aria-label="Requirements" tabindex="0">{ task::requirements(desk) }</section>
             }
-            { footer(app, desk, link, dispatch) }
+            { footer(session, desk, dispatch) }
         </div>
     }
 }
@@ -80,15 +78,22 @@ fn heading(desk: &Desk, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-fn code(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
+fn code(shared: &SharedSession, desk: &Desk, dispatch: &Callback<Input>) -> Html {
+    let session = &*shared.borrow();
     let (assignments, (file, text)) = (&session.workspace.assignments, desk.edited());
     let is_program = file == SourceFile::Submission;
     let is_read_only = !is_program && !desk.solution.is_author;
-    let send = dispatch.clone();
+    let (send, shared, opened) = (dispatch.clone(), shared.clone(), assignments.opened);
     let on_action = Callback::from(move |action| {
         send.emit(Input::from(match action {
-            EditAction::SetText(text) | EditAction::Close(text) if is_program => AssignmentMessage::SetProgram(text),
-            EditAction::SetText(text) | EditAction::Close(text) => AssignmentMessage::SetSpecification(text),
+            // The editor may outlive its assignment by a moment.
+            _ if shared.borrow().workspace.assignments.opened != opened => return,
+            EditAction::SetText(text) | EditAction::Close(text) | EditAction::Remove(text) if is_program => {
+                AssignmentMessage::SetProgram(text)
+            }
+            EditAction::SetText(text) | EditAction::Close(text) | EditAction::Remove(text) => {
+                AssignmentMessage::SetSpecification(text)
+            }
             EditAction::SelectLine(line) => AssignmentMessage::FindLine(line),
             EditAction::ApplyCorrection => AssignmentMessage::ApplyCorrection,
             EditAction::Leave => return,
@@ -115,28 +120,18 @@ fn code(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
             { for [editor] }
             <div class="script-foot">
                 <Reference />
-                <button type="button" class="wide" onclick={move |_| _ = browser::download(&name, "text/plain", &text)}>{ "Download" }</button>
+                <button type="button" class="wide" onclick={move |_| _ = browser::download(&name, "application/octet-stream", &text)}>{ "Download" }</button>
                 if is_read_only {
                     <button type="button" class="wide" onclick={on_click_send(dispatch, AssignmentMessage::Adapt)}>{ "Adapt it for your class" }</button>
+                } else if desk.solution.is_author {
+                    <button type="button" class="wide boxed" onclick={on_click_send(dispatch, AssignmentMessage::CopyLink(LinkFor::Students))}>{ "Copy the link for students" }</button>
                 }
             </div>
         </section>
     }
 }
 
-/// Copies the teacher's or the student's link. It is made on the click, because packing it takes a moment.
-fn copy_link(session: &Session) -> AppMessage {
-    let desk = session.workspace.assignments.open.as_ref();
-    let fragment = desk.and_then(|desk| match desk.solution.is_author {
-        true => desk.link.clone(),
-        false => desk.solution.work().to_link(&session.workspace.learning.learner_name).ok(),
-    });
-    let refusal = PanelMessage::Say("This is too long for a link. Download it, and send the file instead.".to_owned());
-    fragment.map_or(AppMessage::Session(refusal.into()), |fragment| AppMessage::CopyToClipboard(base_url() + &fragment))
-}
-
-fn footer(app: &App, desk: &Desk, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
-    let (session, is_author) = (app.session.clone(), desk.solution.is_author);
+fn footer(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
     let (label, message) = match desk.check.as_ref().is_some_and(Check::is_running) {
         true => ("Cancel the check", AssignmentMessage::Cancel),
         false => ("Check all stages", AssignmentMessage::Check),
@@ -149,15 +144,9 @@ fn footer(app: &App, desk: &Desk, link: &Scope<App>, dispatch: &Callback<Input>)
                 }
                 <button type="button" class="wide primary" onclick={on_click_send(dispatch, message)}>{ label }</button>
             </div>
-            if is_author {
-                <p class="foot-hint">{ "The link has the specification, but not your program. It changes with every edit." }</p>
-            } else {
-                <p class="foot-hint">{ desk.progress_text() }</p>
-                { name_field(&app.session.borrow(), dispatch) }
-            }
-            <button type="button" class="wide" disabled={desk.assignment.is_none()} onclick={link.callback(move |_| copy_link(&session.borrow()))}>
-                { if is_author { "Copy the link for students" } else { "Copy the submission link" } }
-            </button>
+            <p class="foot-hint">{ desk.progress_text() }</p>
+            { name_field(session, dispatch) }
+            <button type="button" class="wide" onclick={on_click_send(dispatch, AssignmentMessage::CopyLink(LinkFor::Teacher))}>{ "Copy the submission link" }</button>
         </div>
     }
 }

@@ -317,7 +317,7 @@ impl Address {
             Page::Home => return Some(browser::path()),
             Page::Lab => Some(session.workspace.labs.link.clone()),
             Page::StudentId => session.workspace.learning.awaiting_id.as_ref().map(|homework| homework.link.clone()),
-            Page::Assignment => Some(session.workspace.assignments.open.as_ref()?.link.clone().unwrap_or_default()),
+            Page::Assignment => Some(session.workspace.assignments.open.as_ref()?.address.clone()),
             Page::Draw => session.workspace.drawing.worksheet_link(),
             _ => None,
         };

@@ -31,7 +31,7 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
         Page::Idea => learn::idea_page(session, dispatch).unwrap_or_default(),
         Page::Problem => super::problem::page(session, &app.palette.colours, dispatch).unwrap_or_default(),
         Page::Summary => summary::page(session, link, dispatch),
-        Page::Assignment => assignment::page(app, link, dispatch),
+        Page::Assignment => assignment::page(&app.session, dispatch),
         Page::Lab => lab::page(&app.session, dispatch),
         Page::Teach => teach::page(session, link, dispatch),
         Page::Lecture => lectures::page(session, link, dispatch),

@@ -145,6 +145,7 @@ pub fn needs_no_run(command: &Input) -> bool {
     match command {
         Input::Go(_)
         | Input::Problem(_)
+        | Input::Assignment(_)
         | Input::Work(_)
         | Input::Released(Lesson(_) | Challenge(_) | Draw(_) | Read(_)) => true,
         Input::Released(SessionMessage::Lab(message)) => !matches!(message, LabMessage::TooLate(_)),

@@ -11,7 +11,8 @@ use super::{lifetime, tab};
 use crate::session::{FileRequest, Input, PanelMessage, Session, WorkMessage, connect_store, save_changes};
 use crate::store::{Backend, Backup, StorageError};
 use crate::ui::app::SharedSession;
-use crate::ui::browser::browser;
+use crate::ui::browser::{browser, clipboard};
+use crate::ui::panels::share::base_url;
 
 /// Text fields that hold the user's work, but only report it when they lose the focus.
 const LATE_FIELDS: &str = ":is(.exercise, .draw) input:focus:not([type=checkbox])";
@@ -77,6 +78,7 @@ impl Saving {
                 lifetime::note_export();
                 dispatch.emit(WorkMessage::Refresh.into());
             }
+            Some(FileRequest::CopyLink(fragment)) => clipboard::copy(base_url() + &fragment, "Copied.", dispatch),
             Some(FileRequest::ChooseBackup) => self.file_dialog = choose_backup(dispatch.clone()),
             None => {}
         }

@@ -31,6 +31,8 @@ pub enum EditAction {
     SetText(String),
     /// The page is about to close with this text in the editor.
     Close(String),
+    /// The user has gone to another page before this text was sent.
+    Remove(String),
     SelectLine(u16),
     Leave,
     ApplyCorrection,
@@ -126,6 +128,12 @@ impl Component for Editor {
                 self.handle_key(ctx, &event);
                 false
             }
+        }
+    }
+
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        if self.submit_timer.is_some() {
+            ctx.props().on_action.emit(EditAction::Remove(self.text.clone()));
         }
     }
 

@@ -26,12 +26,17 @@ pub fn program_editor(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
     let foot = footer(&view, dispatch);
     // This is always one node. Otherwise Yew would rebuild the editor when it appears, and the editor would lose focus.
     let controls = if view.is_choosing_program { Html::default() } else { scenarios::controls(&session, dispatch) };
-    let on_action = dispatch.reform(|action| match action {
-        EditAction::SetText(text) => WriteMessage::SetText(text).into(),
-        EditAction::Close(text) => WorkMessage::SaveUnsubmitted(text).into(),
-        EditAction::SelectLine(line) => WriteMessage::SelectLine(line).into(),
-        EditAction::Leave => WriteMessage::DeselectLine.into(),
-        EditAction::ApplyCorrection => WriteMessage::ApplyCorrection.into(),
+    let send = dispatch.clone();
+    let on_action = Callback::from(move |action| {
+        send.emit(match action {
+            // The session may have another run by now.
+            EditAction::Remove(_) => return,
+            EditAction::SetText(text) => WriteMessage::SetText(text).into(),
+            EditAction::Close(text) => WorkMessage::SaveUnsubmitted(text).into(),
+            EditAction::SelectLine(line) => WriteMessage::SelectLine(line).into(),
+            EditAction::Leave => WriteMessage::DeselectLine.into(),
+            EditAction::ApplyCorrection => WriteMessage::ApplyCorrection.into(),
+        })
     });
     Some(html! {
         <section key="script" class="script" aria-label="Program">
