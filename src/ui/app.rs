@@ -104,6 +104,14 @@ pub fn render() {
     }
 }
 
+/// Tells the style sheets whether a lesson's strip is above the page. Asking with `:has()` would slow down every step.
+fn note_strip() -> Option<bool> {
+    let page = browser::element("page")?;
+    let mut children = std::iter::successors(page.first_element_child(), web_sys::Element::next_element_sibling);
+    let has_strip = children.any(|child| child.matches(".lesson, .exam-back") == Ok(true));
+    page.toggle_attribute_with_force("data-has-strip", has_strip).ok()
+}
+
 /// Opens Charts beside a playground that is about load, if the window has room for them.
 fn open_usual_tool(session: &mut Session) {
     if session.is_live() && shows_load(session) && browser::matches_media(WIDE_WINDOW_QUERY) {
@@ -222,6 +230,7 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.rendered_at = browser::now_ms();
+        note_strip();
         let page = (self.session.borrow().current_route().page, self.session.borrow().shows_loading());
         let is_new_page = self.last_page.replace(page) != Some(page);
         if is_new_page {
@@ -392,9 +401,9 @@ impl Component for App {
                 audience::page_classes(&full_session)
             ),
         };
-        let (calm_page, announcement) = match shows_run {
+        let (calm_page, run_class, announcement) = match shows_run {
             true => calm::page(self, link, &dispatch),
-            false => (html! {}, full_session.feedback.spoken.clone()),
+            false => (html! {}, Classes::new(), full_session.feedback.spoken.clone()),
         };
         html! {
             <>
@@ -404,7 +413,7 @@ impl Component for App {
             if !self.waiting_for_tools.is_empty() {
                 <p class="arriving" role="status">{ "Loading …" }</p>
             }
-            <div class={classes!("main", if is_page { "is-page" } else { "is-simple" }, class, (shows_run && full_session.open_tool().is_some()).then_some("has-drawer"))}>
+            <div class={classes!("main", if is_page { "is-page" } else { "is-simple" }, class, run_class)}>
                 // While a panel is open, neither the keyboard nor a screen reader reaches the page under it.
                 <div key={if is_page { "page" } else if is_loading { "coming" } else { "run" }} class="under" inert={is_covered}>
                     if let Some(watching) = watching.filter(|_| is_home) {

@@ -75,6 +75,7 @@ pub struct Drawer {
     pub contents: fn(&Session, Tool, &Callback<Input>) -> Html,
     /// The controls that lie over the Timeline.
     pub timeline_controls: fn(&Shown, &Callback<Input>) -> Html,
+    pub page_classes: fn(&Shown) -> Classes,
     /// The one setting that a playground also shows beside its headline. It needs the parser.
     pub main_choice: fn(&Shown, &Callback<Input>) -> Option<Html>,
 }
@@ -84,7 +85,7 @@ pub struct Tools {
     /// Strip above the page.
     pub top_strip: fn(&App, &Callback<Input>) -> Html,
     /// A result that takes the place of the picture.
-    pub result: fn(&App, &Callback<Input>) -> Html,
+    pub result: fn(&App, &Callback<Input>) -> Option<Html>,
     /// Presenter's controls over the pictures.
     pub presenter_overlay: fn(&App, &Callback<Input>) -> Html,
     /// A page other than the run's, and its title.
@@ -200,6 +201,7 @@ pub fn install_drawer() {
     DRAWER.set(Some(&Drawer {
         contents: drawer::contents,
         timeline_controls: drawer::timeline::controls,
+        page_classes: drawer::timeline::page_classes,
         main_choice: playground::main_choice,
     }));
 }

@@ -135,6 +135,8 @@ test("Steps folds away the requests that a process would refuse, and gives the r
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await press(page, "End");
   const refusal = page.locator(".tray li", { hasText: "write x=8 at A" }).getByText("only the leader accepts");
+  await page.locator(".tray summary", { hasText: /^\d+ more/ }).click();
+  assert.equal(await page.locator(".tray details kbd").first().textContent(), "6");
   await page.locator(".tray").getByRole("button", { name: "write x=8 at B" }).waitFor();
   assert.equal(await refusal.count(), 0);
   await page.getByText("Not possible now, and why").click();

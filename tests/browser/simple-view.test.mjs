@@ -159,6 +159,9 @@ test("“What if…?” crashes a process, adds one, and disables a rule", async
   await menu.locator("summary").press("Enter");
   await press(page, "Escape");
   assert.equal(await menu.getAttribute("open"), null);
+  await menu.locator("summary").press("Enter");
+  await page.locator(".canvas-marks button").last().focus();
+  assert.equal(await menu.getAttribute("open"), null, "the menu could cover the focus");
   await choose("C crashes");
   assert.match(await story(page), /^Crash C/m);
   await choose("there is one more process");

@@ -12,6 +12,7 @@ use crate::scene::draw::path::Rect;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{Input, SelectionMessage};
 use crate::ui::browser::browser;
+use crate::ui::widgets::menu;
 
 /// Id of the popover, which takes the focus when one of these buttons opens it.
 pub const POPOVER_ID: &str = "touched";
@@ -43,9 +44,13 @@ pub fn container(on_focus: Callback<FocusEvent>, dispatch: &Callback<Input>) -> 
             }
         });
     });
+    let onfocusin = on_focus.reform(|event| {
+        menu::close_open();
+        event
+    });
     html! {
         <div id={CONTAINER_ID} class="canvas-marks" role="group" aria-label="Processes and messages" {onclick}
-            onfocusin={on_focus.clone()} onfocusout={on_focus}></div>
+            {onfocusin} onfocusout={on_focus}></div>
     }
 }
 

@@ -58,8 +58,8 @@ pub struct WatchParts {
     pub announcement: String,
 }
 
-/// The page, and what a screen reader announces about it.
-pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, String) {
+/// The page, the classes that describe it to the style sheets, and what a screen reader announces about it.
+pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, Classes, String) {
     let (session, canvas, tooltip) = (&*app.session.borrow(), &app.calm_canvas, &app.tooltip);
     // While a question is open, this holds nothing that comes later.
     let shown = session.visible();
@@ -71,6 +71,14 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
         false => (watching.watch_parts)(session, dispatch),
     });
     let parts = parts.unwrap_or_else(|| question_parts(session, dispatch));
+    let result = tools.and_then(|tools| (tools.result)(app, dispatch));
+    let class = classes!(
+        result.is_some().then_some("has-result"),
+        parts.beside.is_some().then_some("has-beside"),
+        session.open_tool().map(|_| "has-drawer"),
+        (session.is_live() && in_frame.is_none()).then_some("is-playground"),
+        tools::drawer().map(|drawer| (drawer.page_classes)(session.calm_run()))
+    );
     let state = spoken_state(session);
     let announcement = match parts.announcement {
         // A playground's headline stays long enough to be read aloud.
@@ -93,7 +101,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                     } else if session.is_live() && session.selection.selection.hit().is_some() {
                         <p id={POPOVER_ID} class="popover is-loading" role="status">{ "Loading the menu…" }</p>
                     }
-                    if let Some(tools) = tools { { (tools.result)(app, dispatch) } }
+                    if let Some(result) = result { { result } }
                     { parts.overlay }
                     <div id={sheet::SCROLLER_ID} class="picture">
                         <canvas ref={canvas.clone()} role="img" aria-label={format!("{} up to the current step", shown.card().name)} aria-describedby={sheet::DESCRIPTION_ID}
@@ -119,7 +127,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
             }
         </>
     };
-    (page, announcement)
+    (page, class, announcement)
 }
 
 /// The parts of the page for a question.

@@ -13,7 +13,9 @@ use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::icon::{coloured_icon, icon};
 
-/// These rows have a number key, and the others are folded away.
+/// This many rows fit a laptop's screen, and the others are folded away.
+const OPEN_ROWS: usize = 5;
+/// This many have a number key.
 const NUMBERED_ROWS: usize = 9;
 
 pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
@@ -25,7 +27,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         Row { hue: message.map_or(Hue::Slate, |message| palette.hue(message)), is_selected, choice }
     });
     let (mut rows, blocked): (Vec<Row>, Vec<Row>) = rows.partition(|row| row.choice.possible);
-    let later = rows.split_off(rows.len().min(NUMBERED_ROWS));
+    let later = rows.split_off(rows.len().min(OPEN_ROWS));
     let has_many_more =
         shown.lens.process.is_none() && shown.world().pending().len() > rows.len() + later.len() + blocked.len();
     let later_summary = format!("{} more{}", later.len(), if has_many_more { ", of many" } else { "" });
@@ -43,15 +45,15 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     }
                 </p>
             }
-            <Rows {rows} is_numbered=true dispatch={dispatch.clone()} />
+            <Rows {rows} skipped=0 dispatch={dispatch.clone()} />
             if !later.is_empty() {
                 <Disclosure class="tool-fold" summary={html! { later_summary }}>
-                    <Rows rows={later} is_numbered=false dispatch={dispatch.clone()} />
+                    <Rows rows={later} skipped={OPEN_ROWS} dispatch={dispatch.clone()} />
                 </Disclosure>
             }
             if !blocked.is_empty() {
                 <Disclosure class="tool-fold" summary={html! { "Not possible now, and why" }}>
-                    <Rows rows={blocked} is_numbered=false dispatch={dispatch.clone()} />
+                    <Rows rows={blocked} skipped={NUMBERED_ROWS} dispatch={dispatch.clone()} />
                 </Disclosure>
             }
         </section>
@@ -69,7 +71,8 @@ struct Row {
 #[derive(PartialEq, Properties)]
 struct Props {
     rows: Vec<Row>,
-    is_numbered: bool,
+    /// The number of rows before these.
+    skipped: usize,
     dispatch: Callback<Input>,
 }
 
@@ -110,10 +113,10 @@ impl Component for Rows {
 impl Rows {
     fn possible_row(&self, key: Key, index: usize, row: &Row, ctx: &Context<Self>) -> Html {
         let (choice, dispatch) = (&row.choice, &ctx.props().dispatch);
-        let is_numbered = ctx.props().is_numbered;
+        let number = ctx.props().skipped + index + 1;
         let has_buttons = self.active == index;
         let class = classes!(
-            (index == 0 && is_numbered).then_some("first"),
+            (number == 1).then_some("first"),
             choice.message.map(|_| "is-message"),
             choice.message.filter(|_| has_buttons).map(|_| "has-buttons"),
             row.is_selected.then_some("is-selected")
@@ -122,7 +125,7 @@ impl Rows {
         let onfocusin = ctx.link().callback(move |_| index);
         html! {
             <li {key} {class} {onpointerover} {onfocusin}>
-                <kbd class="kbd">{ if is_numbered { (index + 1).to_string() } else { String::new() } }</kbd>
+                <kbd class="kbd">{ if number <= NUMBERED_ROWS { number.to_string() } else { String::new() } }</kbd>
                 { row_icon(choice.kind, row.hue) }
                 <button type="button" class="what" onclick={on_click_send(dispatch, ActMessage::Action(choice.action.clone()))}>{ choice.text.clone() }</button>
                 <small>{ choice.note.clone() }</small>

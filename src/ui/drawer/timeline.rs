@@ -75,6 +75,21 @@ fn has_zoom_control(shown: &Shown) -> bool {
     (shown.open_tool().is_some() || shown.diagram.zoom != Zoom::Usual) && !is_stacked(shown)
 }
 
+/// The classes that tell the rest of the page which of these controls are there.
+pub fn page_classes(shown: &Shown) -> Classes {
+    if shown.picture() != Picture::Timeline || is_stacked(shown) {
+        return Classes::new();
+    }
+    classes!(has_zoom_control(shown).then_some("has-zoom"), has_own_cut(shown).then_some("has-cut"))
+}
+
+/// Whether the user has drawn a cut, as opposed to being asked for one.
+fn has_own_cut(shown: &Shown) -> bool {
+    shown.causality.cut.is_some()
+        && !shown.withholds_tools()
+        && shown.question_view().is_none_or(|question| question.cut.is_none())
+}
+
 /// The controls that lie over the Timeline.
 pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if shown.picture() != Picture::Timeline || is_stacked(shown) {
@@ -100,8 +115,7 @@ pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 
 /// A slider over each handle of the cut, for the keyboard.
 fn cut_handles(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let is_asked = shown.withholds_tools() || shown.question_view().is_some_and(|question| question.cut.is_some());
-    let Some(cut) = shown.causality.cut.as_ref().filter(|_| !is_asked) else { return html! {} };
+    let Some(cut) = shown.causality.cut.as_ref().filter(|_| has_own_cut(shown)) else { return html! {} };
     let lanes = shown.view.looks.lanes.lanes(shown.recording().plan().processes);
     let lanes = if lanes.len() > MAX_SLIDERS { vec![shown.cut_handle_process()] } else { lanes };
     let order = shown.recording().causal_order();

@@ -70,7 +70,7 @@ pub fn panel(
 }
 
 /// A result that needs more room than the drawer has, with the chip that brings the picture back.
-pub fn result(app: &App, dispatch: &Callback<Input>) -> Html {
+pub fn result(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
     let session = &*app.session.borrow();
     let hidden = drawer::hidden_notice(session.visible(), session.view.panel, dispatch);
     let (name, content) = match session.view.panel {
@@ -81,9 +81,9 @@ pub fn result(app: &App, dispatch: &Callback<Input>) -> Html {
             let canvas_inputs = (&app.session, &app.palette.colours);
             ("Client history", hidden.unwrap_or_else(|| history::panel(session, canvas_inputs, dispatch)))
         }
-        _ => return html! {},
+        _ => return None,
     };
-    html! {
+    Some(html! {
         // The key resets the scroll position when another result opens.
         <section key={session.view.panel as usize} class="panel result" aria-label={name}>
             <div class="panel-head">
@@ -94,7 +94,7 @@ pub fn result(app: &App, dispatch: &Callback<Input>) -> Html {
             </div>
             <div class="panel-body">{ content }</div>
         </section>
-    }
+    })
 }
 
 fn slides_section(link: &Scope<App>) -> Html {

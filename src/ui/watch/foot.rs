@@ -22,6 +22,9 @@ use crate::ui::widgets::menu;
 /// Id of the button at the bottom right, which continues the run or opens the next one.
 const CONTINUE_BUTTON_ID: &str = "continue";
 
+/// With more key events than this, their labels alternate between two rows.
+const MAX_LABELS_IN_ROW: usize = 6;
+
 /// Speeds on offer, by their indices in [`SPEEDS`], with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
@@ -146,7 +149,7 @@ pub fn story_timeline(shown: &Session, view: &WatchView, dispatch: &Callback<Inp
         }
     };
     let stops: Vec<String> = view.milestones.iter().map(|stop| stop.event.to_string()).collect();
-    html! { <ol id={TIMELINE_ID} data-stops={stops.join(" ")} class="story" aria-label="Key events">{ for view.milestones.iter().enumerate().map(stop) }</ol> }
+    html! { <ol id={TIMELINE_ID} data-stops={stops.join(" ")} class={classes!("story", (stops.len() > MAX_LABELS_IN_ROW).then_some("is-crowded"))} aria-label="Key events">{ for view.milestones.iter().enumerate().map(stop) }</ol> }
 }
 
 fn stop_button((stop, is_now, names): &(MilestoneView, bool, Rc<[String]>), dispatch: &Callback<Input>) -> Html {

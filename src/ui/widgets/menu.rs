@@ -15,6 +15,11 @@ pub fn close_enclosing(event: &Event) {
     }
 }
 
+/// Closes the menu that is open, so that it can't cover what has just taken the focus.
+pub fn close_open() -> Option<()> {
+    web_sys::window()?.document()?.query_selector(".foot-menu[open]").ok()??.remove_attribute("open").ok()
+}
+
 /// Handles a key in a menu: Escape closes it.
 pub fn close_on_escape(event: KeyboardEvent) {
     if event.key() == "Escape" {
