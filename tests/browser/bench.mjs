@@ -9,6 +9,7 @@ import { gzipSync } from "node:zlib";
 import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, openTool, orrery, painted, serve, start } from "./harness.mjs";
 import { assignments } from "./bench-assignments.mjs";
 import { playgroundFrames } from "./bench-playground.mjs";
+import { problems } from "./bench-problems.mjs";
 import { shippedStory } from "./texts.mjs";
 
 const option = (name, usual) =>
@@ -811,6 +812,7 @@ const MEASURES = [
   watching,
   playground,
   assignments,
+  problems,
   sweep,
   slider,
   gossip,

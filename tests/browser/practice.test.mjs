@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, overflow, ready, start } from "./harness.mjs";
+import { axe, open, orrery, overflow, painted, ready, start } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -64,6 +64,8 @@ test("a misconception is named, can be stepped through, and is remembered after 
   await page.reload();
   await ready(page);
   assert.equal(await page.locator("[name=b2]").inputValue(), "210");
+  await typeAnswers(page, "100 010 001 200 210 101 220 002 221 012");
+  await headline(page, "Not quite. At b2, you lost what the receiver already knew.");
   await typeAnswers(page, "100 010 001 200 220 301 230 002 233 242");
   await headline(page, "Correct.");
   await choose(page, "New problem");
@@ -106,11 +108,11 @@ test("cuts, graphs, orders, and logs are clicked on a phone, and a run leads bac
 
 test("moves that don't break the algorithm are explained, and the solution's run fits the window", async (t) => {
   const page = await visit(t, "/#practice=break/1/0");
-  await page.getByText("Conventions.").waitFor();
+  await page.getByText(/Conventions.*A starts the commit at 0.ms/).waitFor();
   await page.getByText("Make a move", { exact: true }).click();
   await page.getByRole("button", { name: /^Crash/ }).nth(1).click();
   await choose(page, "Check");
-  await page.getByText("Your run never reaches the changed rule.").waitFor();
+  await page.getByText("With your moves, the changed rule makes no difference.").waitFor();
   await choose(page, "Step through the solution");
   await button(page, "Back to the problem").waitFor();
   const bar = await page.locator(".foot").boundingBox();
@@ -120,6 +122,30 @@ test("moves that don't break the algorithm are explained, and the solution's run
   await page.getByText("The property is violated at 110 ms.").waitFor();
   await choose(page, "Restore the rule");
   await button(page, "Back to the problem").waitFor();
+});
+
+test("a move that breaks the algorithm is called correct before the run has played", async (t) => {
+  const page = await visit(t, "/#practice=break/1/33", { reducedMotion: false });
+  await orrery(page, "seek", 3);
+  await page.getByText("Make a move", { exact: true }).click();
+  await page.getByRole("button", { name: /^Delay.*(B.*A.*MARKER|MARKER.*B.*A)/ }).first().click();
+  await painted(page);
+  assert.match(await page.getByRole("heading", { level: 1 }).innerText(), /^Correct/);
+});
+
+test("a long schedule fits a low window, and its hint still counts after a reload", async (t) => {
+  const page = await visit(t, "/#practice=schedule/1/31", { height: 600 });
+  const [table, bar] = [await page.getByRole("table").boundingBox(), await page.locator(".foot").boundingBox()];
+  assert.ok(table.y + table.height <= bar.y, "the bar hides the last steps");
+  await page.getByText("The schedule has 9 steps").waitFor();
+  await go(page, "#practice=schedule/1/0");
+  await page.getByText("Problem 0").waitFor();
+  await choose(page, "Hint");
+  await painted(page);
+  await page.reload();
+  await ready(page);
+  await choose(page, "T1→T2", "T3→T1", "yes", "T3", "T1", "T2", "Check");
+  assert.equal(await page.locator(".exam-record").getByRole("img").getAttribute("aria-label"), "correct with a hint");
 });
 
 test("an algorithm's tab shows what is due, the search opens a type, and a lesson has problems", async (t) => {

@@ -20,6 +20,9 @@ pub(in crate::session) struct TypedBlanks {
     lesson: String,
     beat: usize,
     texts: Vec<String>,
+    /// Whether the hint of a generated problem was opened.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    hinted: bool,
 }
 
 pub(super) fn clean_blank(text: &str) -> String {
@@ -41,16 +44,24 @@ impl Learning {
             .collect()
     }
 
+    pub(super) fn was_hinted(&self, lesson: &str, beat: usize) -> bool {
+        self.typed_in(lesson, beat).any(|typed| typed.hinted)
+    }
+
     /// Saves the blanks of the open beat, unless they are solved or are being filled in for an audience.
     pub(super) fn save_typed_blanks(&mut self, shown: &Shown) {
         let Some(open) = self.open.as_ref().filter(|open| open.phase == Phase::Open && shown.view.presenting.is_none())
         else {
             return;
         };
-        let typed =
-            TypedBlanks { lesson: open.lesson_id.clone(), beat: open.beat_index, texts: open.blank_texts.clone() };
+        let typed = TypedBlanks {
+            lesson: open.lesson_id.clone(),
+            beat: open.beat_index,
+            texts: open.blank_texts.clone(),
+            hinted: open.problem.as_ref().is_some_and(|problem| problem.has_seen_hint),
+        };
         self.forget_typed_blanks();
-        if typed.texts.iter().any(|text| !text.is_empty()) {
+        if typed.hinted || typed.texts.iter().any(|text| !text.is_empty()) {
             let mut problems =
                 self.typed_blanks.items().iter().filter(|saved| saved.lesson.starts_with(PRACTICE_LINK_PREFIX));
             let oldest = problems.nth(MAX_UNFINISHED_PROBLEMS - 1).cloned();

@@ -116,8 +116,8 @@ impl Learning {
             LessonMessage::Next => return self.go_to_beat(|beat| beat + 1, shown),
             LessonMessage::Previous => return self.go_to_beat(|beat| beat.saturating_sub(1), shown),
             LessonMessage::Again => {
-                self.reset_problem(shown);
                 self.forget_typed_blanks();
+                self.reset_problem(shown);
                 return self.go_to_beat(|beat| beat, shown);
             }
             LessonMessage::Leave if self.is_at_problem(shown) && shown.view.presenting.is_none() => {
@@ -128,6 +128,7 @@ impl Learning {
                 if let Some(open) = self.shown_beat(shown) {
                     open.shows_hint = !open.shows_hint;
                     open.problem.iter_mut().for_each(|problem| problem.has_seen_hint = true);
+                    self.save_typed_blanks(shown);
                 }
             }
             LessonMessage::Fill(index, text) => {
@@ -310,6 +311,9 @@ impl Learning {
         };
         if let Some(earlier) = self.open.take().filter(|_| shown.view.presenting.is_none()) {
             open.resume_problem(earlier);
+        }
+        if let Some(problem) = &mut open.problem {
+            problem.has_seen_hint |= self.was_hinted(&lesson.id, index);
         }
         self.open = Some(open);
         Ok(Response::of(SessionChange::OpenRun(Box::new(next)))

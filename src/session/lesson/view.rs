@@ -195,7 +195,9 @@ impl Learning {
             hint: None,
             exercise: ExerciseView::Answer,
         };
-        let told = |told: &String| (open.phase == Phase::Told).then(|| told.clone());
+        // A problem's Check button goes away once the goal is reached, so its verdict doesn't wait for the playback.
+        let is_told = open.phase == Phase::Told || (open.phase == Phase::Running && open.problem.is_some());
+        let told = |told: &String| is_told.then(|| told.clone());
         let hint = |hint: &String| (open.phase == Phase::Open).then(|| open.shows_hint.then(|| hint.clone()));
         match beat.exercise()? {
             Exercise::Do(_, task) => {

@@ -124,6 +124,7 @@ fn build(schedule: &[Access]) -> Problem {
     };
     let order_rule = "In a serial order, every edge points forward. In a cycle, each transaction has an edge to the \
                       next.";
+    let caption = format!("The schedule has {} steps", schedule.len());
     Problem {
         ask: "Is this schedule serializable?".to_owned(),
         situation: "Draw the precedence graph. Then give an equivalent serial order or, if there is none, the \
@@ -133,7 +134,7 @@ fn build(schedule: &[Access]) -> Problem {
                       conflict, from the earlier operation's transaction to the later one's. Any valid order or cycle \
                       counts."
             .to_owned(),
-        figures: vec![table("Schedule", &["Step", "T1", "T2", "T3"], (1..).zip(schedule).map(row).collect())],
+        figures: vec![table(&caption, &["Step", "T1", "T2", "T3"], (1..).zip(schedule).map(row).collect())],
         fields: vec![
             Field::new(
                 "Precedence graph",

@@ -256,5 +256,6 @@ impl Learning {
         open.blank_texts.fill(String::new());
         (open.phase, open.last_try) = (Phase::Open, None);
         self.open = Some(open);
+        self.save_typed_blanks(shown);
     }
 }

@@ -6,6 +6,8 @@ use crate::lesson::Setup;
 pub struct Family {
     pub algorithm: &'static str,
     parameters: &'static [(&'static str, i64)],
+    /// The name of each request, and what its process does, with `#` for the argument.
+    pub requests: &'static [(&'static str, &'static str)],
     pub moves: &'static [ActionKind],
     /// What a student has to know to work the run out on paper.
     pub assumptions: &'static str,
@@ -14,12 +16,14 @@ pub struct Family {
 pub const ALL: [Family; 6] = [
     Family {
         algorithm: "two-phase-commit",
+        requests: &[("commit", "starts the commit")],
         parameters: &[],
         moves: &[Drop, Delay, Crash, Recover],
         assumptions: "The coordinator A waits 80 ms for the votes, and a participant waits 100 ms for the decision.",
     },
     Family {
         algorithm: "paxos",
+        requests: &[("propose", "proposes #")],
         parameters: &[],
         moves: &[Drop, Delay, Crash, Recover],
         assumptions: "Every process is an acceptor and a learner, and it doesn't propose once it knows the chosen \
@@ -27,24 +31,32 @@ pub const ALL: [Family; 6] = [
     },
     Family {
         algorithm: "abd-register",
+        requests: &[("read", "starts a read"), ("write", "starts writing #")],
         parameters: &[],
         moves: &[Drop, Delay, Crash, Recover],
         assumptions: "Every process is a replica, a quorum is a majority, and requests are resent after 150 ms.",
     },
     Family {
         algorithm: "ricart-agrawala",
+        requests: &[("enter", "asks to enter")],
         parameters: &[],
         moves: &[Delay],
         assumptions: "Clocks start at 0, and the critical section takes 30 ms.",
     },
     Family {
         algorithm: "causal-broadcast",
+        requests: &[("broadcast", "broadcasts #")],
         parameters: &[("relays", 0)],
         moves: &[Delay],
         assumptions: "Messages aren't relayed.",
     },
     Family {
         algorithm: "chandy-lamport",
+        requests: &[
+            ("snapshot", "starts a snapshot"),
+            ("pay the next bank", "pays # to the next bank"),
+            ("pay the bank before", "pays # to the previous bank"),
+        ],
         parameters: &[("payments", 0)],
         moves: &[Delay],
         assumptions: "Each bank begins with 100. The banks are in alphabetical order, and A follows the last one.",

@@ -118,7 +118,7 @@ fn build(line: &str) -> Option<Problem> {
     Some(Problem {
         ask: task.ask.clone(),
         situation: task.situation.clone(),
-        conventions: conventions(family, &run),
+        conventions: conventions(family, &run)?,
         hint: task.hint.clone(),
         told: task.told.clone(),
         steps: steps.into_iter().map(|text| Step::new(text, &[])).collect(),
@@ -143,22 +143,26 @@ fn continued(sentence: &str) -> String {
     first.to_lowercase() + rest
 }
 
-fn conventions(family: &families::Family, run: &Recording) -> String {
-    let requests = run.plan().script.iter().filter_map(|entry| match entry.when {
-        When::At(time) => Some(format!("“{}” ({time})", sentence::action(&**run.algorithm(), &entry.act))),
-        _ => None,
+fn conventions(family: &families::Family, run: &Recording) -> Option<String> {
+    let requests = run.plan().script.iter().map(|entry| {
+        let (When::At(time), Action::Request { process, offer, argument }) = (&entry.when, &entry.act) else {
+            return None;
+        };
+        let offer = run.algorithm().offers().get(usize::from(*offer))?;
+        let (_, phrase) = family.requests.iter().find(|(name, _)| *name == offer.name)?;
+        Some(format!("{process} {} at {time}", phrase.replace('#', &argument.to_string())))
     });
     let moves = family.moves.iter().map(|kind| match kind {
         ActionKind::Delay => "delay a message by 100 ms",
         other => other.phrase(),
     });
-    format!(
-        "There are {} processes, and clients request {}. Links are FIFO, and messages take 10 ms. {} You can {}.",
+    Some(format!(
+        "There are {} processes. {}. Links are FIFO, and messages take 10 ms. {} You can {}.",
         run.plan().processes,
-        with_and(&texts(requests)),
+        with_and(&requests.collect::<Option<Vec<_>>>()?),
         family.assumptions,
         with_and(&texts(moves)),
-    )
+    ))
 }
 
 fn describe_move(run: &Recording, decision: &Decision) -> Option<String> {
@@ -185,9 +189,9 @@ fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
     Some(match (1..=START + STEPS).find(|event| outcome(&changed, *event) != outcome(&restored, *event)) {
         None => Diagnosis::new(
             "rule-unreached",
-            "reaching the changed rule",
-            "Your run never reaches the changed rule.",
-            "The original algorithm does exactly the same with your moves.",
+            "making the changed rule matter",
+            "With your moves, the changed rule makes no difference.",
+            "The original algorithm sends the same messages and ends up in the same state.",
         ),
         Some(step) => Diagnosis::new(
             "still-holds",
@@ -202,6 +206,7 @@ fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
 mod tests {
     use super::*;
     use crate::lesson::Work;
+    use crate::lesson::practice::ProblemRef;
     use crate::lesson::practice::testing::{self, check_kind};
 
     #[test]
@@ -224,6 +229,12 @@ mod tests {
             assert!((1..=4).contains(&solution.len()) && violates(&setup, &solution), "{line}");
             assert!(!violates(&setup, &[]) && !violates(&with_rule_restored(&setup), &solution), "{line}");
         }
+    }
+
+    #[test]
+    fn requests_are_described_in_words() {
+        let problem = ProblemRef::new(&KIND, 34, Conventions::default()).generate();
+        assert!(problem.conventions.contains("C pays 20 to the next bank at 0 ms, D starts a snapshot at 17 ms"));
     }
 
     #[test]

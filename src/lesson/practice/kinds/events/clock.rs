@@ -14,6 +14,8 @@ pub enum Slip {
     IgnoresMessage,
     /// Copies the message's timestamp. A vector keeps only its own entry.
     Overwrites,
+    /// Copies the whole vector, including the receiver's own entry.
+    OverwritesAll,
     /// Increments the sender's entry.
     WrongEntry,
 }
@@ -78,6 +80,7 @@ impl Clock {
             *entry = match slip {
                 Some(Slip::IgnoresMessage) => *entry,
                 Some(Slip::Overwrites) if !self.is_vector || index != own => received,
+                Some(Slip::OverwritesAll) => received,
                 _ => received.max(*entry),
             };
         }

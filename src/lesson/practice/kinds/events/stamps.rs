@@ -71,7 +71,7 @@ pub fn problem(sketch: Sketch, clock: Clock) -> Problem {
         }
     };
     let slips: &[Slip] = match clock.is_vector {
-        true => &[Slip::NoIncrement, Slip::ExtraIncrement, Slip::Overwrites, Slip::WrongEntry],
+        true => &[Slip::NoIncrement, Slip::ExtraIncrement, Slip::Overwrites, Slip::OverwritesAll, Slip::WrongEntry],
         false => &[Slip::NoIncrement, Slip::ExtraIncrement, Slip::IgnoresMessage, Slip::Overwrites],
     };
     let (name, form, told) = match clock.is_vector {
@@ -168,7 +168,7 @@ fn steps(sketch: &Sketch, clock: Clock, stamps: &[StampEntries], slip: Option<Sl
         if let Some(message) = &tick.message {
             let merge = match slip {
                 Some(Slip::IgnoresMessage) => "ignoring it leaves",
-                Some(Slip::Overwrites) => "copying from it gives",
+                Some(Slip::Overwrites | Slip::OverwritesAll) => "copying from it gives",
                 _ if clock.is_fidge() => "with the sender's entry raised, the maximum is",
                 _ => "the maximum is",
             };
@@ -204,13 +204,13 @@ fn misconception(sketch: &Sketch, clock: Clock, correct: &[StampEntries], slip: 
             "you ignored the message's timestamp",
             "A receiver that is behind has to catch up, so it takes the maximum of the two timestamps.",
         ),
-        Slip::Overwrites if clock.is_vector => (
+        Slip::Overwrites | Slip::OverwritesAll if clock.is_vector => (
             "overwrite",
             "what the receiver already knew",
             "you lost what the receiver already knew",
             "A message can carry older information than the receiver has, so take the maximum of every entry.",
         ),
-        Slip::Overwrites => (
+        Slip::Overwrites | Slip::OverwritesAll => (
             "message-plus-one",
             "the receiver's own clock",
             "the receiver's own clock was higher",
