@@ -173,6 +173,7 @@ impl Component for App {
         let is_run_named = session.current_route().page == Page::Run || session.is_in_lesson();
         if !is_run_named || browser::has_own_page() {
             session.disown_run();
+            session.feedback.spoken.clear();
         }
         session.feedback.notice = notice;
         let address = Address::new(&session);

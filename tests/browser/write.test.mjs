@@ -93,7 +93,11 @@ test("a bug is found, and explained by its lines", async () => {
   assert.ok((await page.locator(".script output em").count()) > 1);
   await button(page, "Language");
   assert.match(await page.locator(".reference").innerText(), /timer name in time\s+Sets a timer/);
-  await button(page, "Language");
+  assert.match(await page.locator(".reference").innerText(), /In a crash, it loses its timers/);
+  assert.doesNotMatch(await page.locator(".reference").innerText(), /\]\(|```|\|---/);
+  await page.getByLabel("Go to a section").selectOption("Timers");
+  assert.ok((await page.getByRole("heading", { name: "Timers" }).boundingBox()).y < 200);
+  await button(page, "Close the reference");
   await button(page, "Back to your run");
   assert.equal(await page.locator(".script .is-broken").count(), 0);
   assert.deepEqual(await faults(), []);

@@ -307,7 +307,7 @@ pub(super) fn leave_lesson(learning: &Learning) -> Response {
 }
 
 /// Text of the program that the run follows; empty if it follows none.
-pub(in crate::session) fn program_text(shown: &Shown) -> &str {
+pub(crate) fn program_text(shown: &Shown) -> &str {
     shown.recording().plan().program.as_ref().map_or("", |program| program.text.as_str())
 }
 

@@ -12,8 +12,11 @@ pub fn pane(desk: &Desk) -> Html {
     html! {
         <section class="assignment-task" aria-label="Task" tabindex="0">
             if let Some(assignment) = &desk.assignment {
-                <h2>{ "Your task" }</h2>
-                for paragraph in assignment.task.iter().chain([&assignment.system]) { <p>{ paragraph.clone() }</p> }
+                // The first check folds the task away, so that the stages are in sight.
+                <details open={desk.check.is_none()}>
+                    <summary><h2>{ "Your task" }</h2></summary>
+                    for paragraph in assignment.task.iter().chain([&assignment.system]) { <p>{ paragraph.clone() }</p> }
+                </details>
                 <h2>{ "Stages" }</h2>
                 <ol class="stages" aria-label="Stages">{ for (1..).zip(desk.stage_rows()).map(stage) }</ol>
             }
@@ -39,6 +42,9 @@ pub fn requirements(desk: &Desk) -> Html {
                 <h2>{ "Requests and indications" }</h2>
                 for request in &assignment.requests { { signature("on request", request) } }
                 for indication in &assignment.indications { { signature("indicate", indication) } }
+                if assignment.requests.iter().any(|request| !request.condition.is_empty()) {
+                    <small><code>{ "times(name)" }</code>{ " counts how often that request or indication has happened at the process." }</small>
+                }
             }
         </div>
     }

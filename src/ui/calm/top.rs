@@ -2,9 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::assignment::is_graded_run;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::{PLACES, Page, Route};
+use crate::session::write::act::program_text;
 use crate::session::{Input, Panel, PanelMessage, PresentMessage, QuestionMessage, Shown};
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::{next_theme_button, on_click_send, on_follow_send};
@@ -31,6 +33,7 @@ impl Header {
         let of_run = match shown.recording().plan() {
             _ if route.page == Page::Home => "",
             _ if shown.is_in_lesson() || shown.is_in_challenge() => "Practice",
+            _ if is_graded_run(program_text(shown)) => "Practice",
             plan if plan.program.is_some() || plan.recorded.is_some() => "Create",
             _ => "Algorithms",
         };

@@ -1,11 +1,16 @@
-//! Every form of the language, to be looked up beside a program: the tables of the manual's reference.
+//! The manual's reference of the language, to be looked up beside a program.
 
 use yew::prelude::*;
 
 use crate::embedded::embedded_text;
+use crate::ui::browser::browser;
 
-fn manual() -> &'static str {
-    embedded_text!("docs/language.md")
+const BUTTON_ID: &str = "language";
+
+/// The title and the Markdown text of each section.
+fn sections() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let manual: &str = embedded_text!("docs/language.md");
+    manual.trim_start_matches("# ").split("\n## ").filter_map(|section| section.split_once('\n'))
 }
 
 /// The language reference, opened by a button. Its rows are built only while it is open.
@@ -14,43 +19,71 @@ pub fn Reference() -> Html {
     let is_open = use_state(|| false);
     let setter_for = |open: bool| {
         let is_open = is_open.clone();
-        move || is_open.set(open)
-    };
-    let (toggle, close) = (setter_for(!*is_open), setter_for(false));
-    let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            close();
+        move || {
+            browser::focus(BUTTON_ID);
+            is_open.set(open);
         }
     };
+    let (toggle, close, escape) = (setter_for(!*is_open), setter_for(false), setter_for(false));
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            escape();
+        }
+    };
+    let onchange = |event: Event| {
+        if let Some(heading) = browser::element(&browser::field_text(&event)) {
+            heading.scroll_into_view();
+        }
+    };
+    let id = |index: usize| format!("{BUTTON_ID}-{index}");
     html! {
         <div {onkeydown}>
-            <button type="button" class="wide" aria-expanded={is_open.to_string()} onclick={move |_| toggle()}>{ "Language" }</button>
+            <button type="button" id={BUTTON_ID} class="wide" aria-expanded={is_open.to_string()} onclick={move |_| toggle()}>{ "Language" }</button>
             if *is_open {
-                <section class="reference" tabindex="0" aria-label="Language reference">{ for manual().split("\n## ").map(section) }</section>
+                <section class="reference" tabindex="0" aria-label="Language reference">
+                    <div class="reference-bar">
+                        <select aria-label="Go to a section" {onchange}>
+                            for (index, (title, _)) in sections().enumerate() { <option value={id(index)} selected={index == 0}>{ title }</option> }
+                        </select>
+                        <button type="button" class="boxed" aria-label="Close the reference" onclick={move |_| close()}>{ "Close" }</button>
+                    </div>
+                    for (index, (title, text)) in sections().enumerate() {
+                        <h2 id={id(index)}>{ title }</h2>{ section(text) }
+                    }
+                </section>
             }
         </div>
     }
 }
 
-/// A section with its first example and the rows of its tables that hold a form.
 fn section(text: &'static str) -> Html {
-    let title = text.lines().next().unwrap_or_default().trim_start_matches("# ");
-    let example = text.split_once("```orr\n").and_then(|(_, rest)| rest.split("```").next());
-    let rows = text.lines().filter(|line| line.starts_with("| ") && line.contains('`'));
-    let rows: Vec<_> = rows.filter_map(|row| row.trim_matches(['|', ' ']).split_once(" | ")).collect();
+    let piece = |(index, piece): (usize, &'static str)| match piece.split_once('\n') {
+        Some((_, example)) if index % 2 == 1 => html! { <pre>{ example }</pre> },
+        _ => piece.split("\n\n").map(|text| block(text.trim())).collect(),
+    };
+    text.split("```").enumerate().map(piece).collect()
+}
+
+/// A table without its heading, a list, or a paragraph.
+fn block(text: &str) -> Html {
     html! {
-        if example.is_some() || !rows.is_empty() {
-            <h2>{ title }</h2>
-            if let Some(example) = example { <pre>{ example }</pre> }
-            for (form, meaning) in rows { <p><span>{ render_code_spans(form) }</span><span>{ render_code_spans(meaning) }</span></p> }
+        if text.starts_with('|') {
+            for row in text.lines().skip(2) {
+                <p>for cell in row.trim_matches(['|', ' ']).split(" | ") { <span>{ inline(cell) }</span> }</p>
+            }
+        } else if !text.is_empty() {
+            for item in text.split("\n* ") { <div>{ inline(item.trim_start_matches('#')) }</div> }
         }
     }
 }
 
-fn render_code_spans(text: &str) -> Html {
+/// Sets code in its own font, and leaves out emphasis and the addresses of links.
+fn inline(text: &str) -> Html {
     let piece = |(index, piece): (usize, &str)| {
         let piece = piece.replace("\\|", "|");
-        html! { if index % 2 == 1 { <code>{ piece }</code> } else { { piece } } }
+        let mut parts = piece.split("](");
+        let words = parts.next().into_iter().chain(parts.filter_map(|rest| Some(rest.split_once(')')?.1)));
+        html! { if index % 2 == 1 { <code>{ piece.clone() }</code> } else { { words.collect::<String>().replace(['[', '*'], "") } } }
     };
     text.split('`').enumerate().map(piece).collect()
 }
