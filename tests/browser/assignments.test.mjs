@@ -132,6 +132,9 @@ test("a phone has tabs, and checks without a worker if it has to", async (t) => 
 test("a teacher writes an assignment, and grades a link and a folder with an endless program in it", async (t) => {
   const teacher = await visit(t, "/?page=teach");
   await button(teacher, "Write your own assignment").click();
+  await button(teacher, "Language").click();
+  await teacher.getByRole("heading", { name: "The teacher's file" }).waitFor();
+  await press(teacher, "Escape");
   const own = (await editor(teacher).inputValue()).replace('"Reliable broadcast"', '"Week 5"').replaceAll(/search \d+/g, "search 5000");
   await write(teacher, `${own}\nstage`);
   assert.equal(await headline(teacher).textContent(), "The specification has an error.");

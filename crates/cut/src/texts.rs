@@ -23,8 +23,9 @@ const COPIED: [(&str, &str, &str); 6] = [
 ];
 
 /// The files that `embedded_text!` may name: a folder, and the end of their names.
-const EMBEDDED: [(&str, &str); 3] = [
+const EMBEDDED: [(&str, &str); 4] = [
     ("static", ".css"),
+    ("docs", "assignments.md"),
     ("docs", "language.md"),
     ("crates/atlas/src/algorithms/atomic_commitment/two_phase_commit", "questions.json"),
 ];

@@ -119,7 +119,7 @@ fn code(shared: &SharedSession, desk: &Desk, dispatch: &Callback<Input>) -> Html
             </div>
             { for [editor] }
             <div class="script-foot">
-                <Reference />
+                <Reference is_for_assignment={!is_program} />
                 <button type="button" class="wide" onclick={move |_| _ = browser::download(&name, "application/octet-stream", &text)}>{ "Download" }</button>
                 if is_read_only {
                     <button type="button" class="wide" onclick={on_click_send(dispatch, AssignmentMessage::Adapt)}>{ "Adapt it for your class" }</button>

@@ -8,14 +8,22 @@ use crate::ui::browser::browser;
 const BUTTON_ID: &str = "language";
 
 /// The title and the Markdown text of each section.
-fn sections() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let manual: &str = embedded_text!("docs/language.md");
+fn sections(manual: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     manual.trim_start_matches("# ").split("\n## ").filter_map(|section| section.split_once('\n'))
+}
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// Whether the editor has a teacher's file, whose declarations then come first.
+    #[prop_or_default]
+    pub is_for_assignment: bool,
 }
 
 /// The language reference, opened by a button. Its rows are built only while it is open.
 #[function_component]
-pub fn Reference() -> Html {
+pub fn Reference(props: &Props) -> Html {
+    let manuals = [embedded_text!("docs/assignments.md"), embedded_text!("docs/language.md")];
+    let sections = || manuals.into_iter().skip(usize::from(!props.is_for_assignment)).flat_map(sections);
     let is_open = use_state(|| false);
     let setter_for = |open: bool| {
         let is_open = is_open.clone();

@@ -8,12 +8,13 @@ use std::time::{Duration, SystemTime};
 use crate::root;
 
 /// The files and folders that the page is built from.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 11] = [
     "Cargo.lock",
     "Cargo.toml",
     "Trunk.toml",
     "build.rs",
     "crates",
+    "docs/assignments.md",
     "docs/language.md",
     "examples/programs",
     "index.html",
