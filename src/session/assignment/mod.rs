@@ -2,4 +2,5 @@
 
 pub(crate) mod check;
 pub(crate) mod desk;
+pub(crate) mod steps;
 pub(crate) mod view;

@@ -4,7 +4,7 @@ use orrery_core::internal::with_commas;
 
 use super::check::Check;
 use super::desk::{Desk, language_error};
-use crate::assignment::{SourceFile, StageFailure, StageRun};
+use crate::assignment::{Replay, SourceFile, StageFailure, StageOutcome, StageRun};
 use crate::model::Map;
 use crate::session::message::StageNews;
 use crate::session::shown::Shown;
@@ -43,8 +43,42 @@ fn neutral(headline: impl Into<String>, detail: &str) -> Verdict {
     Verdict { lead: None, headline: headline.into(), detail: detail.to_owned() }
 }
 
+/// The headline of a failure that its number of steps says little about.
+fn failure_headline(failure: &StageFailure) -> Option<String> {
+    match (failure.line, &failure.property, &failure.dead_end) {
+        (Some(line), ..) => Some(format!("Line {line} fails.")),
+        (None, Some(property), Some(_)) => Some(format!("“{property}” is violated: it never comes true.")),
+        _ => None,
+    }
+}
+
+fn outcome_headline(outcome: &StageOutcome) -> String {
+    outcome.failure.as_ref().and_then(failure_headline).unwrap_or_else(|| outcome.sentence())
+}
+
 fn reasons(failure: &StageFailure) -> String {
-    failure.causes.iter().fold(failure.explanation.clone(), |text, cause| format!("{text} {cause}"))
+    let causes = failure.causes.iter().chain(&failure.dead_end);
+    // The headline already names the line.
+    let error = failure.line.and_then(|line| failure.explanation.strip_prefix(&format!("Line {line} fails: ")));
+    let explanation =
+        error.map_or_else(|| failure.explanation.clone(), |error| format!("The process stops with an error: {error}"));
+    causes.fold(explanation, |text, cause| format!("{text} {cause}"))
+}
+
+fn replay_verdict(replay: &Replay) -> Verdict {
+    let skipped = match replay.skipped {
+        0 => String::new(),
+        1 => " The replay skipped 1 step that no longer applied.".to_owned(),
+        count => format!(" The replay skipped {count} steps that no longer applied."),
+    };
+    let Some(failure) = &replay.failure else {
+        let advice = "A replay is only one run, so check all stages to see whether the bug is gone.";
+        return neutral("This run no longer fails.", &format!("{advice}{skipped}"));
+    };
+    match failure_headline(failure) {
+        Some(headline) => neutral(format!("This run still fails. {headline}"), &(reasons(failure) + &skipped)),
+        None => neutral(&replay.sentence, &reasons(failure)),
+    }
 }
 
 impl Desk {
@@ -64,8 +98,7 @@ impl Desk {
                     "Replay it again, or check all stages.",
                 );
             }
-            let advice = "A replay is only one run, so check all stages to see whether the bug is gone.";
-            return neutral(&replay.sentence, &replay.failure.as_ref().map_or(advice.to_owned(), reasons));
+            return replay_verdict(replay);
         }
         let Some(check) = self.check.as_ref().filter(|check| !self.is_outdated() || check.failure().is_some()) else {
             let advice = match self.solution.is_author {
@@ -81,7 +114,7 @@ impl Desk {
         match check.failure() {
             Some((outcome, failure)) => Verdict {
                 lead: Some((format!("Stage {number} failed."), false)),
-                headline: outcome.sentence(),
+                headline: outcome_headline(outcome),
                 detail: reasons(failure),
             },
             None if check.is_canceled => neutral("You canceled the check.", "A stage only passes if it finishes."),
@@ -170,7 +203,7 @@ fn stage_result(check: &Check, index: usize) -> (StageStatus, String) {
     match &check.stages[index] {
         _ if index > check.passed() => (StageStatus::Unchecked, String::new()),
         Some(StageNews::Done(outcome)) if outcome.is_passed() => (StageStatus::Passed, outcome.sentence()),
-        Some(StageNews::Done(outcome)) => (StageStatus::Failed, outcome.sentence()),
+        Some(StageNews::Done(outcome)) => (StageStatus::Failed, outcome_headline(outcome)),
         _ if !check.is_running() => (StageStatus::Unchecked, "It didn't finish.".to_owned()),
         Some(StageNews::Searching(progress)) => {
             (StageStatus::Running(progress.percent), format!("{} states so far", with_commas(progress.states)))
@@ -184,10 +217,4 @@ pub(super) fn captions(run: &StageRun) -> Map<u32, String> {
     let seen = run.interface();
     let steps = seen.chunk_by(|one, next| one.event == next.event);
     steps.map(|step| (step[0].event, step.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(", "))).collect()
-}
-
-/// What happens in the current step of the run beside the code.
-pub fn step_sentence(shown: &Shown) -> String {
-    let step = shown.narration(shown.playback.event);
-    format!("{} {}", step.headline, step.reason)
 }

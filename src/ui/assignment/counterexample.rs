@@ -11,7 +11,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::Selection;
 use crate::session::assignment::desk::Desk;
-use crate::session::assignment::view::step_sentence;
+use crate::session::assignment::steps::step_sentence;
 use crate::session::page::spoken_state::spoken_state;
 use crate::session::route::Page;
 use crate::session::watch::outline::outline;
@@ -52,7 +52,7 @@ pub fn pane(shared: &SharedSession, desk: &Desk, run: &StageRun, dispatch: &Call
                 { button(next, "Forward one step", GlyphKind::IconNext) }
                 <button type="button" class="pane-note" onclick={on_click_send(dispatch, Input::Go(Page::Run.into()))}>{ "Open in the full view" }</button>
             </div>
-            <p class="run-step" aria-live="polite">{ with_names(session, &step_sentence(session)) }</p>
+            <p class="run-step" aria-live="polite">{ with_names(session, &step_sentence(session, run)) }</p>
             <Picture session={shared.clone()} captions={desk.captions.clone()} />
             { hidden_table(&spoken_state(session)) }
             <ul class="run-accounts" tabindex="0" aria-label="What each process did in the whole run">

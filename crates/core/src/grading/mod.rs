@@ -12,4 +12,4 @@ pub mod replay;
 pub mod run;
 pub mod stage;
 pub mod stage_check;
-mod words;
+pub mod words;

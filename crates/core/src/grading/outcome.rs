@@ -4,8 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use super::run::StageRun;
 use super::words::{as_sentence, counted};
+use crate::check::plain::Freedom;
+use crate::faults::Fault;
 use crate::program_run::process::ProcessState;
-use crate::sim::{PropertyStatus, World};
+use crate::sim::{Action, PropertyKind, PropertyStatus, World};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StageProgress {
@@ -28,12 +30,36 @@ pub struct StageFailure {
     pub property: Option<String>,
     /// What went wrong, in sentences.
     pub explanation: String,
+    /// Why a liveness property can't come true any more, as a sentence.
+    pub dead_end: Option<String>,
     /// The student's line that has a runtime error.
     pub line: Option<u16>,
     /// What is unusual about the run, such as a crash.
     pub causes: Vec<String>,
     /// The run that shows the failure. An undecided search has none.
     pub run: Option<StageRun>,
+}
+
+impl StageFailure {
+    /// Takes the causes from what the checker noted, which is only the first fault of each kind. The value of a request
+    /// is no cause, because the assignment allows it.
+    pub fn set_causes(&mut self, freedoms: &[Freedom]) {
+        let acts = self.run.as_ref().map_or(&[][..], |run| &run.acts);
+        let cause = |freedom: &Freedom| {
+            let alike = acts.iter().filter(|(_, action)| match action {
+                Action::Fault(Fault::Drop { .. }) => freedom.kind == "loss",
+                Action::Fault(Fault::Duplicate { .. }) => freedom.kind == "duplication",
+                _ => false,
+            });
+            let first = freedom.what.trim_end_matches('.');
+            match alike.count() {
+                0 | 1 => freedom.what.clone(),
+                2 => format!("{first}, and so is one more message."),
+                count => format!("{first}, and so are {} more messages.", count - 1),
+            }
+        };
+        self.causes = freedoms.iter().filter(|freedom| freedom.kind != "value").map(cause).collect();
+    }
 }
 
 impl StageOutcome {
@@ -74,7 +100,12 @@ impl StageOutcome {
             _ => format!("The run keeps going without meeting the requirement “{}”", info.promise),
         };
         let error = world.hosts().iter().find_map(|host| ProcessState::of_host(host)?.error.as_ref());
+        let dead_end = (info.kind == PropertyKind::Eventually && world.is_over()).then(|| {
+            let last = run.start_event + run.events;
+            run.loop_sentence().unwrap_or_else(|| format!("After step {last}, nothing is left to happen."))
+        });
         let failure = StageFailure {
+            dead_end,
             property: Some(info.name.to_owned()),
             explanation,
             line: error.map(|error| error.location.line),

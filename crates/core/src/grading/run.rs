@@ -8,15 +8,16 @@ use super::words::counted;
 use crate::check::{ReplayStep, Schedule};
 use crate::model::ProcessId;
 use crate::model::id::with_process_names;
-use crate::program::Datum;
 use crate::program::assignment::Occurrence;
+use crate::program::{Datum, TaggedValues};
 use crate::program_run::algorithm_of;
 use crate::program_run::planned::definition_of;
 use crate::program_run::referee::occurrence_of;
 use crate::program_run::settings::setup_of;
 use crate::sim::act::Act;
+use crate::sim::directive::Directive;
 use crate::sim::referee::Requested;
-use crate::sim::{Action, DynValue, Plan, Step, World};
+use crate::sim::{Action, DynValue, Plan, PropertyStatus, Step, World};
 
 /// The most events that the account of one process lists.
 const MAX_LISTED_EVENTS: usize = 12;
@@ -80,12 +81,41 @@ impl StageRun {
         })
     }
 
-    /// The requests, indications, crashes, and restarts after the start, in order.
-    pub fn interface(&self) -> Vec<InterfaceEvent> {
+    /// Says which steps repeat forever, if the run ends in a loop.
+    pub fn loop_sentence(&self) -> Option<String> {
+        let event_of = |directive| {
+            let (after, _) = self.acts.iter().rfind(|(_, action)| Act::of(action).directive() == Some(directive))?;
+            Some(self.start_event + after + 1)
+        };
+        let (first, last) = (event_of(Directive::LoopStarts)? + 1, event_of(Directive::LoopRepeats)? - 1);
+        Some(match last.checked_sub(first)? {
+            0 => format!("Step {first} repeats forever."),
+            1 => format!("Steps {first} and {last} repeat forever."),
+            _ => format!("Steps {first} to {last} repeat forever."),
+        })
+    }
+
+    /// A message or an indication with its values, such as "VOTE(1)".
+    pub fn text_of(&self, value: &dyn DynValue) -> Option<String> {
+        let Some(message) = value.as_any().downcast_ref::<TaggedValues>() else {
+            return Some(self.describer()(value)?.1);
+        };
+        let program = definition_of(&self.plan).ok()?;
+        let name = &program.messages.get(usize::from(message.kind))?.name.name;
+        let texts: Vec<String> = message.fields.iter().map(|it| it.to_short_source(&program.symbol_names)).collect();
+        Some(if texts.is_empty() { name.clone() } else { format!("{name}({})", texts.join(", ")) })
+    }
+
+    /// A request with its values, such as "vote(1)".
+    pub fn request_text(&self, offer: u8, argument: u32) -> Option<String> {
+        self.text_of(&Requested { offer, argument })
+    }
+
+    fn describer(&self) -> impl Fn(&dyn DynValue) -> Option<(InterfaceKind, String)> {
         let program = definition_of(&self.plan).unwrap_or_default();
-        let Some(specification) = &program.specification else { return Vec::new() };
         let (setup, names) = (setup_of(&program, &self.plan), names_in(&self.plan));
-        let describe = |seen: &dyn DynValue| {
+        move |seen| {
+            let specification = program.specification.as_ref()?;
             let (occurrence, values) = occurrence_of(specification, &setup, seen)?;
             let texts = || values.iter().map(|value| value.to_short_source(&program.symbol_names)).collect();
             let texts: Vec<String> = with_process_names(names.clone(), texts);
@@ -95,7 +125,17 @@ impl StageRun {
                 Occurrence::Answer if values == [Datum::Nothing] => (InterfaceKind::Answer, "answer".to_owned()),
                 Occurrence::Answer => (InterfaceKind::Answer, format!("answer {}", texts.concat())),
             })
-        };
+        }
+    }
+
+    /// The requests, indications, crashes, and restarts after the start, in order.
+    pub fn interface(&self) -> Vec<InterfaceEvent> {
+        self.observe().0
+    }
+
+    /// The events of the interface, and the world at the end.
+    fn observe(&self) -> (Vec<InterfaceEvent>, World) {
+        let describe = self.describer();
         let (mut world, mut step, mut events) = (first_world(&self.plan), Step::default(), Vec::new());
         for next in self.steps() {
             let hosts_before = world.hosts().to_vec();
@@ -113,24 +153,59 @@ impl StageRun {
             let event = world.events() - 1;
             events.extend(seen.into_iter().map(|(kind, text)| InterfaceEvent { event, process, kind, text }));
         }
-        events
+        (events, world)
     }
 
     /// For each process, a sentence such as "A is asked to broadcast(1), then crashes."
+    ///
+    /// If the run fails to finish, it also names the declared indications that a process leaves out.
     pub fn accounts(&self) -> Vec<String> {
-        let events = self.interface();
+        let program = definition_of(&self.plan).unwrap_or_default();
+        let Some(specification) = &program.specification else { return Vec::new() };
+        let (setup, (events, end)) = (setup_of(&program, &self.plan), self.observe());
+        let is_unmet = |status| matches!(status, PropertyStatus::Broken { .. } | PropertyStatus::Open(_));
+        let is_unfinished = end.violations().is_empty() && end.property_statuses().into_iter().any(is_unmet);
         let account = |process: ProcessId| {
-            let own = events.iter().filter(|event| event.process == process);
-            let mut phrases: Vec<String> = own.clone().take(MAX_LISTED_EVENTS).map(InterfaceEvent::phrase).collect();
-            match own.count() - phrases.len() {
-                0 if phrases.is_empty() => phrases.push("gets no request and reports nothing".to_owned()),
-                0 => {}
-                more => phrases.push(format!("does {}", counted(more as u64, "more thing"))),
+            let own: Vec<&InterfaceEvent> = events.iter().filter(|event| event.process == process).collect();
+            let declared = |is_request| -> Vec<&str> {
+                let all = specification.declared_as(is_request);
+                let owned = all.filter(|it| it.owner.is_none() || it.owner == setup.role_of(process));
+                owned.map(|it| it.name.name.as_str()).collect()
+            };
+            let mut phrases: Vec<String> = own.iter().take(MAX_LISTED_EVENTS).map(|event| event.phrase()).collect();
+            if let more @ 1.. = own.len() - phrases.len() {
+                phrases.push(format!("does {}", counted(more as u64, "more thing")));
             }
-            format!("{process} {}.", phrases.join(", then "))
+            let must_answer = specification.definition.client_object.is_some();
+            let missing = omission(&own, &declared(false), must_answer, end.is_over())
+                .filter(|_| is_unfinished && end.hosts()[process.index()].state.is_some());
+            match (phrases.join(", then ").as_str(), missing) {
+                ("", Some(missing)) if declared(true).is_empty() => format!("{process} {missing}."),
+                ("", Some(missing)) => format!("{process} isn't asked to do anything and {missing}."),
+                ("", None) if declared(false).is_empty() => format!("{process} has nothing to indicate."),
+                ("", None) => format!("{process} indicates nothing."),
+                (done, Some(missing)) => format!("{process} {done}, and {missing}."),
+                (done, None) => format!("{process} {done}."),
+            }
         };
         with_process_names(names_in(&self.plan), || ProcessId::all(self.plan.processes).map(account).collect())
     }
+}
+
+/// What a process with these events hasn't done since its last request, such as "never indicates decide".
+fn omission(own: &[&InterfaceEvent], indications: &[&str], must_answer: bool, is_over: bool) -> Option<String> {
+    let request = own.iter().rposition(|event| event.kind == InterfaceKind::Request);
+    let (earlier, later) = own.split_at(request.unwrap_or(0));
+    if must_answer && request.is_some() && later.iter().all(|event| event.kind != InterfaceKind::Answer) {
+        return Some(if is_over { "never answers" } else { "hasn't answered" }.to_owned());
+    }
+    let has = |events: &[&InterfaceEvent], name: &str| {
+        events.iter().any(|it| it.kind == InterfaceKind::Indication && it.text.split('(').next() == Some(name))
+    };
+    let missing: Vec<&str> = indications.iter().copied().filter(|name| !has(later, name)).collect();
+    let verb = if is_over { "never indicates" } else { "hasn't indicated" };
+    let since = if missing.iter().any(|name| has(earlier, name)) { " after that" } else { "" };
+    (!missing.is_empty()).then(|| format!("{verb} {}{since}", missing.join(" or ")))
 }
 
 impl InterfaceEvent {

@@ -1,0 +1,212 @@
+//! Tells one step of a graded run in the terms of the student's program: its trigger, and all that the handler did.
+
+use orrery_core::internal::{Act, Directive, listed, timer_index, with_process_names};
+
+use crate::assignment::StageRun;
+use crate::model::{ProcessId, Set, Variable};
+use crate::session::shown::Shown;
+use crate::session::write::lines::program;
+use crate::sim::{Effect, EventKind, LayeredEffect, World, flags};
+use crate::trace::{Recording, ReplayedEvent};
+
+/// The most effects that a sentence lists.
+const MAX_LISTED_EFFECTS: usize = 8;
+/// The longest value of a variable that a sentence spells out, in characters.
+const MAX_VALUE_CHARS: usize = 40;
+
+/// What happens in the current step of the run beside the code.
+pub fn step_sentence(shown: &Shown, run: &StageRun) -> String {
+    let (recording, event) = (shown.recording(), shown.playback.event);
+    let step = GradedStep { shown, run, event, replayed: recording.replayed(event) };
+    with_process_names(recording.process_names(), || step.sentences()).unwrap_or_else(|| {
+        let narration = shown.narration(event);
+        format!("{} {}", narration.headline, narration.reason)
+    })
+}
+
+struct GradedStep<'a> {
+    shown: &'a Shown,
+    run: &'a StageRun,
+    event: u32,
+    replayed: ReplayedEvent,
+}
+
+impl GradedStep<'_> {
+    /// Returns `None` for a step that needs no other words than in any run.
+    fn sentences(&self) -> Option<String> {
+        let (recording, row) = (self.shown.recording(), &self.replayed.step.row);
+        let me = row.process;
+        Some(match (row.kind, recording.act(self.event).map(Act::of)) {
+            (_, Some(Act::Directive(Directive::LoopStarts))) => {
+                format!("A loop starts here. {}", self.run.loop_sentence()?)
+            }
+            (_, Some(Act::Directive(Directive::LoopRepeats))) => self.loop_end()?,
+            (EventKind::Request, Some(Act::Request { offer, argument, .. })) => {
+                self.handling(format!("{me} is asked to {}.", self.run.request_text(offer, argument)?))
+            }
+            (EventKind::Deliver, _) => {
+                let (message, from, _) = self.message()?;
+                self.handling(format!("{me} receives {message} from {}.", self.name(from)))
+            }
+            (EventKind::Fire, _) => self.handling(match self.timer(row.timer) {
+                Some(timer) => format!("The timer {timer} expires at {me}."),
+                None => format!("{me} finishes its work."),
+            }),
+            (EventKind::Recover, _) => self.handling(format!("{me} restarts with {}.", self.disk())),
+            (EventKind::Crash, _) => format!("{me} crashes with {}.", self.disk()),
+            (EventKind::CrashArmed, _) => {
+                let mut later = recording.rows(self.event, recording.last());
+                let (crash, _) = later.find(|(_, row)| row.process == me && row.has(flags::CRASHED))?;
+                format!("No code runs yet. Orrery picks {me} to crash in the middle of its handler in step {crash}.")
+            }
+            (EventKind::Drop, _) => {
+                let (message, from, to) = self.message()?;
+                format!("The network loses {message} from {from} to {to}.")
+            }
+            (EventKind::Duplicate, _) => {
+                let (message, from, to) = self.message()?;
+                format!("The network duplicates {message} from {from} to {to}.")
+            }
+            (EventKind::LostAtCrashed, _) => {
+                let (message, from, to) = self.message()?;
+                format!("{message} from {from} is lost because {to} is down.")
+            }
+            _ => return None,
+        })
+    }
+
+    /// The trigger, followed by what the process did about it.
+    fn handling(&self, trigger: String) -> String {
+        let ReplayedEvent { before, after, step } = &self.replayed;
+        let (old, new) = (variables(before, step.row.process), variables(after, step.row.process));
+        // A runtime error shows as one more variable after those of the program.
+        if new.len() > old.len() && step.row.has(flags::VIOLATION) && step.row.kind != EventKind::Recover {
+            return format!("{trigger} Its handler fails at the marked line, which stops the process.");
+        }
+        let (done, cut_off) = step.effects.list.split_at(step.done.min(step.effects.list.len()));
+        let mut deeds: Vec<String> = changed(&old, &new).map(change_phrase).collect();
+        deeds.extend(self.phrases(done, "s"));
+        let deeds = listed(&deeds);
+        if step.row.has(flags::CRASHED) {
+            let first = if deeds.is_empty() { deeds } else { format!("{deeds}, but then ") };
+            let rest = listed(&self.phrases(cut_off, ""));
+            let rest = if rest.is_empty() { rest } else { format!(" before it can {rest}") };
+            return format!("{trigger} It {first}crashes{rest}. It has {}.", self.disk());
+        }
+        match (step.effects.ignored, step.effects.steps.first()) {
+            _ if !deeds.is_empty() => format!("{trigger} It {deeds}."),
+            _ if step.effects.buffered => format!("{trigger} It is still busy, so this has to wait."),
+            (Some(ignored), _) => format!("{trigger} No handler matches ({}), so nothing happens.", ignored.reason),
+            (None, Some(line)) => {
+                format!("{trigger} The handler on line {} runs, but it changes and sends nothing.", line.label)
+            }
+            (None, None) => trigger,
+        }
+    }
+
+    /// Phrases such as "sends ASK(1) to B and C". Each verb gets the `ending`.
+    fn phrases(&self, effects: &[LayeredEffect], ending: &str) -> Vec<String> {
+        let sent = |entry: &LayeredEffect| match &entry.effect {
+            Effect::Send { to, message, .. } => Some((self.run.text_of(&**message)?, *to)),
+            _ => None,
+        };
+        let phrase = |group: &[LayeredEffect]| {
+            Some(match &group[0].effect {
+                Effect::Send { message, .. } => {
+                    let receivers: Vec<String> = group.iter().filter_map(sent).map(|(_, to)| self.name(to)).collect();
+                    format!("send{ending} {} to {}", self.run.text_of(&**message)?, listed(&receivers))
+                }
+                Effect::Indicate { indication, .. } => {
+                    let text = self.run.text_of(&**indication)?;
+                    match self.replayed.after.algorithm().answer(&**indication).and(text.strip_prefix("answer")) {
+                        Some(value) => format!("answer{ending}{value}"),
+                        None => format!("indicate{ending} {text}"),
+                    }
+                }
+                Effect::SetTimer { timer, .. } => format!("start{ending} the timer {}", self.timer(*timer)?),
+                Effect::CancelTimer { timer } => format!("cancel{ending} the timer {}", self.timer(*timer)?),
+                Effect::Store(_) => format!("save{ending} to disk"),
+                _ => return None,
+            })
+        };
+        let groups = effects.chunk_by(|one, next| sent(one).zip(sent(next)).is_some_and(|(one, next)| one.0 == next.0));
+        let mut phrases: Vec<String> = groups.filter_map(phrase).collect();
+        if phrases.len() > MAX_LISTED_EFFECTS {
+            let more = phrases.drain(MAX_LISTED_EFFECTS - 1..).count();
+            phrases.push(format!("take{ending} {more} more actions"));
+        }
+        phrases
+    }
+
+    fn loop_end(&self) -> Option<String> {
+        let recording = self.shown.recording();
+        let start = (0..self.event).rfind(|event| starts_loop(recording, *event))?;
+        let (first, mut names) = (recording.world_at(start), Set::new());
+        for process in ProcessId::all(recording.plan().processes) {
+            let (old, new) = (variables(&first, process), variables(&self.replayed.after, process));
+            names.extend(changed(&old, &new).map(|variable| format!("“{}”", variable.name)));
+        }
+        let exception = match listed(&names.iter().cloned().collect::<Vec<_>>()).as_str() {
+            "" => String::new(),
+            names => format!(", except for {names}, which can't end the loop"),
+        };
+        Some(format!("Everything is as it was at step {start}{exception}. {}", self.run.loop_sentence()?))
+    }
+
+    /// The message that the step is about, with its sender and its receiver.
+    fn message(&self) -> Option<(String, ProcessId, ProcessId)> {
+        let id = self.shown.recording().message(self.replayed.step.row.message)?.id;
+        let message = self.replayed.before.message(id).or(self.replayed.after.message(id))?;
+        Some((self.run.text_of(&*message.payload)?, id.from, id.to))
+    }
+
+    /// The name of one of the program's own timers with its key, in quotes.
+    fn timer(&self, timer: u32) -> Option<String> {
+        let ReplayedEvent { before, after, step } = &self.replayed;
+        let key_in =
+            |world: &World| world.algorithm().timer_key(&**world.host(step.row.process)?.state.as_ref()?, timer);
+        let key = key_in(before).or_else(|| key_in(after)).map(|key| format!("[{key}]")).unwrap_or_default();
+        Some(format!("“{}{key}”", program(self.shown)?.timers.get(usize::from(timer_index(timer)))?.name))
+    }
+
+    /// What a crash leaves or a restart finds, such as "voted = 1 on its disk".
+    fn disk(&self) -> String {
+        let ReplayedEvent { before, after, step } = &self.replayed;
+        let world = if step.row.kind == EventKind::Recover && !step.row.has(flags::CRASHED) { before } else { after };
+        let Some(record) = world.host(step.row.process).and_then(|host| host.stable.as_deref()) else {
+            return "nothing on its disk".to_owned();
+        };
+        let saved = world.algorithm().stable_variables(Some(record));
+        let text = |it: &Variable| short_value(it).map_or(it.name.to_owned(), |value| format!("{} = {value}", it.name));
+        format!("{} on its disk", listed(&saved.iter().map(text).collect::<Vec<_>>()))
+    }
+
+    fn name(&self, process: ProcessId) -> String {
+        if process == self.replayed.step.row.process { "itself".to_owned() } else { process.to_string() }
+    }
+}
+
+fn starts_loop(recording: &Recording, event: u32) -> bool {
+    recording.act(event).and_then(|action| Act::of(action).directive()) == Some(Directive::LoopStarts)
+}
+
+/// A process that is down has none.
+fn variables(world: &World, process: ProcessId) -> Vec<Variable> {
+    let state = world.host(process).and_then(|host| host.state.as_deref());
+    state.map(|state| world.algorithm().variables(state)).unwrap_or_default()
+}
+
+fn changed<'a>(old: &'a [Variable], new: &'a [Variable]) -> impl Iterator<Item = &'a Variable> {
+    old.iter().zip(new).filter(|(old, new)| old != new).map(|(_, new)| new)
+}
+
+fn short_value(variable: &Variable) -> Option<String> {
+    Some(variable.value.to_string()).filter(|value| value.chars().count() <= MAX_VALUE_CHARS)
+}
+
+fn change_phrase(variable: &Variable) -> String {
+    match short_value(variable) {
+        Some(value) => format!("sets “{}” to {value}", variable.name),
+        None => format!("changes “{}”", variable.name),
+    }
+}

@@ -1,0 +1,87 @@
+// What the page says about the counterexample of a programming assignment.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { button, check, headline, submission, write } from "./assignments.mjs";
+import { open, painted, start } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const COMMIT = `language 2
+role Coordinator:
+    state: votes = {}
+    on VOTE(v) from p when p not in votes:
+        votes[p] = v
+        if len(votes) == 2:
+            send OUT(min(votes.values())) to Participant
+role Participant:
+    durable: mine = None
+    state: tries = 0
+    on request vote(yes):
+        mine = yes
+        send VOTE(yes) to Coordinator
+        timer again in 100 ms
+    on timer again:
+        tries += 1
+        send VOTE(mine) to Coordinator
+        timer again in 100 ms
+    on OUT(o):
+        cancel again
+        indicate decide(o)
+`;
+
+async function visit(t, id) {
+  const { page, context } = await open(site, { path: `/#assignment=${id}`, view: null });
+  t.after(() => context.close());
+  return page;
+}
+
+/** Checks a program, and returns the text of the page followed by the sentences of the last steps. */
+async function story(page, program, steps) {
+  await write(page, program);
+  await check(page);
+  const lines = [await page.locator("body").innerText()];
+  for (let step = 0; step < steps; step++) {
+    await button(page, "Back one step").dispatchEvent("click");
+    await painted(page);
+    lines.push(await page.locator(".run-step").innerText());
+  }
+  return lines.join("\n").replaceAll("\u00a0", " ");
+}
+
+test("a run that never finishes says what a crash cut off, what repeats, and what is missing", async (t) => {
+  const page = await visit(t, "atomic-commit");
+  const text = await story(page, COMMIT, 8);
+  assert.match(text, /“everyone decides” is violated: it never comes true\.\s+The requirement .* Steps 7 and 8 repeat forever\./);
+  assert.match(text, /Participant \d to crash in the middle of its handler in step \d/);
+  assert.match(text, /is asked to vote\(0\)\. It saves to disk, but then crashes before it can send VOTE\(0\) to Coordinator.* mine = 0 on its disk/);
+  assert.match(text, /No handler matches \(only when p not in votes\)/);
+  assert.match(text, /as it was at step 6, except for “tries”/);
+  assert.match(text, /then restarts, and never indicates decide\./);
+  await button(page, "Back one step").press("End");
+  await button(page, "Open in the full view").click();
+  await page.getByRole("heading", { name: "“Everyone decides” never comes true." }).waitFor();
+});
+
+test("a step lists what it sends and indicates, and a runtime error names its line", async (t) => {
+  const page = await visit(t, "atomic-commit");
+  const text = await story(page, COMMIT.replace("min(votes.values())", "0"), 1);
+  assert.match(text, /It sets “votes” to \{.*\} and sends OUT\(0\) to Participant 1 and Participant 2\./);
+  assert.match(text, /receives OUT\(0\) from Coordinator\. It cancels the timer “again” and indicates decide\(0\)\.\n/);
+  await write(page, COMMIT.replace("votes[p] = v", "votes[p] += v"));
+  await button(page, "Replay with my changes").click();
+  await page.getByText("The process stops with an error: there is no entry").waitFor();
+  assert.equal(await check(page), "Stage 1 failed. Line 5 fails.");
+  await write(page, COMMIT);
+  await button(page, "Replay with my changes").click();
+  await page.getByText("A replay is only one run").waitFor();
+  assert.equal(await headline(page).textContent(), "This run no longer fails.");
+});
+
+test("a run that comes to a halt says who never answers", async (t) => {
+  const text = await story(await visit(t, "atomic-register"), submission("atomic-register/never-answers.orr"), 0);
+  assert.match(text, /After step \d+, nothing is left to happen\./);
+  assert.match(text, /is asked to .*, and never answers\./);
+});
