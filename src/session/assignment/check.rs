@@ -80,8 +80,7 @@ mod tests {
     }
 
     fn finish(check: &mut Check, stage: usize, passes: bool) -> bool {
-        let failure =
-            StageFailure { property: None, explanation: String::new(), line: None, causes: vec![], run: None };
+        let failure = StageFailure::default();
         let outcome = StageOutcome { states: 0, summary: stage.to_string(), failure: (!passes).then_some(failure) };
         check.receive(&StageTask { work: check.work.clone(), stage }, &StageNews::Done(Box::new(outcome)))
     }
