@@ -81,6 +81,7 @@ test("a student finds a bug in its counterexample, replays the fix, and passes",
   await counterexample(page).waitFor();
 
   await write(page, RELAY);
+  assert.match(await headline(page).textContent(), /^Stage 3 failed before your last change/);
   await button(page, "Replay with my changes").click();
   await page.getByText("A replay is only one run").waitFor();
   assert.ok(!(await stages(page)).some((stage) => stage.includes(": passed")), "a replay passes nothing");
@@ -89,6 +90,10 @@ test("a student finds a bug in its counterexample, replays the fix, and passes",
   assert.equal(await editor(page).inputValue(), RELAY);
   await goTo(page, "Practice");
   assert.match(await listed.textContent(), /Reliable broadcast4 of 4 stages passed/);
+  await page.goBack();
+  await write(page, `${RELAY}# an experiment`);
+  await goTo(page, "Create");
+  await page.getByRole("button", { name: /4 of 4 stages passed/ }).waitFor();
 });
 
 test("a cheat is refused at its line, a check can be canceled, and the last keystroke is saved", async (t) => {
@@ -138,8 +143,12 @@ test("a teacher writes an assignment, and grades a link and a folder with an end
   const own = (await editor(teacher).inputValue()).replace('"Reliable broadcast"', '"Week 5"').replaceAll(/search \d+/g, "search 5000");
   await write(teacher, `${own}\nstage`);
   assert.equal(await headline(teacher).textContent(), "The specification has an error.");
+  await goTo(teacher, "Teach");
+  assert.equal(await teacher.getByLabel("Assignment to grade").getByRole("option").count(), 8, "a broken draft can't be assigned");
+  await teacher.goBack();
   await write(teacher, `${own}\n\n`);
   await reload(teacher);
+  assert.match(await editor(teacher).inputValue(), /^language 2\s+on request/, "the link opens as it does for a student");
   const link = await copy(teacher, "Copy the link for students");
 
   const student = await visit(t, `/${new URL(link).hash}`);

@@ -48,10 +48,13 @@ impl Solution {
         self.assignment.text().unwrap_or_default()
     }
 
-    /// Whether one edit has pasted over the old version, which is then kept as well.
+    /// Whether the old version is kept as well, because it passed every stage or one edit has pasted over it.
     fn replaces(&self, old: &Solution) -> bool {
-        is_replacement(&old.program, &self.program, false)
-            || is_replacement(old.specification(), self.specification(), false)
+        if self.assignment != old.assignment {
+            return is_replacement(old.specification(), self.specification(), false);
+        }
+        let has_passed = old.score.is_some_and(|(passed, count)| passed == count);
+        self.program != old.program && (has_passed || is_replacement(&old.program, &self.program, false))
     }
 
     pub fn status(&self) -> String {
@@ -155,8 +158,8 @@ impl Assignments {
         let text = original.specification();
         let note = if matches!(original.assignment, AssignmentSource::BuiltIn(_)) { ADAPTED_NOTE } else { "" };
         let assignment = AssignmentSource::Own(format!("{note}{text}"));
-        let copy = Solution { assignment, score: None, is_author: true, ..original };
-        self.open_and_save(copy)
+        let copy = Solution { is_author: true, ..Solution::blank(assignment) };
+        self.open_and_save(copy).and(Response::send(AssignmentMessage::Show(Pane::Specification)))
     }
 }
 
@@ -177,13 +180,12 @@ pub(super) fn language_error(error: &AssignmentError) -> Option<ProgramError> {
 
 impl Desk {
     fn new(solution: Solution) -> Desk {
-        let pane = if solution.is_author { Pane::Specification } else { Pane::Task };
         let mut desk = Desk {
             solution,
             assignment: None,
             errors: Vec::new(),
             address: String::new(),
-            pane,
+            pane: Pane::Task,
             check: None,
             replay: None,
             captions: Map::new(),
@@ -290,7 +292,10 @@ impl Desk {
                 self.assignment = Some(assignment);
                 self.read_program();
             }
-            Err(errors) => (self.assignment, self.errors, self.pane) = (None, errors, Pane::Specification),
+            Err(errors) => {
+                self.solution.title = "Draft of an assignment".to_owned();
+                (self.assignment, self.errors, self.pane) = (None, errors, Pane::Specification);
+            }
         }
     }
 

@@ -52,7 +52,8 @@ impl GradedStep<'_> {
                 Some(timer) => format!("The timer {timer} expires at {me}."),
                 None => format!("{me} finishes its work."),
             }),
-            (EventKind::Recover, _) => self.handling(format!("{me} restarts with {}.", self.disk())),
+            (EventKind::Recover, _) => self
+                .handling(format!("{me} restarts with {}. It has lost its timers and all other state.", self.disk())),
             (EventKind::Crash, _) => format!("{me} crashes with {}.", self.disk()),
             (EventKind::CrashArmed, _) => {
                 let mut later = recording.rows(self.event, recording.last());
@@ -69,7 +70,7 @@ impl GradedStep<'_> {
             }
             (EventKind::LostAtCrashed, _) => {
                 let (message, from, to) = self.message()?;
-                format!("{message} from {from} is lost because {to} is down.")
+                format!("{message} from {from} to {to} is lost because its receiver is down.")
             }
             _ => return None,
         })

@@ -111,9 +111,10 @@ impl Desk {
             return neutral(&assignment.title, advice);
         };
         let (number, count) = (check.passed() + 1, check.stages.len());
+        let when = if self.is_outdated() { " before your last change" } else { "" };
         match check.failure() {
             Some((outcome, failure)) => Verdict {
-                lead: Some((format!("Stage {number} failed."), false)),
+                lead: Some((format!("Stage {number} failed{when}."), false)),
                 headline: outcome_headline(outcome),
                 detail: reasons(failure),
             },

@@ -4,7 +4,7 @@ use web_sys::{File, HtmlSelectElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::assignment::{AssignmentSource, BUILT_IN, BuiltIn};
+use crate::assignment::{Assignment, AssignmentSource, BUILT_IN, BuiltIn};
 use crate::history::counted;
 use crate::lesson::{ProgramWork, assignment_link};
 use crate::session::assignment::desk::{Solution, address_of};
@@ -29,7 +29,8 @@ fn all(session: &Session) -> Vec<(String, AssignmentSource)> {
     let mut own = Vec::new();
     for Solution { title, assignment, .. } in session.workspace.assignments.saved.items() {
         let assignment = &assignment.as_shared();
-        if matches!(assignment, AssignmentSource::Own(_)) && !own.iter().any(|(_, known)| known == assignment) {
+        let is_usable = matches!(assignment, AssignmentSource::Own(text) if Assignment::read(text).is_ok());
+        if is_usable && !own.iter().any(|(_, known)| known == assignment) {
             own.push((title.clone(), assignment.clone()));
         }
     }

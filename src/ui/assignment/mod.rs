@@ -40,12 +40,13 @@ pub fn page(shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
             </div>
             { task::pane(desk) }
             { code(shared, desk, dispatch) }
+            // It comes early so that Tab leads from the editor to the check.
+            { footer(session, desk, dispatch) }
             if let Some((run, _)) = desk.run() {
                 { counterexample::pane(shared, desk, run, dispatch) }
             } else {
                 <section class="assignment-task is-beside" aria-label="Requirements" tabindex="0">{ task::requirements(desk) }</section>
             }
-            { footer(session, desk, dispatch) }
         </div>
     }
 }
