@@ -1,5 +1,6 @@
 //! Tests of the grader. `tests/programs/grade.rs` grades the rows of the manifest with the command.
 
+mod blind_spots;
 mod changes;
 mod refusals;
 mod runs;

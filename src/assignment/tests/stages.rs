@@ -5,7 +5,7 @@ use super::{assert_says, changed, data, failure, grade, reference, shipped};
 const BROADCAST: &str = "reliable-broadcast";
 
 /// An assignment in which `ask` can happen once at each process, with this property and this stage.
-fn own(property: &str, stage: &str) -> String {
+pub(super) fn own(property: &str, stage: &str) -> String {
     format!(
         "assignment own \"Own\"\nassumes crash-recovery\nrun 2 processes\n\
          request ask when times(ask) == 0\nindication tell(word)\n\
@@ -84,7 +84,7 @@ fn a_runaway_program_fails_early() {
     let cases = [
         (BROADCAST, "order", "when count_sent == 2:\n    while True: pass", "check for an infinite loop"),
         (BROADCAST, "first", storm, "more than 1000 messages"),
-        (BROADCAST, "order", storm, "more than 1000 messages"),
+        (BROADCAST, "order", storm, "more than 200 messages"),
         ("atomic-register", "writes", storm, "too many messages"),
         (BROADCAST, "first", growth, "at most 2,000 values"),
         (BROADCAST, "order", "when sum(i for i in range(5000)) == 0: pass", "too much work"),

@@ -8,6 +8,7 @@ use super::world_system::WorldSystem;
 use crate::faults::{EffectFilter, Fault};
 use crate::links::CutPolicy;
 use crate::model::ProcessId;
+use crate::sim::referee::FAR_FUTURE;
 use crate::sim::{Action, Pending, PendingEvent};
 
 impl WorldSystem {
@@ -84,6 +85,9 @@ impl WorldSystem {
                 let first_index = choices.len();
                 // Sorted by timer, so that the order of arming does not matter.
                 for armed in host.iter().flat_map(|host| &host.timers) {
+                    if armed.due > FAR_FUTURE && world.is_last_timeout(process, armed.timer) {
+                        continue;
+                    }
                     let sorts_before = |known: &SearchChoice| matches!(known, SearchChoice::Run(HandlerTrigger::Fire { timer, .. }) if *timer < armed.timer);
                     let index = first_index + choices[first_index..].partition_point(sorts_before);
                     choices.insert(index, SearchChoice::Run(HandlerTrigger::Fire { process, timer: armed.timer }));

@@ -108,11 +108,11 @@ fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
         }
     }
     // A program's script is only a starting point: any process may get a request that the script omits, or any request
-    // if the script has only one.
+    // if the script has only one. The script of a stage is meant exactly.
     let scripted = requests.clone();
     let is_allowed_anywhere = |offer: u8| {
         let is_scripted = scripted.len() > 1 && scripted.iter().any(|request| request.1 == offer);
-        scripted.is_empty() || world.plan().program.is_some() && !is_scripted
+        scripted.is_empty() || world.plan().program.is_some() && world.referee().is_none() && !is_scripted
     };
     for process in ProcessId::all(world.plan().processes) {
         for (offer, kind) in (0..).zip(world.algorithm().offers()) {

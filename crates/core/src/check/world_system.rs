@@ -19,6 +19,16 @@ use crate::sim::{
 
 /// The most messages in flight with which the state of a submission to an assignment is expanded.
 const MAX_MESSAGES_IN_ASSIGNMENT: usize = 200;
+/// A state of a submission is crowded if it has more pending messages and timers than this.
+const MAX_UNCROWDED: usize = 48;
+/// The total [`crowding`] at which a search is given up.
+const MAX_CROWDING: u32 = 1_000_000;
+
+/// The extra work of this many transitions from a crowded state of a submission, in steps of a run.
+pub(super) fn crowding(world: &World, transitions: usize) -> u32 {
+    let excess = world.pending().len().saturating_sub(MAX_UNCROWDED);
+    if excess > 0 && world.referee().is_some() { (transitions * excess / 4) as u32 } else { 0 }
+}
 
 /// Transition system that begins with one world.
 pub struct WorldSystem {
@@ -43,6 +53,7 @@ pub struct WorldSystem {
     observer_reads_states: bool,
     /// Whether a state had too many messages to be expanded, so that the search has no verdict.
     pub(super) is_flooded: bool,
+    crowding: u32,
     pub(super) memo: Memo,
     pub(super) accepted_requests: AcceptedRequests,
 }
@@ -80,6 +91,7 @@ impl WorldSystem {
             unobserved_cache: unobserved,
             observer_reads_states,
             is_flooded: false,
+            crowding: 0,
             memo: Memo::default(),
             accepted_requests: AcceptedRequests::default(),
         };
@@ -307,6 +319,8 @@ impl TransitionSystem for WorldSystem {
         }
         self.add_handler_choices(state, choices);
         self.add_fault_choices(state, choices);
+        self.crowding = self.crowding.saturating_add(crowding(&state.world, choices.len()));
+        self.is_flooded |= self.crowding > MAX_CROWDING;
     }
 
     fn after(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {

@@ -67,7 +67,7 @@ impl FixedRun {
     /// Lets the clock make one step. Returns false if the run is ready to be judged.
     pub fn advance(&mut self) -> bool {
         let patience = if self.world.next_entry().is_some() { STEPS_TO_NEXT_ENTRY } else { STEPS_TO_SETTLE };
-        self.last_event() < self.last_move + patience && self.apply(&ReplayStep::Clock)
+        self.last_event() < self.last_move + patience && !self.world.is_out_of_time() && self.apply(&ReplayStep::Clock)
     }
 
     /// The whole run if it has an end, and otherwise its beginning.

@@ -10,6 +10,7 @@ mod fixed_run;
 pub mod outcome;
 pub mod replay;
 pub mod run;
+mod sampled_orders;
 pub mod stage;
 pub mod stage_check;
 pub mod words;

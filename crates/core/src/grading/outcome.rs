@@ -81,6 +81,12 @@ impl StageOutcome {
         StageOutcome { states: 0, summary, failure: Some(failure) }
     }
 
+    pub(super) fn without_requests() -> StageOutcome {
+        let advice = "The stage tested nothing, because no request's “when” condition came true. Check whether the \
+                      assignment waits for an indication that the program never gives";
+        StageOutcome::failed("undecided: no request was ever made".to_owned(), advice, None)
+    }
+
     pub(super) fn undecided(why: &str, run: Option<StageRun>) -> StageOutcome {
         let advice = "A stage that can't be decided doesn't pass. Look for a long loop, or for messages or variables \
                       that keep growing";

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::words::{counted, describe_assumptions};
+use crate::model::Synchrony;
 use crate::program::ErrorKind;
 use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
 use crate::program::assignment::{Specification, StageDeclaration};
@@ -69,6 +70,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
     }
     let (plan, entries) = read_script(teacher, declaration, &script)?;
     let line = declaration.id.location.line;
+    let is_fault = |it: &Statement<'_>| matches!(it.text.split_whitespace().next(), Some("loss" | "duplication"));
     let description = match max_states.map(|states| counted(states.into(), "state")) {
         Some(_) if max_messages.is_some() => {
             return Err(expected(line, "either “search” or “expect”; only a fixed run counts its messages"));
@@ -79,6 +81,13 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
         }
         Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
             return Err(expected(line, "only requests in a script that is searched; move faults to another stage"));
+        }
+        Some(_) if declaration.has_own_faults || script.iter().any(is_fault) => {
+            return Err(expected(line, "no faults with a script that is searched; move them to another stage"));
+        }
+        Some(_) if declaration.assumptions.timing == Some(Synchrony::Synchronous) => {
+            let wanted = "either “synchronous” or a script that is searched; remove the script or the “search” line";
+            return Err(expected(line, wanted));
         }
         Some(_) => format!("Searches the orders of these requests and their messages: {}.", entries.join("; ")),
         None if script.is_empty() && !teacher.requests.is_empty() => {

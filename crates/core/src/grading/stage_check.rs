@@ -7,6 +7,8 @@ use super::assignment::Assignment;
 use super::fixed_run::FixedRun;
 use super::outcome::{StageOutcome, StageProgress};
 use super::run::{StageRun, first_world};
+use super::sampled_orders::SampledOrders;
+use super::stage::Stage;
 use super::words::counted;
 use crate::check::plain::{Finding, PlainCheck, PlainLimits, Subject, with_loop};
 use crate::check::{
@@ -33,8 +35,17 @@ enum Method {
     Run(Box<FixedRun>),
     /// Everything that the assumptions allow.
     Search(Box<PlainCheck>),
-    /// The orders of the script's requests, with the plan in which a counterexample makes them itself.
-    Orders(Box<(StagedCheck, Plan)>),
+    /// The orders of the script's requests.
+    Orders(Box<Orders>),
+}
+
+struct Orders {
+    check: StagedCheck,
+    /// The plan in which a counterexample makes the requests itself.
+    plan: Plan,
+    is_searched: bool,
+    /// The runs that follow the search.
+    samples: SampledOrders,
 }
 
 /// The grading of one stage, in progress.
@@ -59,7 +70,7 @@ impl StageCheck {
                 let limits = PlainLimits { states: states.into(), bytes: usize::MAX, threads: 1 };
                 Method::Search(Box::new(PlainCheck::new(subject, limits)))
             }
-            Some(states) => search_orders(plan, &*algorithm, &properties, states),
+            Some(states) => search_orders(plan, stage, &*algorithm, &properties, states),
         });
         Ok(StageCheck { method, algorithm, max_states: stage.max_states.unwrap_or(0).into(), fuel_used: 0 })
     }
@@ -70,8 +81,8 @@ impl StageCheck {
         let outcome =
             with_process_names(self.algorithm.process_names().unwrap_or_default(), || match &mut self.method {
                 Method::Run(run) => (!(0..SLICE).all(|_| run.advance())).then(|| run.outcome()),
-                Method::Search(check) => advance_search(check),
-                Method::Orders(orders) => advance_orders(&mut orders.0, &orders.1),
+                Method::Search(check) => advance_search(check, !self.algorithm.offers().is_empty()),
+                Method::Orders(orders) => advance_orders(orders),
             });
         self.fuel_used += self.algorithm.fuel_used().wrapping_sub(fuel_before);
         let outcome = outcome.or_else(|| self.exceeded_limit())?;
@@ -83,7 +94,7 @@ impl StageCheck {
         let (done, rounds) = match &self.method {
             Method::Run(_) => (0, 1),
             Method::Search(check) => (check.work(), 1),
-            Method::Orders(orders) => (self.totals().0, orders.0.round().1 as u64),
+            Method::Orders(orders) => (self.totals().0, orders.check.round().1 as u64),
         };
         let percent = (100 * done / (rounds * self.max_states).max(1)).min(99) as u8;
         StageProgress { states: self.totals().0, percent }
@@ -94,7 +105,7 @@ impl StageCheck {
         let (states, transitions, ..) = match &self.method {
             Method::Run(_) => return (0, 0),
             Method::Search(check) => check.totals(),
-            Method::Orders(orders) => orders.0.totals(),
+            Method::Orders(orders) => orders.check.totals(),
         };
         (states, transitions)
     }
@@ -113,7 +124,7 @@ impl StageCheck {
     }
 }
 
-fn search_orders(plan: Plan, algorithm: &dyn DynAlgorithm, properties: &[u8], states: u32) -> Method {
+fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, properties: &[u8], states: u32) -> Method {
     let requests = u8::try_from(plan.script.len()).unwrap_or(UNLIMITED);
     // Only in an asynchronous system can timers keep firing too early forever.
     let cycles = algorithm.card().timing == Synchrony::Asynchronous;
@@ -122,20 +133,22 @@ fn search_orders(plan: Plan, algorithm: &dyn DynAlgorithm, properties: &[u8], st
         .budget(Budget::default().set(BudgetItem::Requests, requests).set(BudgetItem::Timers, UNLIMITED))
         .limits(SearchLimits { cycles, ..SearchLimits::default().states(states).bytes(usize::MAX) });
     let check = StagedCheck::new(first_world(&plan), request);
-    Method::Orders(Box::new((check, Plan { script: Vec::new(), ..plan })))
+    let samples = SampledOrders::new(plan.clone(), stage);
+    Method::Orders(Box::new(Orders { check, plan: Plan { script: Vec::new(), ..plan }, is_searched: false, samples }))
 }
 
 fn no_violation(states: u64) -> StageOutcome {
     StageOutcome::passed(format!("no violation in {}", counted(states, "state")))
 }
 
-fn advance_search(check: &mut PlainCheck) -> Option<StageOutcome> {
+fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageOutcome> {
     let is_over = check.run_for(SLICE);
     if let Some(finding) = check.finding().or(check.endless_run()) {
         return Some(outcome_of_finding(finding));
     }
     match check.first_undecided() {
         Some(why) => Some(StageOutcome::undecided(&why, None)),
+        None if is_over && needs_requests && !check.has_made_requests() => Some(StageOutcome::without_requests()),
         None => is_over.then(|| no_violation(check.totals().0)),
     }
 }
@@ -149,18 +162,18 @@ fn outcome_of_finding(finding: &Finding) -> StageOutcome {
     let is_violation = finding.is_violation || property != finding.property;
     let mut outcome = StageOutcome::of_property(&end, property, is_violation.then_some(steps), run);
     if let Some(failure) = &mut outcome.failure {
-        failure.causes = finding.freedoms.iter().map(|freedom| freedom.what.clone()).collect();
+        failure.set_causes(&finding.freedoms);
     }
     outcome
 }
 
-fn advance_orders(check: &mut StagedCheck, plan: &Plan) -> Option<StageOutcome> {
-    let is_over = check.run_for(SLICE);
+fn advance_orders(Orders { check, plan, is_searched, samples }: &mut Orders) -> Option<StageOutcome> {
+    if *is_searched {
+        return Some(samples.advance(SLICE)?.err().unwrap_or_else(|| no_violation(check.totals().0)));
+    }
+    *is_searched = check.run_for(SLICE);
     let Some((property, schedule)) = check.first_found() else {
-        if check.is_flooded() {
-            return Some(StageOutcome::undecided(TOO_MANY_MESSAGES, None));
-        }
-        return is_over.then(|| no_violation(check.totals().0));
+        return check.is_flooded().then(|| StageOutcome::undecided(TOO_MANY_MESSAGES, None));
     };
     let start = first_world(plan);
     let schedule = with_loop(schedule.choices, schedule.round);

@@ -10,18 +10,20 @@ use std::rc::Rc;
 
 use super::algorithm::add_fuel_used;
 use super::interning::intern_bounded;
+use super::process::ProcessState;
 use super::properties::initial_observer_state;
 use super::words::ProgramIndication;
 use crate::model::id::with_process_names;
 use crate::model::{ProcessId, Set, digest_of};
 use crate::program::assignment::{CRASHED, Occurrence, Specification};
+use crate::program::datum::RecordShape;
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
 use crate::program::output::Agenda;
 use crate::program::setup::Setup;
 use crate::program::syntax::DrawCall;
-use crate::program::{Datum, EvalResult};
+use crate::program::{Datum, ErrorKind, EvalResult};
 use crate::sim::referee::{Referee, Refereed, Requested};
-use crate::sim::{DynGlobalState, DynValue};
+use crate::sim::{DynGlobalState, DynValue, Host};
 
 /// A cache starts over when it has this many entries.
 const MAX_CACHED: usize = 50_000;
@@ -103,10 +105,39 @@ pub fn occurrence_of(
         let values = teacher.requests.get(usize::from(offer))?.values(teacher, setup, argument)?;
         return Some((Occurrence::Request(offer.into()), values));
     }
+    let translate = |value: &Datum| in_teachers_terms(value, specification).unwrap_or_else(|_| value.clone());
     Some(match seen.as_any().downcast_ref()? {
-        ProgramIndication::Indicated(given) => (Occurrence::Indication(given.kind), given.fields.clone()),
-        ProgramIndication::Answered(value) => (Occurrence::Answer, vec![value.clone()]),
+        ProgramIndication::Indicated(given) => {
+            (Occurrence::Indication(given.kind), given.fields.iter().map(translate).collect())
+        }
+        ProgramIndication::Answered(value) => (Occurrence::Answer, vec![translate(value)]),
     })
+}
+
+/// A student's value, in which each record is the teacher's record with the same name and fields, if there is one.
+fn in_teachers_terms(value: &Datum, specification: &Specification) -> Result<Datum, ErrorKind> {
+    let records = &specification.definition.records;
+    let translate = |part: &Datum| in_teachers_terms(part, specification);
+    match value {
+        _ if records.is_empty() => Ok(value.clone()),
+        Datum::List(list) => {
+            let items = list.items.iter().map(translate).collect::<Result<_, _>>()?;
+            let Some((own, _)) = value.as_record() else { return Datum::list(items) };
+            let same = records.iter().map(|record| &record.shape).find(|shape| {
+                shape.name == own.name
+                    && shape.fields.iter().map(|it| &it.name).eq(own.fields.iter().map(|it| &it.name))
+            });
+            // Only the id of a shape is hashed, so any other record needs one that the teacher doesn't use.
+            let other = || Rc::new(RecordShape { id: own.id.saturating_add(records.len() as u16), ..own.clone() });
+            Datum::record(&same.cloned().unwrap_or_else(other), items)
+        }
+        Datum::Set(set) => Datum::set(set.items.iter().map(translate).collect::<Result<_, _>>()?),
+        Datum::Map(map) => {
+            let entries = map.items.iter().map(|(key, value)| Ok((translate(key)?, translate(value)?)));
+            Datum::map(entries.collect::<Result<_, ErrorKind>>()?)
+        }
+        _ => Ok(value.clone()),
+    }
 }
 
 impl Rulebook {
@@ -221,6 +252,11 @@ impl Referee for Observation {
 
     fn permissions(&self, process: ProcessId) -> u64 {
         digest_of(self.rulebook.counts_of(&self.memories, process))
+    }
+
+    fn has_overflowed(&self, host: &Host) -> bool {
+        let error = ProcessState::of_host(host).and_then(|state| state.error.as_ref());
+        error.is_some_and(|error| matches!(error.problem, ErrorKind::Overflow))
     }
 
     fn refusal(&self, process: ProcessId, request: Requested) -> Option<&'static str> {

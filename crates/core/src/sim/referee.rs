@@ -8,8 +8,11 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::dyn_value::make_mut;
-use super::{DynAlgorithm, DynValue, World};
-use crate::model::ProcessId;
+use super::{Action, Cause, DynAlgorithm, DynValue, Host, PendingEvent, Step, World};
+use crate::model::{ProcessId, Time};
+
+/// A year into a run, which only a timeout that keeps growing reaches.
+pub(crate) const FAR_FUTURE: Time = Time(365 * 24 * 3_600 * 1_000_000);
 
 /// An immutable state of an assignment's observer.
 pub trait Referee: Any {
@@ -18,6 +21,8 @@ pub trait Referee: Any {
     fn permissions(&self, process: ProcessId) -> u64;
     /// Why this request can't be made now.
     fn refusal(&self, process: ProcessId, request: Requested) -> Option<&'static str>;
+    /// Whether this process has stopped because a number became too large.
+    fn has_overflowed(&self, host: &Host) -> bool;
 }
 
 /// The ghost of a world that has a referee.
@@ -64,5 +69,23 @@ pub fn observe_request(
 impl World {
     pub(crate) fn referee(&self) -> Option<&dyn Referee> {
         (*self.ghost).as_any().downcast_ref().map(|Refereed(referee)| &**referee)
+    }
+
+    /// Whether this timer of a submission has backed off so far that its handler would overflow. No real run lasts that
+    /// long, so grading doesn't fire it.
+    pub(crate) fn is_last_timeout(&self, process: ProcessId, timer: u32) -> bool {
+        let (Some(referee), Some(host)) = (self.referee(), self.host(process)) else { return false };
+        if !host.timers.iter().any(|armed| armed.timer == timer && armed.due > FAR_FUTURE) {
+            return false;
+        }
+        let mut after = self.clone();
+        after.apply(&Action::Fire { process, timer }, Cause::User, &mut Step::default()).is_ok()
+            && after.host(process).is_some_and(|host| referee.has_overflowed(host))
+    }
+
+    /// Whether the clock's next event is such a timeout.
+    pub(crate) fn is_out_of_time(&self) -> bool {
+        let next = self.pending().back().filter(|next| next.due > FAR_FUTURE).map(|next| &next.what);
+        matches!(next, Some(&PendingEvent::Timer { process, timer }) if self.is_last_timeout(process, timer))
     }
 }

@@ -218,6 +218,11 @@ impl PlainCheck {
         self.notes.remarks().undecided.values().next().cloned().or(crowded)
     }
 
+    /// Whether a finished search or a random run has made a request.
+    pub(crate) fn has_made_requests(&self) -> bool {
+        self.notes.has_requests.get()
+    }
+
     /// The part of the limit of states that has been used.
     pub(crate) fn work(&self) -> u64 {
         let search_steps = if let Activity::Searching(search) = &self.activity { search.spec.notes.steps() } else { 0 };

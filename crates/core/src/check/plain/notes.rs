@@ -33,6 +33,8 @@ pub(super) struct Notes {
     pub wants_values: Flag,
     /// Some states weren't expanded or judged, so the search can't count as complete.
     pub has_gaps: Flag,
+    /// Some request was made.
+    pub has_requests: Flag,
     /// The number of steps that were played to see whether a liveness property comes true.
     steps: AtomicU64,
     remarks: Mutex<Remarks>,
@@ -69,6 +71,9 @@ impl Notes {
     /// Adds the steps and the remarks of other notes.
     pub fn add(&self, other: &Notes) {
         self.steps.fetch_add(other.steps(), Ordering::Relaxed);
+        if other.has_requests.get() {
+            self.has_requests.set();
+        }
         self.remarks().extend(&other.remarks());
     }
 
@@ -105,7 +110,7 @@ impl Remarks {
     }
 
     /// Keeps the first reason in alphabetical order, so that it doesn't matter which thread came first.
-    fn keep_reason(&mut self, property: u8, reason: String) {
+    pub fn keep_reason(&mut self, property: u8, reason: String) {
         if self.undecided.get(&property).is_none_or(|known| reason < *known) {
             self.undecided.insert(property, reason);
         }

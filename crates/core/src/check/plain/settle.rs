@@ -151,6 +151,9 @@ impl Undisturbed<'_> {
                 notes.remarks().note_undecided(property, Undecided::CutShort(limit));
                 return Ending::Fine;
             }
+            if world.is_out_of_time() {
+                return if is_open(world, property) && is_owed(world) { Ending::Unreached } else { Ending::Fine };
+            }
             notes.add_step_in(world);
             if !world.advance(&mut step) {
                 return if world.is_over() && is_owed(world) { Ending::Stops(steps) } else { Ending::Fine };
@@ -166,7 +169,7 @@ impl Undisturbed<'_> {
         let (mut world, mut step) = (start.clone(), Step::default());
         let mut seen: Map<u64, (u32, Time)> = Map::new();
         for steps in 0..(max_steps / 2).min(MAX_STEPS_TO_LOOP) {
-            if world.pending().len() > MAX_PENDING_IN_LOOP {
+            if world.pending().len() > MAX_PENDING_IN_LOOP || world.is_out_of_time() {
                 break;
             }
             if world.next_entry().is_none() {

@@ -14,6 +14,7 @@ use super::values::{self, Pick, Width};
 use crate::check::memo::Memo;
 use crate::check::parallel::SharedSystem;
 use crate::check::transition_system::Foresight;
+use crate::check::world_system::crowding;
 use crate::check::{
     Budget, BudgetItem, FoundPath, HandlerTrigger, Prediction, PropertyInState, ReplayStep, SchedulingMode,
     SearchChoice, SearchGoal, SearchQuery, SearchState, StoredState, TransitionSystem, UNLIMITED, WorldSystem,
@@ -330,6 +331,17 @@ impl PlainSystem {
             PropertyInState::Holds
         }
     }
+
+    /// Notes that a state has too many messages to be expanded. That leaves a submission undecided, unless they have
+    /// piled up slowly, as the retries of a correct program do in a deep search.
+    fn note_skipped(&self, state: &SearchState) {
+        let (world, notes) = (&state.world, &self.spec.notes);
+        notes.has_gaps.set();
+        let is_sudden = state.messages.len() > 2 * world.hosts().len() * world.events() as usize;
+        if let Some(goal) = self.goals.first().filter(|_| is_sudden && world.referee().is_some()) {
+            notes.remarks().keep_reason(goal.property, format!("more than {MAX_MESSAGES} messages are in flight"));
+        }
+    }
 }
 
 fn trigger_of(choice: SearchChoice) -> Option<HandlerTrigger> {
@@ -409,12 +421,16 @@ impl TransitionSystem for PlainSystem {
 
     fn choices(&mut self, state: &Rc<SearchState>, moves: &mut Vec<Move>) {
         if state.messages.len() > MAX_MESSAGES {
-            self.spec.notes.has_gaps.set();
+            self.note_skipped(state);
             return;
         }
         let mut choices = std::mem::take(&mut self.choice_buffer);
         self.inner.add_handler_choices(state, &mut choices);
         self.look_past_bounds(state, &mut choices);
+        let has_requests = &self.spec.notes.has_requests;
+        if !has_requests.get() && choices.iter().any(|it| matches!(it, SearchChoice::Run(HandlerTrigger::Request(_)))) {
+            has_requests.set();
+        }
         self.add_moves(state, &mut choices, moves);
         if state.budget.allows(BudgetItem::Crashes) {
             self.add_crashes_in_handlers(state, moves);
@@ -427,6 +443,9 @@ impl TransitionSystem for PlainSystem {
         if state.budget.allows(jump_item(rules.pace)) {
             let jumps = rules.jumps.iter().filter(|micros| rules.allows_wait(&state.world, **micros));
             moves.extend(jumps.map(|micros| Move::Wait(*micros)));
+        }
+        if let steps @ 1.. = crowding(&state.world, moves.len()) {
+            self.spec.notes.add_steps(steps);
         }
         // With every value of a large range, one state can take as long as thousands of others.
         if self.spec.bounds.width == Width::Every {

@@ -3,6 +3,7 @@
 //! Each run first draws its own temperament: how many requests and faults it has, how eager its timers are, and which
 //! of its messages and links are slow. Runs that are extreme in different ways find more bugs than average runs do.
 
+mod outage;
 mod turns;
 
 use super::notes::Notes;
@@ -14,7 +15,7 @@ use super::subject::{start_world, with_initial_draws};
 use super::system::{count_effects, crash_after};
 use super::trace::{Trace, draws_of, messages, with_picks};
 use super::values::{self, Pick, Probe, Width};
-use crate::check::{ReplayStep, SchedulingMode};
+use crate::check::{ReplayStep, SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, digest_of, splitmix64};
 use crate::sim::arguments::arguments_of;
@@ -84,6 +85,7 @@ struct Walk<'a> {
     salt: u64,
     /// Whether the run goes in turns (`turns.rs`), as three in four runs of an assignment do.
     takes_turns: bool,
+    has_outage: bool,
     /// Whether an assignment has allowed no request since the last step, so that trying again would waste a step.
     is_saturated: bool,
     /// The arguments to choose from for each kind of request, once they have been needed.
@@ -138,7 +140,12 @@ fn random_picks(probe: Probe<'_>, width: Width, dice: &mut Dice, rules: &Rules) 
 pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Notes) -> Option<Trace> {
     let mut dice = Dice(digest_of(&number));
     let mut bounds = random_bounds(&mut dice, rules);
-    let takes_turns = starts[0].referee().is_some() && rules.pace == SchedulingMode::Free && dice.below(4) > 0;
+    let is_graded = starts[0].referee().is_some();
+    let has_outage = is_graded && rules.loses && number % outage::OUTAGE_RUNS == 1;
+    if has_outage {
+        (bounds.requests, bounds.drops, bounds.crashes) = (MAX_REQUESTS, UNLIMITED, 0);
+    }
+    let takes_turns = is_graded && !has_outage && rules.pace == SchedulingMode::Free && dice.below(4) > 0;
     if takes_turns {
         (bounds.requests, bounds.timers, bounds.width) = (MAX_REQUESTS, MAX_REQUESTS, Width::All);
         (bounds.reorders, bounds.crashes) = (rules.reorders, bounds.crashes.max(1).min(rules.max_crashes));
@@ -170,6 +177,7 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
         slow_links: dice.among([2, 4, u64::MAX, u64::MAX]),
         salt: number,
         takes_turns,
+        has_outage,
         is_saturated: false,
         arguments: Map::new(),
         refused: Vec::new(),
@@ -177,8 +185,11 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     };
     let goals = rules.goals_within(&bounds);
     notes.remarks().note_requests(walk.requests_left);
-    let goal = walk.play(&goals, notes)?;
-    Some(Trace { start, moves: walk.moves, goal, loop_start: None, budget: (bounds.budget(rules), false) })
+    let goal = walk.play(&goals, notes);
+    if walk.moves.iter().flatten().any(|step| matches!(step, ReplayStep::Act(Action::Request { .. }))) {
+        notes.has_requests.set();
+    }
+    Some(Trace { start, moves: walk.moves, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
 }
 
 impl Walk<'_> {
@@ -189,6 +200,9 @@ impl Walk<'_> {
         let violated = |world: &World| goals.iter().copied().find(|goal| world.has_violated(goal.property));
         if self.takes_turns {
             self.play_turns(notes, &mut step);
+            length = 0;
+        } else if self.has_outage {
+            self.play_outage(notes, &mut step);
             length = 0;
         }
         for _ in 0..length {
@@ -249,7 +263,9 @@ impl Walk<'_> {
         candidates.clear();
         let (world, left) = (&self.world, &self.left);
         let mut has_message = false;
-        for (index, pending) in world.pending().iter().rev().take(MAX_CANDIDATES).enumerate() {
+        // A submission's idle timers must not keep its messages out of sight.
+        let in_sight = if world.referee().is_some() { usize::MAX } else { MAX_CANDIDATES };
+        for (index, pending) in world.pending().iter().rev().take(in_sight).enumerate() {
             let weight = match &pending.what {
                 PendingEvent::Message(message) => {
                     has_message = true;
@@ -303,7 +319,7 @@ impl Walk<'_> {
     fn steps_of(&mut self, candidate: Candidate) -> Option<Vec<ReplayStep>> {
         let count = self.world.plan().processes;
         let action = match candidate {
-            Candidate::Clock => return Some(vec![ReplayStep::Clock]),
+            Candidate::Clock => return (!self.world.is_out_of_time()).then(|| vec![ReplayStep::Clock]),
             Candidate::Pending(index) => return self.pending_steps(index),
             Candidate::Request => self.request()?,
             Candidate::Wait => {
@@ -339,6 +355,7 @@ impl Walk<'_> {
                 self.timers_left -= u32::from(self.follows_clock);
                 Some(vec![ReplayStep::Act(Action::Deliver { message })])
             }
+            &PendingEvent::Timer { process, timer } if self.world.is_last_timeout(process, timer) => None,
             &PendingEvent::Timer { process, timer } => {
                 self.timers_left -= u32::from(Some(timer) != self.rules.hints.processing_timer);
                 Some(vec![ReplayStep::Act(Action::Fire { process, timer })])

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::error::start_of_line;
 use super::student::parse_submission;
-use super::teacher::parse_specification;
+use super::teacher::{has_title, parse_specification};
 use crate::program::datum::Datum;
 use crate::program::definition::Definition;
 use crate::program::lexer::check_size;
@@ -25,7 +25,8 @@ pub struct Joined<'a> {
 pub fn split(text: &str) -> Option<Joined<'_>> {
     let (submission, rest) = text.split_once(SEPARATOR)?;
     let (stage, assignment) = rest.split_once('\n')?;
-    Some(Joined { submission, stage: stage.trim(), assignment })
+    // Within brackets, an ordinary program can have a line that begins like the separator.
+    has_title(assignment).then(|| Joined { submission, stage: stage.trim(), assignment })
 }
 
 impl Joined<'_> {
@@ -69,5 +70,5 @@ impl Joined<'_> {
 
 /// Whether a program is a submission that has been joined with its assignment.
 pub fn is_graded_run(text: &str) -> bool {
-    text.contains(SEPARATOR)
+    split(text).is_some()
 }

@@ -73,6 +73,8 @@ pub struct StageDeclaration {
     /// The assumptions of the assignment, with those of the stage in their place.
     pub assumptions: Assumptions,
     pub max_crashes: Option<u8>,
+    /// Whether the stage's own `assumes` lines allow a fault.
+    pub has_own_faults: bool,
     /// The other lines with their numbers, which the language itself doesn't interpret.
     pub body: Vec<(u16, String)>,
 }

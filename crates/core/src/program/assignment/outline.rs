@@ -2,7 +2,7 @@
 
 use super::error::start_of_line;
 use super::{Specification, StageDeclaration};
-use crate::model::FailureModel;
+use crate::model::{FailureModel, LinkGuarantee};
 use crate::program::cursor::ParseResult;
 use crate::program::definition::Definition;
 use crate::program::margin::unindented_lines;
@@ -71,7 +71,7 @@ impl Specification {
                     return fail(location, ErrorKind::DuplicateName { name: id.name, line: first.id.location.line });
                 }
                 let (assumptions, body) = (Assumptions::default(), vec![(number, inline.trim().to_owned())]);
-                let stage = StageDeclaration { id, title, assumptions, max_crashes: None, body };
+                let stage = StageDeclaration { id, title, assumptions, max_crashes: None, has_own_faults: false, body };
                 push_bounded(&mut self.stages, stage, location).map(|()| Section::Stage)
             }
             "starter" if self.starter.is_empty() && line.strip_prefix("starter:").is_some_and(is_blank) => {
@@ -112,6 +112,9 @@ impl StageDeclaration {
         self.body.retain(|(_, line)| keyword_of(line) != "assumes");
         let stage = parse(&text, 2)?;
         let (own, shared) = (stage.assumptions, assignment.assumptions);
+        self.has_own_faults = stage.max_crashes > Some(0)
+            || own.failures.is_some_and(|failures| failures != FailureModel::None)
+            || own.links == Some(LinkGuarantee::FairLoss);
         self.max_crashes = stage.max_crashes.or(assignment.max_crashes.filter(|_| own.failures.is_none()));
         // The failures are always stated, so that a student's durable variable doesn't imply any.
         let implied = if self.max_crashes > Some(0) { FailureModel::CrashStop } else { FailureModel::None };

@@ -22,6 +22,11 @@ const ORDINARY_SECTIONS: [&str; 8] = ["language", "assumes", "run", "clients", "
 
 /// Whether a text is meant as a teacher's file, even one that has errors.
 pub fn is_assignment(text: &str) -> bool {
+    has_title(text) && super::joined::split(text).is_none()
+}
+
+/// Whether a text has a line such as `assignment id "Title"`.
+pub(super) fn has_title(text: &str) -> bool {
     let is_title = |line: &str| {
         let mut pieces = line.split('"');
         let is_word = |letter: char| letter.is_alphanumeric() || letter.is_whitespace() || "-_".contains(letter);
@@ -29,7 +34,7 @@ pub fn is_assignment(text: &str) -> bool {
         let ends_line = |rest: &str| matches!(rest.trim().chars().next(), None | Some('#'));
         keyword_of(line) == "assignment" && has_id && pieces.nth(1).is_some_and(ends_line)
     };
-    unindented_lines(text).any(is_title) && super::joined::split(text).is_none()
+    unindented_lines(text).any(is_title)
 }
 
 /// Reads a teacher's file and resolves its names.

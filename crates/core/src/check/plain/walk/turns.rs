@@ -4,7 +4,7 @@
 //! A mistake in a quorum algorithm needs a few such turns in a row. That is too deep for a search, and events in a random
 //! order almost never line up that way.
 
-use super::{Candidate, MAX_CANDIDATES, Walk};
+use super::{Candidate, Walk};
 use crate::check::plain::notes::Notes;
 use crate::model::ProcessId;
 use crate::sim::{InFlight, PendingEvent, Step};
@@ -73,14 +73,14 @@ impl Walk<'_> {
 
     /// One of the pending events that fit, at random.
     fn pick(&mut self, fits: &dyn Fn(&PendingEvent) -> bool) -> Option<Candidate> {
-        let pending = self.world.pending().iter().rev().take(MAX_CANDIDATES).enumerate();
+        let pending = self.world.pending().iter().rev().enumerate();
         let mut fitting = pending.filter(|(_, pending)| fits(&pending.what));
         let position = self.dice.below(fitting.clone().count() as u64) as usize;
         fitting.nth(position).map(|(index, _)| Candidate::Pending(index))
     }
 
     /// Makes this move, unless it is impossible or the run has already failed. Returns whether it did.
-    fn take(&mut self, candidate: Candidate, notes: &Notes, step: &mut Step) -> bool {
+    pub(super) fn take(&mut self, candidate: Candidate, notes: &Notes, step: &mut Step) -> bool {
         if !self.world.violations().is_empty() || self.world.is_exhausted() {
             return false;
         }

@@ -1,0 +1,81 @@
+//! Plays a searched script as it is written and in random orders, and lets the clock finish each run.
+//!
+//! The search only recognizes a run that stops or repeats a state. These runs find a livelock that does neither.
+
+use super::fixed_run::FixedRun;
+use super::outcome::StageOutcome;
+use super::stage::Stage;
+use crate::check::ReplayStep;
+use crate::model::{digest_of, splitmix64};
+use crate::sim::{Action, PendingEvent, Plan, PropertyStatus, ScriptEntryStatus};
+
+const RUNS: u32 = 64;
+/// The most random moves in a run, for each request of the script.
+const MOVES_PER_REQUEST: u64 = 20;
+/// The most timers that fire early in a run.
+const MAX_TIMEOUTS: u32 = 3;
+
+pub(super) struct SampledOrders {
+    plan: Plan,
+    /// The stage without its entries, because an order need not get to every request.
+    stage: Stage,
+    run: FixedRun,
+    number: u32,
+    has_requests: bool,
+}
+
+impl SampledOrders {
+    pub fn new(plan: Plan, stage: &Stage) -> SampledOrders {
+        let stage = Stage { entries: Vec::new(), ..stage.clone() };
+        SampledOrders { run: FixedRun::new(plan.clone(), &stage), plan, stage, number: 0, has_requests: false }
+    }
+
+    /// Makes up to this many steps of the clock. Once all runs are played, returns the failure if there is one.
+    pub fn advance(&mut self, steps: u32) -> Option<Result<(), StageOutcome>> {
+        let is_going = (0..steps).all(|_| self.run.advance());
+        let world = &self.run.world;
+        let is_open = world.property_statuses().iter().any(|status| matches!(status, PropertyStatus::Open(_)));
+        if is_going && (is_open || world.next_entry().is_some()) {
+            return None;
+        }
+        self.has_requests |= world.script_status().iter().any(|status| matches!(status, ScriptEntryStatus::Done));
+        let outcome = self.run.outcome();
+        if !outcome.is_passed() {
+            return Some(Err(outcome));
+        }
+        self.number += 1;
+        if self.number == RUNS {
+            return Some(if self.has_requests { Ok(()) } else { Err(StageOutcome::without_requests()) });
+        }
+        self.begin_random_run();
+        None
+    }
+
+    fn begin_random_run(&mut self) {
+        self.run = FixedRun::new(Plan { script: Vec::new(), ..self.plan.clone() }, &self.stage);
+        let mut requests: Vec<Action> = self.plan.script.iter().map(|entry| entry.act.clone()).collect();
+        let (mut dice, mut timeouts_left) = (digest_of(&self.number), self.number % (MAX_TIMEOUTS + 1));
+        for _ in 0..=dice % (MOVES_PER_REQUEST * requests.len() as u64) {
+            let world = &self.run.world;
+            let events = world.pending().iter().filter_map(|pending| match &pending.what {
+                PendingEvent::Message(message) => Some(Action::Deliver { message: message.id }),
+                &PendingEvent::Timer { process, timer } => {
+                    (timeouts_left > 0).then_some(Action::Fire { process, timer })
+                }
+            });
+            let mut possible: Vec<Action> = events.chain(requests.iter().cloned()).collect();
+            possible.retain(|action| world.refusal(action).is_none());
+            dice = splitmix64(dice);
+            let Some(index) = dice.checked_rem(possible.len() as u64) else { return };
+            let action = possible.swap_remove(index as usize);
+            if let Some(position) = requests.iter().position(|request| *request == action) {
+                requests.remove(position);
+                self.has_requests = true;
+            }
+            timeouts_left -= u32::from(matches!(action, Action::Fire { .. }));
+            if !self.run.apply(&ReplayStep::Act(action)) {
+                return;
+            }
+        }
+    }
+}

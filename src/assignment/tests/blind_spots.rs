@@ -1,0 +1,107 @@
+//! Mistakes that a bounded search could miss, and correct programs that it could blame.
+
+use super::stages::own;
+use super::{assert_says, changed, data, failure, grade, reference, shipped};
+use crate::assignment::{Assignment, is_graded_run};
+
+const ANSWERED: &str = "len(told) == asked";
+
+/// The exactly-once assignment with a small budget, and its reference solution with another way to retry.
+fn retrying(retry: &str) -> (String, String) {
+    let program = changed(&reference("exactly-once"), "timer retry in 50 ms", retry);
+    let program = changed(&program, "state: serial = 0", "state: tries = 0, wait = 50 ms, serial = 0");
+    let program = changed(&program, "serial += 1", "serial += 1\n        tries = 0\n        wait = 50 ms");
+    (shipped("exactly-once").replace("100000", "20000"), program)
+}
+
+#[test]
+fn a_client_that_gives_up_fails() {
+    for most in [4, 10, 100] {
+        let (assignment, program) = retrying(&format!("tries += 1\n        if tries < {most}: timer retry in wait"));
+        assert_eq!(failure(&assignment, &program, "loss").property.unwrap(), "every call returns");
+    }
+}
+
+#[test]
+fn a_growing_timeout_is_not_blamed_for_its_overflow() {
+    for factor in [2, 10] {
+        let (assignment, program) = retrying(&format!("wait *= {factor}\n        timer retry in wait"));
+        assert_eq!(grade(&assignment, &program, "loss").failure.map(|it| it.explanation), None);
+        let answers_once = changed(&program, "send DONE", "    send DONE");
+        assert!(grade(&assignment, &answers_once, "order").is_passed());
+        assert_eq!(failure(&assignment, &answers_once, "loss").property.unwrap(), "every call returns");
+    }
+}
+
+#[test]
+fn idle_timers_hide_no_mistake() {
+    let idle = "on start:\n    for i in range(50): timer t[i] in 1 ms\non timer t[i]: pass";
+    let program = data("consensus/forgetful-acceptor.orr") + idle;
+    assert_eq!(failure(shipped("consensus"), &program, "restart").property.unwrap(), "agreement");
+}
+
+#[test]
+fn a_search_that_skips_a_flood_does_not_pass() {
+    let program = "on request ask:\n    for i in range(201): send M to myself\non M: pass";
+    assert_says(&grade(&own("True", "search 1000 states"), program, "only").summary, "more than 200 messages");
+}
+
+#[test]
+fn crowded_states_use_up_the_budget_sooner() {
+    let program = "on request ask: pass\non start:\n    for i in range(90): send M(i) to myself\non M(i): pass";
+    let states = grade(&own("True", "search 5000 states"), program, "only").states;
+    assert!(states < 2_000, "{states}");
+    let scripted = own("True", "unordered; 1 ms ask at A; search 50000 states");
+    assert_says(&grade(&scripted, program, "only").summary, "too many messages");
+}
+
+#[test]
+fn a_search_of_a_script_finds_a_livelock_in_any_order() {
+    let spin = "state: n = 0, heard = False\non timer t:\n    n += 1\n    timer t in 1 ms\n";
+    let always = "on request ask: timer t in 1 ms";
+    let if_early = "on start: send M to others\non M: heard = True\n\
+                    on request ask:\n    if heard: indicate tell(1)\n    else: timer t in 1 ms";
+    for handlers in [always, if_early] {
+        let outcome = grade(&own(ANSWERED, "1 s ask at A; search 1000 states"), &format!("{spin}{handlers}"), "only");
+        assert_eq!(outcome.summary, "“it” isn't reached in a run that never settles");
+    }
+}
+
+#[test]
+fn a_search_of_a_script_refuses_what_it_would_ignore() {
+    for line in ["assumes synchronous", "assumes fair-loss links", "assumes crash-recovery", "loss 10%"] {
+        let errors = Assignment::read(&own("True", &format!("{line}\n    1 ms ask at A; search 1000 states"))).err();
+        assert_says(&errors.expect(line)[0].sentence(), "a script that is searched");
+    }
+}
+
+#[test]
+fn a_search_of_a_script_makes_no_other_requests() {
+    let assignment = own("B not in told", "1 ms ask at A; search 1000 states");
+    assert!(grade(&assignment, "on request ask: indicate tell(me)", "only").is_passed());
+}
+
+#[test]
+fn records_are_equal_across_the_files_if_their_names_and_fields_are() {
+    let assignment = own("told == [{R(1): {R(R(2))}}]", "1 ms ask at A") + "record R(a)";
+    for (records, is_equal) in [("record Q(b)\nrecord R(a)", true), ("record R(b)", false)] {
+        let program = format!("{records}\n{}", "on request ask: indicate tell({R(1): {R(R(2))}})");
+        assert_eq!(grade(&assignment, &program, "only").is_passed(), is_equal, "{records}");
+    }
+}
+
+#[test]
+fn a_search_without_any_request_does_not_pass() {
+    for stage in ["search 1000 states", "1 ms ask at A; search 1000 states"] {
+        let assignment = changed(&own(ANSWERED, stage), "== 0", "== 1");
+        assert_eq!(grade(&assignment, "on request ask: pass", "only").summary, "undecided: no request was ever made");
+    }
+}
+
+#[test]
+fn an_ordinary_program_can_have_a_line_that_looks_like_the_separator() {
+    let text = "language 2\nalgorithm \"Own\"\ndef f(graded, stage):\n    return (\ngraded in stage )\n\
+                state: x = False\non start: x = f(1, [1])\n";
+    assert_eq!(orrery_core::internal::parse_definition(text).err(), None);
+    assert!(!is_graded_run(text));
+}
