@@ -8,7 +8,7 @@ use super::error::CommandError;
 use crate::catalog;
 
 /// A value for each option that takes one and does not have a list of them. It is shown where the value is missing.
-const EXAMPLES: [(&str, &str); 34] = [
+const EXAMPLES: [(&str, &str); 38] = [
     ("--scenario", "one-rumour"),
     ("--field", "process=event.node"),
     ("--processes", "5"),
@@ -41,6 +41,10 @@ const EXAMPLES: [(&str, &str); 34] = [
     ("--save", "found.orrery.json"),
     ("--initial", "0"),
     ("--svg", "history.svg"),
+    ("--title", "\"Week 5\""),
+    ("--students", "ids.txt"),
+    ("--solutions", "key.html"),
+    ("--increment", "2"),
     ("--port", "8000"),
     ("--host", "192.168.1.20"),
 ];

@@ -226,7 +226,7 @@ test("a guide is its algorithm's hub, with tabs, a network, and a first scenario
   assert.ok(last.y + last.height <= 657, "all three ways to start are on the first screen");
   for (const [name, text] of [
     [/^Watch Two leaders at once 1 of \d+ scenarios/, "Two leaders at once"],
-    [/^Take Raft.* 30-minute lesson/, "a log that everyone follows"],
+    [/^Take Raft.* 33-minute lesson/, "a log that everyone follows"],
     [/^Try Create two leaders/, "Create two leaders at the same time."],
   ]) {
     await card.getByRole("link", { name }).click();
