@@ -16,13 +16,6 @@ fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={}", package.join(ALGORITHMS_IN_PACKAGE).display());
     let atlas = Atlas::read_package(&package)?;
     let out = PathBuf::from(env::var("OUT_DIR")?);
-    for (name, table) in atlas.tables()? {
-        if name == "ideas.tsv" {
-            // The first download has only the idea of the algorithm that a first visit shows.
-            let first = table.lines().find(|row| row.starts_with("two-phase-commit\t"));
-            fs::write(out.join("first-idea.tsv"), first.unwrap_or_default())?;
-        }
-        fs::write(out.join(name), table)?;
-    }
+    fs::write(out.join("first-questions.json"), atlas.first_questions()?)?;
     Ok(fs::write(out.join("challenges.json"), atlas.challenges()?)?)
 }

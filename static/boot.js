@@ -18,7 +18,7 @@
     const program = await (globalThis.orreryFiles?.startProgram?.() ?? download());
     await parsed;
     // It says itself what else it could not load.
-    await program.open(...((await globalThis.orreryFiles.link) ?? []));
+    await program.open(await globalThis.orreryFiles.link);
     performance.mark("orrery:ready");
     root.dataset.boot = "ready";
     return program;

@@ -78,7 +78,6 @@ globalThis.orreryFiles = (() => {
 
   async function loadText(/** @type {string} */ name) {
     const fromAll = () => (allTexts && Object.hasOwn(allTexts, name) ? allTexts[name] : null);
-    if (name.startsWith("parts/")) return downloadText(name);
     if (meta("stored")) await loadAllTexts();
     if ((name !== EDITABLE || !navigator.onLine) && fromAll() !== null) return fromAll();
     const [text, isOfOtherVersion] = await Promise.all([downloadText(name), isOutdated()]);

@@ -20,7 +20,7 @@ interface OrreryFiles {
   /** Starts the program that the page has inside itself. */
   startProgram?(): Promise<OrreryProgram>;
   /** The algorithm that the address names, and its texts. */
-  link?: Promise<[string, string] | undefined>;
+  link?: Promise<string | undefined>;
 }
 
 declare var orreryFiles: OrreryFiles;

@@ -33,7 +33,7 @@
 
   /**
    * Starts the downloads of a link. `xtask/site/parts.js` writes the files and their list.
-   * @returns {Promise<[string, string] | undefined>}
+   * @returns {Promise<string | undefined>} The algorithm, if its parts are enough for the link.
    */
   async function prefetch(/** @type {string[]} */ [algorithm, scenario]) {
     // If the browser has stored the site, everything loads at once, and the single algorithms aren't needed.
@@ -49,12 +49,11 @@
     const isProgram = programs.includes(algorithm);
     start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${algorithm}`, ...forTool, ...forFrame])]);
     if (scenario && !isProgram) orreryFiles.prefetch?.(`questions/${algorithm}.json`);
-    const texts = await orreryFiles.text(`parts/algorithm-${algorithm}-${digest}.txt`);
-    return texts === null ? undefined : [algorithm, texts];
+    return algorithm;
   }
 
   async function showTitle(/** @type {string[]} */ [algorithm, scenario]) {
-    if (!scenario || !/^[\w-]+$/.test(algorithm) || list?.algorithms.includes(algorithm) === false) return;
+    if (!scenario || meta("stored") || !list?.algorithms.includes(algorithm)) return;
     const { name, runs } = JSON.parse((await orreryFiles.text(`titles/${algorithm}.json`)) ?? "");
     const [heading, line] = [document.querySelector(".boot h1"), document.querySelector(".boot h1 + p")];
     if (!heading || !line || !Object.hasOwn(runs, scenario)) return;

@@ -1,6 +1,6 @@
 //! The scenarios that a program declares, as choices on the page of the charts.
 
-use orrery_atlas::internal::listed_program;
+use orrery_atlas::internal::listing;
 
 use crate::document::{Document, scenarios_of};
 
@@ -12,14 +12,11 @@ pub struct ScenarioChoice {
 /// The scenarios of a document's program, whether it is in the catalog or a user's own.
 pub fn choices(document: &Document) -> Vec<ScenarioChoice> {
     let choice = |document, opens_as_charts| ScenarioChoice { document, opens_as_charts };
-    match listed_program(&document.algorithm) {
-        Some(program) => {
-            let shipped = |scenario| Document::of_shipped(&document.algorithm, scenario);
-            program
-                .scenarios()
-                .iter()
-                .map(|each| choice(shipped(&each.builtin), each.declared.opens_as_charts))
-                .collect()
+    match listing(&document.algorithm) {
+        Some(listing) => {
+            let shipped = |scenario| Document::of_shipped(&document.algorithm, &scenario);
+            let listed = listing.scenarios().all.iter();
+            listed.map(|each| choice(shipped(each.builtin()), each.declared.opens_as_charts)).collect()
         }
         None => {
             let declared = scenarios_of(&document.plan);

@@ -94,7 +94,7 @@ pub enum Command {
     Check(CheckArguments),
     /// Run every scenario of a program, and check its expected outcome and its questions.
     Test {
-        /// The program to test, or - for standard input.
+        /// The program to test, the ID of a built-in algorithm, or - for standard input.
         #[arg(value_name = "program.orr", value_hint = ValueHint::FilePath)]
         file: String,
     },

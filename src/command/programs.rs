@@ -1,5 +1,6 @@
-//! Opens program files, with their scenarios.
+//! Opens program files, and reads their scenarios or those of a built-in algorithm.
 
+use orrery_atlas::internal::{Listing, listing};
 use orrery_core::internal::{ProgramScenario, ScenarioError, definition_of};
 
 use super::error::CommandError;
@@ -15,6 +16,24 @@ pub fn read_program(path: &str) -> Result<(&'static CatalogEntry, Document, Vec<
     let text = files::read_text(path, crate::document::MAX_FILE_BYTES)?;
     let (document, scenarios) = parse(path, &text)?;
     Ok((document.entry().map_err(|error| document_error(path, error))?, document, scenarios))
+}
+
+/// The scenarios of the program in this file, or else of the built-in algorithm with this id.
+pub fn read_scenarios(subject: &str) -> Result<(&'static CatalogEntry, Vec<ProgramScenario>), CommandError> {
+    match listing(subject).filter(|_| !std::path::Path::new(subject).is_file()) {
+        Some(listing) => Ok((&listing.entry, listed_scenarios(listing)?)),
+        None => read_program(subject).map(|(entry, _, scenarios)| (entry, scenarios)),
+    }
+}
+
+/// The scenarios of a built-in algorithm, unless there are errors in them or in its program's section `charts:`.
+pub fn listed_scenarios(listing: &Listing) -> Result<Vec<ProgramScenario>, CommandError> {
+    let (id, scenarios) = (listing.entry.card.id, listing.scenarios());
+    listing.program.map(|program| parse(id, program.text)).transpose()?;
+    match &scenarios.errors[..] {
+        [] => Ok(scenarios.all.iter().map(|scenario| scenario.declared.clone()).collect()),
+        errors => Err(refusal(id, errors)),
+    }
 }
 
 /// Opens a program as a document with one of its scenarios, or else with its default run.
@@ -40,9 +59,10 @@ fn parse(path: &str, text: &str) -> Result<(Document, Vec<ProgramScenario>), Com
         CommandError::Program(errors.iter().flat_map(|error| error_lines(path, text, error)).collect())
     };
     let document = Document::of_program(text).map_err(to_error)?;
-    let to_error = |errors: Vec<ScenarioError>| {
-        CommandError::Program(errors.iter().map(|error| format!("orrery: {path}: {error}")).collect())
-    };
-    let scenarios = checked_scenarios(&definition_of(&document.plan)?).map_err(to_error)?;
+    let scenarios = checked_scenarios(&definition_of(&document.plan)?).map_err(|errors| refusal(path, &errors))?;
     Ok((document, scenarios))
+}
+
+fn refusal(subject: &str, errors: &[ScenarioError]) -> CommandError {
+    CommandError::Program(errors.iter().map(|error| format!("orrery: {subject}: {error}")).collect())
 }

@@ -18,7 +18,7 @@ use super::arguments::{PlanArguments, RunEnd, SearchedLinks};
 use super::error::CommandError;
 use super::files::{self, STANDARD_INPUT, display_name};
 use super::outcome::print_stderr;
-use super::programs::open_program;
+use super::programs::{listed_scenarios, open_program};
 use super::progress::Progress;
 use super::script;
 use super::subject::is_link;
@@ -35,6 +35,8 @@ pub fn load_document(
             None => (Document::of_plan(entry.card.id, "Free run", Plan::new(entry.card)), DEFAULT_EVENT_LIMIT),
             Some(id) => {
                 let Some(shipped) = entry.scenario(id) else {
+                    // The scenario may be missing because it has an error.
+                    orrery_atlas::internal::listing(entry.card.id).map(listed_scenarios).transpose()?;
                     let known: Vec<&str> = (entry.scenarios)().iter().map(|scenario| scenario.id).collect();
                     let (algorithm, id, known) = (entry.card.name.to_owned(), id.clone(), known.join(", "));
                     return Err(CommandError::UnknownScenario { algorithm, id, known });
@@ -147,12 +149,14 @@ fn print_warnings(replayed: &ReplayedDocument) {
     }
 }
 
-/// Where a run ends: as the options say, or else where its program's scenario does. A saved fork may be longer
+/// Where a run ends: as the options say, or else where its scenario does. A saved fork may be longer
 /// than its scenario, so it isn't cut off.
 pub fn run_end(given: RunEnd, document: &Document) -> RunEnd {
     let follows_scenario =
         given.until.is_none() && given.events.is_none() && document.branches == [DocumentBranch::main()];
-    match document.program_scenario().filter(|_| follows_scenario) {
+    // The number of events that a built-in scenario states is the default already, and a link may go beyond it.
+    let scenario = document.program_scenario().filter(|it| document.origin.is_none() || it.stated_events().is_none());
+    match scenario.filter(|_| follows_scenario) {
         Some(scenario) => RunEnd { until: scenario.limit().until, events: Some(scenario.limit().events) },
         None => given,
     }

@@ -1,4 +1,4 @@
-//! `orrery test`: runs every scenario of a program, and compares it with what the program expects.
+//! `orrery test`: runs every scenario of an algorithm, and compares it with what the scenario expects.
 
 use std::io::Write;
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use orrery_core::internal::{ProgramScenario, with_process_names};
 use super::error::CommandError;
 use super::files::display_name;
 use super::outcome::{ExitOutcome, print_stderr};
-use super::programs::read_program;
+use super::programs::read_scenarios;
 use crate::catalog::CatalogEntry;
 use crate::document::questions_of;
 use crate::question::{GivenAnswer, Question};
@@ -16,7 +16,7 @@ use crate::sim::Plan;
 use crate::trace::Recording;
 
 pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
-    let (entry, _, scenarios) = read_program(path)?;
+    let (entry, scenarios) = read_scenarios(path)?;
     if scenarios.is_empty() {
         return Err(CommandError::NoScenarios { path: display_name(path).to_owned() });
     }

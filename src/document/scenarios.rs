@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_atlas::internal::listed_program;
+use orrery_atlas::internal::listed_scenario;
 use orrery_core::internal::{Definition, ProgramScenario, ScenarioError, default_plan, definition_of, scenarios};
 use orrery_scene::internal::ChartChoices;
 
@@ -20,12 +20,11 @@ impl Document {
         Document { view: DocumentView { event: scenario.open_at, ..DocumentView::default() }, ..document }
     }
 
-    /// The scenario that this run was made from, if a program declares it. It tells how long the run is, and whether it
-    /// opens as charts.
+    /// The scenario that this run was made from. It tells how long the run is, and whether it opens as charts.
     pub(crate) fn program_scenario(&self) -> Option<ProgramScenario> {
         match &self.plan.program {
             Some(_) => scenario_with_title(&self.plan, &self.title),
-            None => Some(listed_program(&self.algorithm)?.scenario(self.origin.as_deref()?)?.declared.clone()),
+            None => Some(listed_scenario(&self.algorithm, self.origin.as_deref()?)?.declared.clone()),
         }
     }
 }

@@ -10,6 +10,8 @@ mod stories;
 mod terms;
 mod words;
 
+#[doc(hidden)]
+pub use crate::former::explore::*;
 pub(crate) use answer::Answer;
 pub use concepts::{Concept, Glossary};
 pub(crate) use course::starter_among;
@@ -18,9 +20,7 @@ pub use course::{Chapter, chapters};
 pub(crate) use course::{name_and_purpose, starter_scenario};
 pub(crate) use guides::{GuideFiles, Guides, Page, PageKind};
 pub use search::{CommandNames, Finder, SearchHit, SearchTarget};
-#[cfg(target_arch = "wasm32")]
-pub(crate) use stories::provide_texts;
-pub use stories::{Idea, Story, idea, load_stories, story};
+pub use stories::{Idea, Story, idea, story};
 pub use terms::Piece;
 
 /// The lessons in the order of the course, each with the guides that introduce it, as JSON.

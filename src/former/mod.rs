@@ -10,6 +10,7 @@ mod legend;
 mod renamed;
 
 pub mod document;
+pub mod explore;
 pub mod items;
 pub mod lecture;
 pub mod lesson;

@@ -1,8 +1,9 @@
 //! All questions that are known, by algorithm.
 
 use std::cell::RefCell;
+use std::sync::OnceLock;
 
-use orrery_atlas::internal::listed_program;
+use orrery_atlas::internal::listing;
 
 use super::error::QuestionError;
 use super::form::{Question, QuestionRef};
@@ -15,13 +16,20 @@ const MAX_FILE_BYTES: usize = 200_000;
 const MAX_QUESTIONS: usize = 500;
 
 thread_local! {
-    /// The questions of those algorithms that are programs and have been asked for.
-    static OF_PROGRAMS: RefCell<Vec<(&'static str, &'static [Question])>> = const { RefCell::new(Vec::new()) };
+    /// The questions in the scenarios of those algorithms that have been asked for.
+    static DECLARED: RefCell<Vec<(&'static str, &'static [Question])>> = const { RefCell::new(Vec::new()) };
 }
 
-/// The questions of each algorithm, in the order of their file. Those of a program come with its text.
+/// The questions of each algorithm: those in its JSON file, and then those in its scenarios.
 #[derive(Clone, Debug, Default)]
-pub struct Questions(Map<String, Vec<Question>>);
+pub struct Questions(Map<String, QuestionFile>);
+
+#[derive(Clone, Debug)]
+struct QuestionFile {
+    own: Vec<Question>,
+    /// These are joined when they are first needed, so that adding a file doesn't read the algorithm's scenarios.
+    with_declared: OnceLock<Vec<Question>>,
+}
 
 impl Questions {
     /// The built-in questions. Native builds have all. To keep its download small, the browser build has only those of
@@ -37,18 +45,28 @@ impl Questions {
 
     /// Parses the question file of an algorithm, replacing any questions loaded for it before.
     pub fn add(&mut self, algorithm: &str, text: &str) -> Result<(), QuestionError> {
-        self.0.insert(algorithm.to_owned(), parse_questions(text)?);
+        self.0
+            .insert(algorithm.to_owned(), QuestionFile { own: parse_questions(text)?, with_declared: OnceLock::new() });
         Ok(())
     }
 
     /// Whether the questions of this algorithm are loaded.
     pub fn has(&self, algorithm: &str) -> bool {
-        self.0.get(algorithm).is_some() || listed_program(algorithm).is_some()
+        self.0.get(algorithm).is_some() || listing(algorithm).is_some_and(|listing| !listing.has_question_file)
     }
 
     /// All questions of an algorithm, in order.
     pub fn of_algorithm(&self, algorithm: &str) -> &[Question] {
-        self.0.get(algorithm).map(Vec::as_slice).or_else(|| of_program(algorithm)).unwrap_or_default()
+        let declared = declared(algorithm).unwrap_or_default();
+        match (self.0.get(algorithm), listing(algorithm).is_some_and(|listing| listing.has_question_file)) {
+            (Some(file), true) if !declared.is_empty() => {
+                file.with_declared.get_or_init(|| [&file.own, declared].concat())
+            }
+            (Some(file), _) => &file.own,
+            // Their numbers would change when the file arrives.
+            (None, true) => &[],
+            (None, false) => declared,
+        }
     }
 
     /// The questions of a scenario, in order.
@@ -63,13 +81,13 @@ impl Questions {
     }
 }
 
-fn of_program(algorithm: &str) -> Option<&'static [Question]> {
-    let program = listed_program(algorithm)?;
-    OF_PROGRAMS.with_borrow_mut(|known| {
+fn declared(algorithm: &str) -> Option<&'static [Question]> {
+    let listing = listing(algorithm)?;
+    DECLARED.with_borrow_mut(|known| {
         if known.iter().all(|(id, _)| *id != algorithm) {
-            let texts = program.scenarios().iter().flat_map(|scenario| &scenario.questions);
-            let questions: Vec<Question> = texts.filter_map(|text| serde_json::from_str(text).ok()).collect();
-            known.push((program.card.id, questions.leak()));
+            let texts = listing.scenarios().all.iter().flat_map(|scenario| scenario.questions());
+            let questions: Vec<Question> = texts.filter_map(|text| serde_json::from_str(&text).ok()).collect();
+            known.push((listing.entry.card.id, questions.leak()));
         }
         known.iter().find(|(id, _)| *id == algorithm).map(|(_, questions)| *questions)
     })

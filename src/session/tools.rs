@@ -32,7 +32,7 @@ use crate::session::view::options::update_view;
 use crate::session::view::pins::update_pins;
 use crate::session::watch::changed::notify_change_outcome;
 use crate::session::watch::playground::{self, update::update_playground};
-use crate::{catalog, document, explore};
+use crate::{catalog, document};
 
 const NO_TOOLS: Tools = Tools { handle: refuse_until_loaded, after_message: |_, _| {} };
 const ALL_TOOLS: Tools = Tools { handle: dispatch_input, after_message: refresh_tools };
@@ -69,7 +69,6 @@ thread_local! {
 /// Enables all tools and algorithms. Their code is linked into the part of the program that calls this function.
 pub fn load_tools() {
     catalog::load_all();
-    explore::load_stories();
     enable_tools();
 }
 

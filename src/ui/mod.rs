@@ -57,15 +57,16 @@ pub fn start() {
 
 /// Shows the page, as soon as the parts that its address needs have arrived. The error says why they couldn't be loaded.
 ///
-/// If the address is a link to a run of a built-in algorithm, `static/link.js` provides that algorithm's id and texts.
+/// If the address is a link to a run of a built-in algorithm, `static/link.js` provides that algorithm's id.
 #[wasm_bindgen]
-pub async fn open(algorithm: Option<String>, texts: Option<String>) -> Result<(), JsValue> {
+pub async fn open(algorithm: Option<String>) -> Result<(), JsValue> {
     if cfg!(feature = "editing") {
         browser::texts::fetch_embedded().await?;
+        orrery_atlas::internal::use_edited_scenarios(|id| Some(crate::embedded::fetched(&format!("{id}.orr"))));
     }
-    let is_loaded = match algorithm.zip(texts).filter(|_| !browser::browser::is_presenting()) {
+    let is_loaded = match algorithm.filter(|_| !browser::browser::is_presenting()) {
         _ if parts::is_first_visit() && !browser::browser::has_own_page() => true,
-        Some((algorithm, texts)) => parts::load_for_link(algorithm, texts).await.is_some(),
+        Some(algorithm) => parts::load_for_link(algorithm).await.is_some(),
         None => false,
     };
     if !is_loaded {

@@ -13,7 +13,6 @@ use wasm_bindgen::prelude::*;
 use super::browser::{address, browser};
 use super::embed::Embed;
 use super::tools;
-use crate::explore;
 use crate::question::QuestionRef;
 use crate::session::{Input, OpenMessage, RunMessage, SessionMessage, has_algorithm};
 
@@ -55,12 +54,10 @@ pub fn must_wait(input: &Input) -> bool {
     input.handling().needs_tools && !is_complete() && !has_its_parts
 }
 
-/// Loads what it takes to step through the run in the address. `texts` has the idea and the stories of its algorithm.
-/// Returns `None` if that fails or isn't enough.
-pub async fn load_for_link(algorithm: String, texts: String) -> Option<()> {
+/// Loads what it takes to step through the run in the address. Returns `None` if that fails or isn't enough.
+pub async fn load_for_link(algorithm: String) -> Option<()> {
     let load_algorithm = split::watch().await.ok()?;
     load_algorithm(algorithm).await.ok()?;
-    explore::provide_texts(texts.leak());
     let fragment = browser::fragment();
     let is_named = address::parse_question(&fragment).is_some() || fragment.len() < 2 && address::names_playground();
     if !is_named && !address::names_home() && !(tools::watching()?.is_plain_link)(&fragment) {
@@ -137,7 +134,6 @@ mod split {
     #[wasm_split(everything, fallible)]
     pub fn everything() -> Result<fn() -> Loading, SplitLoaderError> {
         enable_unlisted();
-        crate::explore::load_stories();
         Ok(|| Box::pin(load_every_algorithm()))
     }
 

@@ -25,7 +25,7 @@ const EDITS = [
   { name: "ui", target: 20, file: "src/ui/app.rs", change: inFunction("perform") },
   { name: "session", target: 20, file: "src/session/update/steps.rs", change: inFunction("update") },
   { name: "algorithm", target: 40, file: `${RAFT}/mod.rs`, change: inFunction("on_message") },
-  { name: "text", target: 5, file: `${RAFT}/stories.tsv`, change: (text, marker) => `${text.trimEnd()} ${marker}\n` },
+  { name: "text", target: 5, file: `${RAFT}/scenarios.orr`, change: (text, marker) => text.replace('situation "', `$&${marker} `) },
   { name: "style", target: 5, file: "static/watch.css", change: (text, marker) => `${text}.${marker} { color: red; }\n` },
 ];
 const TEST_EDIT = { ...EDITS[2], name: "tests", target: 30 };

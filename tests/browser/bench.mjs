@@ -7,6 +7,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, openTool, orrery, painted, serve, start } from "./harness.mjs";
+import { shippedTitles } from "./texts.mjs";
 import { assignments } from "./bench-assignments.mjs";
 import { playgroundFrames } from "./bench-playground.mjs";
 import { problems } from "./bench-problems.mjs";
@@ -102,7 +103,7 @@ async function untilPainted(browser, address, awaited = ".sheet") {
 
 /** From following a link until its run can be stepped through: for Raft, and for the first scenario of every algorithm. */
 async function links(site) {
-  const titles = JSON.parse(await readFile(join(DIST, "explore/titles.json"), "utf8"));
+  const titles = shippedTitles();
   const { page, context } = await open(site);
   const fragments = {};
   for (const [algorithm, { runs }] of Object.entries(titles)) {

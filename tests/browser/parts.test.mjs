@@ -1,9 +1,9 @@
 // The page begins with a part of its program; the tools follow, or do not.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { OPENING, DIST, notice, open, openTool, orrery, painted, press, ready, start } from "./harness.mjs";
+import { OPENING, notice, open, openTool, orrery, painted, press, ready, start } from "./harness.mjs";
+import { shippedTitles } from "./texts.mjs";
 
 const TOOLS = "**/tools-*.wasm.xz";
 const DRAWER = "**/drawer-*.wasm.xz";
@@ -94,7 +94,7 @@ async function openEarly(path, patterns = [DRAWER, TOOLS, EVERYTHING]) {
 
 /** For each of these algorithms, a link to the start of its first scenario, and what the scenario's first events say. */
 async function linksTo(algorithms) {
-  const titles = JSON.parse(readFileSync(join(DIST, "explore/titles.json"), "utf8"));
+  const titles = shippedTitles();
   const { page, context } = await open(site);
   const scenarios = (algorithms ?? Object.keys(titles)).map((algorithm) => ({ algorithm, scenario: Object.keys(titles[algorithm].runs)[0] }));
   const links = await page.evaluate((scenarios) => {

@@ -1,7 +1,7 @@
 // The teaching texts of the built page, so that a test can expect them without repeating their wording.
 
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, readdirSync } from "node:fs";
+import { basename, join } from "node:path";
 import { DIST, TOP } from "./harness.mjs";
 
 const read = (file) => JSON.parse(readFileSync(join(DIST, file), "utf8"));
@@ -19,10 +19,14 @@ export const shippedChallenge = (id) => read("lessons/challenges.json").find((ch
 
 /** The story of a scenario. `folder` is that of its algorithm, such as `consensus/raft`. */
 export function shippedStory(folder, scenario) {
-  const rows = readFileSync(join(TOP, "crates/atlas/src/algorithms", folder, "stories.tsv"), "utf8").split("\n");
-  const [, endsAt, situation, question, ending] = rows.map((row) => row.split("\t")).find(([id]) => id === scenario);
-  return { endsAt: Number(endsAt), situation, question, ending };
+  const file = readFileSync(join(TOP, "crates/atlas/src/algorithms", folder, "scenarios.orr"), "utf8");
+  const section = file.split(/^scenario /m).find((section) => section.startsWith(`${scenario} `));
+  const [situation, question, ending] = ["situation", "headline", "ending"].map((keyword) => section.match(` ${keyword} "(.*)"`)[1]);
+  return { endsAt: Number(section.match(/ ending ".*" at ([0-9]+)/)[1]), situation, question, ending };
 }
+
+/** The name of each algorithm and the titles of its scenarios, by its id. */
+export const shippedTitles = () => Object.fromEntries(readdirSync(join(DIST, "titles")).map((file) => [basename(file, ".json"), read(`titles/${file}`)]));
 
 /** Waits until the headline and the second line, read as one text, contain these words. */
 export function narrates(page, words) {

@@ -65,7 +65,7 @@ fn a_wrong_argument_is_refused() {
     for (request, error) in [
         ("put key=4 at Admin", "“key=4” needs a number from 1 to 3"),
         ("put kye=1 at Admin", "write “put key=1 value=5 at A”"),
-        ("put key=1 key=2 at Admin", "has extra words"),
+        ("put key=1 key=2 at Admin", "can't read “put key=1 key=2 at Admin”; write “put key="),
         ("suspect peer=Admin at Member 1", "expected Member 1 to Member 3"),
     ] {
         assert_says(&output_of("run", MEMBERS, &["--script", &format!("5ms {request}")], 2), error);

@@ -21,6 +21,7 @@ mod processes;
 mod same_run;
 mod role_failures;
 mod pasted;
+mod scenario_forms;
 mod scenarios;
 mod searches;
 mod shown_values;

@@ -3,12 +3,12 @@
 use orrery::catalog;
 use orrery::document::{self, Document};
 use orrery::session::{RunMessage, Session, WriteMessage};
-use orrery_atlas::internal::listed_program;
+use orrery_atlas::internal::listing;
 
+use crate::support::entries;
 use crate::support::shell::{answer, file, json, orrery, refused};
-use crate::support::{entries, is_program};
 
-const LINK: &str = "crates/atlas/src/algorithms/programs/reliable-link/reliable-link.orr";
+const LINK: &str = "crates/atlas/src/algorithms/communication/reliable-link/reliable-link.orr";
 
 /// A server that can't keep up, so each request waits longer than the one before.
 const QUEUE: &str = r#"language 2
@@ -92,10 +92,12 @@ fn a_mistake_in_a_scenario_is_refused_with_its_line() {
 }
 
 #[test]
-fn every_entry_that_is_a_program_has_all_of_its_scenarios_and_is_linked_by_its_id() {
-    for entry in entries().iter().filter(|entry| is_program(entry)) {
+fn every_entry_has_all_of_its_scenarios_and_is_linked_by_its_id() {
+    for entry in entries() {
         let (id, scenarios) = (entry.card.id, (entry.scenarios)());
-        let text = listed_program(id).expect("it is a program").text;
+        let listing = listing(id).expect("it is listed");
+        let text = listing.text;
+        assert_eq!(listing.scenarios().errors, [], "{id}");
         assert_eq!(scenarios.len(), text.lines().filter(|line| line.starts_with("scenario ")).count(), "{id}");
         let link = Document::of_shipped(id, &scenarios[0]).to_link().expect("it fits into a link");
         let opened = document::open(&link).expect("the link opens").document;

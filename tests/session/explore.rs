@@ -224,16 +224,3 @@ fn every_concept_is_a_sentence_with_scenarios() {
         }
     }
 }
-
-/// `static/title.js` reads them before the program is there. The build adds those of the entries that are programs.
-#[test]
-fn the_titles_beside_the_page_are_those_of_the_catalog() {
-    let line = |entry: &catalog::CatalogEntry| {
-        let runs: serde_json::Map<_, _> =
-            (entry.scenarios)().iter().map(|run| (run.id.to_owned(), run.title.into())).collect();
-        format!("\"{}\":{}", entry.card.id, serde_json::json!({ "name": entry.card.name, "runs": runs }))
-    };
-    let all = crate::support::rust_entries().map(line).collect::<Vec<_>>().join(",\n");
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/src/explore/shipped/titles.json");
-    crate::support::golden::file(file.as_ref(), &format!("{{\n{all}\n}}\n"));
-}

@@ -67,8 +67,11 @@ fn the_example_keeps_its_promise_until_its_rule_is_broken() {
 
 #[test]
 fn a_new_algorithm_runs_as_it_is_written() {
-    static ENTRY: orrery::catalog::CatalogEntry = orrery::catalog::entry::<template::NewAlgorithm>(template::scenarios);
-    let scenario = template::scenarios().remove(0);
+    static ENTRY: orrery::catalog::CatalogEntry = orrery::catalog::entry::<template::NewAlgorithm>(Vec::new);
+    let text = include_str!("../../xtask/template/scenarios.orr");
+    let read = orrery_core::internal::ListedScenarios::of_file(text, ENTRY.card, ENTRY.behaviour);
+    assert_eq!(read.errors, []);
+    let scenario = read.all.leak()[0].builtin();
     scenario.plan.validate(ENTRY.card).expect("its plan is valid");
     let session = Session::shipped(&ENTRY, scenario);
     assert_eq!(session.recording().head().property_statuses(), [PropertyStatus::Holds, PropertyStatus::Reached]);

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use orrery::catalog::{self, CatalogEntry};
-use orrery_atlas::internal::listed_program;
+use orrery_atlas::internal::{listed_program, listed_scenario};
 use orrery_gather::Atlas;
 
 #[path = "../../crates/guides/src/from_folders.rs"]
@@ -20,8 +20,8 @@ static ENTRIES: LazyLock<Vec<CatalogEntry>> = LazyLock::new(|| {
         .collect()
 });
 
-/// All entries, or those whose ids are in the environment variable `ALGORITHMS`. With that variable, a program is read
-/// from its folder, so testing it needs no new build.
+/// All entries, or those whose ids are in the environment variable `ALGORITHMS`. With that variable, programs and
+/// scenarios are read from their folders, so testing an edit needs no new build.
 pub fn entries() -> &'static [CatalogEntry] {
     &ENTRIES
 }
@@ -33,9 +33,7 @@ pub fn is_program(entry: &CatalogEntry) -> bool {
 
 /// Whether a scenario is too large to watch, so that only its first events are recorded when it opens.
 pub fn opens_as_charts(entry: &CatalogEntry, scenario: &str) -> bool {
-    listed_program(entry.card.id)
-        .and_then(|program| program.scenario(scenario))
-        .is_some_and(|found| found.declared.opens_as_charts)
+    listed_scenario(entry.card.id, scenario).is_some_and(|found| found.declared.opens_as_charts)
 }
 
 /// The entries that are written in Rust.

@@ -12,7 +12,7 @@
 //   interpreter    the rest of what they share
 //   drawer         what it takes to show the drawer
 //   tools          everything else that isn't an algorithm
-//   everything     the stories of all algorithms, and a copy of every algorithm's part, which saves a request for each
+//   everything     recorded runs, and a copy of every algorithm's part, which saves a request for each
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -30,7 +30,7 @@ const readPiece = (/** @type {string} */ piece) => readFileSync(join(cut, `${pie
 
 /**
  * `script` is the name that Trunk gave to the program, and `pieces` lists what each split point needs.
- * @type {{ script: string, pieces: Record<string, string[]>, algorithms: { id: string, split: string, isProgram: boolean, texts: string }[] }}
+ * @type {{ script: string, pieces: Record<string, string[]>, algorithms: { id: string, split: string, isProgram: boolean }[] }}
  */
 const { script, pieces, algorithms } = JSON.parse(readFileSync(join(cut, "cut.json"), "utf8"));
 
@@ -139,7 +139,6 @@ const digest = hash.digest("hex").slice(0, 16);
 
 mkdirSync(join(page, "parts"));
 modules.forEach((bytes, part) => writeFileSync(join(page, `parts/${part}-${digest}.wasm`), bytes));
-algorithms.forEach(({ id, texts }) => writeFileSync(join(page, `parts/algorithm-${id}-${digest}.txt`), texts));
 [".js", "_bg.wasm"].forEach((ending) => rmSync(join(page, script + ending)));
 writeFileSync(join(page, `orrery-page-${digest}_bg.wasm`), program);
 writeFileSync(join(page, `orrery-page-${digest}.js`), bundle(glue, digest, packed, needs));

@@ -11,18 +11,15 @@ use crate::process::answer;
 use crate::{Failure, TaskResult, root};
 
 /// The files of an algorithm's folder.
-const FILES: [(&str, &str); 12] = [
+const FILES: [(&str, &str); 9] = [
     ("mod.rs", include_str!("../template/mod.rs")),
     ("card.rs", include_str!("../template/card.rs")),
     ("label.rs", include_str!("../template/label.rs")),
     ("reason.rs", include_str!("../template/reason.rs")),
     ("properties.rs", include_str!("../template/properties.rs")),
-    ("scenarios.rs", include_str!("../template/scenarios.rs")),
+    ("scenarios.orr", include_str!("../template/scenarios.orr")),
     ("tests.rs", include_str!("../template/tests.rs")),
     ("settings.tsv", include_str!("../template/settings.tsv")),
-    ("idea.tsv", include_str!("../template/idea.tsv")),
-    ("stories.tsv", include_str!("../template/stories.tsv")),
-    ("questions.json", include_str!("../template/questions.json")),
     ("guide.md", include_str!("../template/guide.md")),
 ];
 
@@ -108,7 +105,7 @@ fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
     }
     let mut changed = Vec::new();
     let family_file = format!("crates/atlas/src/algorithms/{folder}/mod.rs");
-    if family.exists() {
+    if family.join("mod.rs").exists() {
         changed.push((family_file.clone(), with_module(&read(&family_file)?, &name.file)));
     } else {
         changed.push((family_file, format!("//! Algorithms of this project's own.\n\npub mod {};\n", name.file)));
@@ -121,10 +118,9 @@ fn write(root: &Path, name: &Name, folder: &str) -> TaskResult {
     if atlas.chapters.iter().all(|other| other.title != chapter) {
         changed.push((CHAPTERS.to_owned(), with_chapter(&read(CHAPTERS)?, chapter)));
     }
-    let listing_file = format!("crates/atlas/src/algorithms/{folder}/{}/listing.json", name.file);
-    changed.push((listing_file, listing(name, chapter, rank)));
     for (file, template) in FILES {
         let text = name.fill_in(template).replace("use orrery::", "use crate::");
+        let text = text.replacen("\n---\n", &format!("\nchapter: {chapter}\nrank: {rank}\n---\n"), 1);
         changed.push((format!("crates/atlas/src/algorithms/{folder}/{}/{file}", name.file), text));
     }
     fs::create_dir_all(&home).map_err(|error| format!("{} cannot be made: {error}.", home.display()))?;
@@ -158,10 +154,6 @@ fn position_in_course<'a>(atlas: &'a Atlas, family: &str) -> Option<(&'a str, u6
 fn with_chapter(chapters: &str, title: &str) -> String {
     let others = chapters.trim_end().trim_end_matches(']').trim_end();
     format!("{others},\n  {{\"title\": {title:?}}}\n]\n")
-}
-
-fn listing(Name { id, type_name, .. }: &Name, chapter: &str, rank: u64) -> String {
-    format!("{{\n  \"id\": {id:?},\n  \"type\": {type_name:?},\n  \"chapter\": {chapter:?},\n  \"rank\": {rank}\n}}\n")
 }
 
 #[cfg(test)]
@@ -202,10 +194,9 @@ mod tests {
 
         let atlas = Atlas::read(&project).expect("the listings can be read");
         let chapter = &atlas.chapters[1];
-        let listed: Vec<_> = chapter.algorithms.iter().map(|algorithm| algorithm.type_name.as_str()).collect();
+        let listed: Vec<_> = chapter.algorithms.iter().map(|algorithm| algorithm.fields["type"].as_str()).collect();
         assert_eq!((chapter.title.as_str(), listed), ("Token ring", vec!["TokenRing", "Gossip"]));
-        let [(_, ideas), (_, stories), _] = atlas.tables().expect("the tables can be read");
-        assert!(ideas.contains("\ngossip\t") && stories.starts_with("token-ring\tlost-hello\t"));
+        assert!(chapter.algorithms.iter().all(|it| it.idea().is_ok() && it.text.contains("scenario lost-hello")));
         fs::remove_dir_all(project).expect("the folder can be removed");
     }
 }

@@ -6,11 +6,8 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 #[cfg(test)]
 mod tests;
-
-pub use scenarios::scenarios;
 
 use orrery::sim::prelude::*;
 

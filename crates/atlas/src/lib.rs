@@ -8,7 +8,7 @@
 // The derives write paths that begin with `::orrery`.
 extern crate orrery_core as orrery;
 
-use orrery_core::{clocks, faults, history, links, model, program_run, sim};
+use orrery_core::{clocks, history, links, model, program_run, sim};
 
 pub mod algorithms;
 pub mod catalog;

@@ -32,11 +32,13 @@ pub use crate::program::definition::Definition;
 pub use crate::program::margin::unindented_lines;
 pub use crate::program::output::timer_index;
 pub use crate::program::resolve::parse_definition;
+pub use crate::program::scenario_text::code_lines;
 pub use crate::program::warning::{ProgramWarning, program_warnings};
+pub use crate::program_run::algorithm::algorithm as program_algorithm;
 pub use crate::program_run::planned::definition_of;
 pub use crate::program_run::scenarios::{
-    FormerProgram, LAST_EVENT, ListedProgram, ListedScenario, Opening, ProgramScenario, ScenarioError, ScenarioProblem,
-    ScenarioQuestion, ScenarioReport, quantity_variable, scenarios,
+    FormerProgram, LAST_EVENT, ListedProgram, ListedScenario, ListedScenarios, Opening, ProgramScenario, ScenarioError,
+    ScenarioProblem, ScenarioQuestion, ScenarioReport, quantity_variable, scenarios,
 };
 pub use crate::program_run::settings::{default_plan, plan_title};
 pub use crate::program_run::tracing::trace_lines;
@@ -51,6 +53,7 @@ pub use crate::sim::directive::Directive;
 pub use crate::sim::linearizable::{RETRY, operands, with_linearizability};
 pub use crate::sim::link_change::LinkChange;
 pub use crate::sim::play::{LoadName, default_interval_ms, main_offer, playground_plan, typical_delay};
+pub use crate::sim::setting_label::{SettingLabel, setting_labels};
 pub use crate::sim::state_row::QuorumGoal;
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};

@@ -108,19 +108,10 @@ fn cut(source: &Path, staging: &Path) -> Done {
     run(Command::new("node").arg(source.join("xtask/site/parts.js")).arg(&out).arg(staging))
 }
 
-/// Each algorithm's id, the name of its split point, and its texts in the form that `src/explore/stories.rs` reads.
+/// Each algorithm's id, the name of its split point, and whether it needs the interpreter.
 fn algorithms(source: &Path) -> Done<Vec<Value>> {
     let atlas = Atlas::read(source)?;
-    let tables = atlas.tables()?;
-    let rows = |table: &str, id: &str| {
-        let lines = tables.iter().filter(|(name, _)| *name == table).flat_map(|(_, text)| text.lines());
-        lines.filter(|line| line.split('\t').next() == Some(id)).collect::<Vec<_>>().join("\n")
-    };
-    let described = atlas.algorithms().map(|algorithm| {
-        let texts = format!("{}\n\n{}\n", rows("ideas.tsv", &algorithm.id), rows("stories.tsv", &algorithm.id));
-        json!({ "id": algorithm.id, "split": algorithm.module, "isProgram": algorithm.program.is_some(), "texts": texts })
-    });
-    Ok(described.collect())
+    Ok(atlas.algorithms().map(|it| json!({ "id": it.id, "split": it.module, "isProgram": it.is_program })).collect())
 }
 
 /// Writes the name of a file into the page, as `<meta name="orrery:WHAT">`.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use orrery_gather::{Atlas, Program};
+use orrery_gather::Atlas;
 
 use crate::{Done, digest};
 
@@ -23,12 +23,7 @@ const COPIED: [(&str, &str, &str); 6] = [
 ];
 
 /// The files that `embedded_text!` may name: a folder, and the end of their names.
-const EMBEDDED: [(&str, &str); 4] = [
-    ("static", ".css"),
-    ("docs", "assignments.md"),
-    ("docs", "language.md"),
-    ("crates/atlas/src/algorithms/atomic_commitment/two_phase_commit", "questions.json"),
-];
+const EMBEDDED: [(&str, &str); 3] = [("static", ".css"), ("docs", "assignments.md"), ("docs", "language.md")];
 
 /// Writes each text of the project in `source` to its own file in `page`, and returns them all.
 pub fn write(source: &Path, page: &Path) -> Done<Texts> {
@@ -40,22 +35,10 @@ pub fn write(source: &Path, page: &Path) -> Done<Texts> {
     texts.extend(atlas.questions()?.into_iter().map(|(id, text)| (format!("questions/{id}.json"), text)));
     texts.insert("lessons/challenges.json".to_owned(), atlas.challenges()?);
     texts.insert("explore/guides.tsv".to_owned(), atlas.guide_index(source)?);
-    let mut titles: BTreeMap<String, serde_json::Value> =
-        serde_json::from_str(texts.get("explore/titles.json").ok_or("src/explore/shipped/titles.json is missing")?)?;
-    titles.extend(atlas.algorithms().filter_map(|each| Some((each.id.clone(), titles_of(each.program.as_ref()?)))));
-    texts.insert("explore/titles.json".to_owned(), serde_json::to_string(&titles)?);
-    // `static/link.js` shows a link's title early, and shouldn't download those of all algorithms for that.
-    texts.extend(titles.into_iter().map(|(id, titles)| (format!("titles/{id}.json"), titles.to_string())));
     for (name, text) in &texts {
         write_if_changed(&page.join(name), text)?;
     }
     Ok(texts)
-}
-
-/// The name of a program and the titles of its scenarios, in the form of `titles.json`.
-fn titles_of(Program { declarations, .. }: &Program) -> serde_json::Value {
-    let runs: BTreeMap<&String, &String> = declarations.scenarios.iter().map(|run| (&run.id, &run.title)).collect();
-    serde_json::json!({ "name": declarations.name, "runs": runs })
 }
 
 /// Writes all texts into one more file, and returns its name. `static/files.js` says why.
@@ -68,7 +51,9 @@ pub fn write_bundle(texts: &Texts, page: &Path) -> Done<String> {
 
 /// Writes the texts that a page that is being edited fetches instead of having them compiled in: see `src/embedded.rs`.
 pub fn write_embedded(source: &Path, page: &Path) -> Done {
-    let mut texts = Texts::from(Atlas::read(source)?.tables()?.map(|(name, table)| (name.to_owned(), table)));
+    let atlas = Atlas::read(source)?;
+    let mut texts = Texts::from([("first-questions.json".to_owned(), atlas.first_questions()?)]);
+    texts.extend(atlas.algorithms().map(|algorithm| (format!("{}.orr", algorithm.id), algorithm.text.clone())));
     for (folder, ending) in EMBEDDED {
         read_into(&mut texts, &source.join(folder), folder, ending)?;
     }

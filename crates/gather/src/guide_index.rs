@@ -2,12 +2,14 @@
 //!
 //! Any of them may be missing. `src/explore/guides.rs` reads the index that [`Atlas::guide_index`] writes.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{Event, Tag, TagEnd};
 
-use crate::{Algorithm, Atlas, Chapter, Error, read};
+use crate::guide::fields::Fields;
+use crate::guide::mistake::Mistakes;
+use crate::guide::parse::{Parsed, slug};
+use crate::{Algorithm, Atlas, Chapter, Error, name_of, paths_in, read};
 
 /// The folder with the overviews, from the top of the project.
 const OVERVIEWS: &str = "crates/atlas/src/guides";
@@ -35,8 +37,6 @@ struct Outline {
     address: String,
     title: String,
     summary: String,
-    /// The id in the front matter, which only the guide of a variant has.
-    id: Option<String>,
     /// The first paragraph under "The idea".
     idea: String,
     entries: Vec<Entry>,
@@ -52,17 +52,9 @@ struct Entry {
 }
 
 impl Algorithm {
-    /// The algorithm's guide, followed by those of its variants.
-    fn guide_outlines(&self) -> Result<Vec<Outline>, Error> {
-        let mut files = markdown_files(&self.folder, "guide-")?;
-        files.insert(0, self.folder.join("guide.md"));
-        let mut outlines = Vec::new();
-        for file in &files {
-            let Some(mut outline) = read(file)?.as_deref().map(Outline::of) else { continue };
-            outline.address = format!("guides/{}/", outline.id.as_ref().unwrap_or(&self.id));
-            outlines.push(outline);
-        }
-        Ok(outlines)
+    /// The id and the file of the algorithm's guide, followed by those of its variants.
+    pub fn guide_files(&self) -> Result<Vec<(String, PathBuf)>, Error> {
+        Ok([vec![(self.id.clone(), self.guide_file())], markdown_files(&self.folder, "guide-")?].concat())
     }
 }
 
@@ -77,20 +69,14 @@ impl Chapter {
     /// The id and the file of each of the chapter's pages about a concept, such as linearizability.
     pub fn concepts(&self, top: &Path) -> Result<Vec<(String, PathBuf)>, Error> {
         let folder = top.join(OVERVIEWS).join(slug(&self.title));
-        let files = if folder.is_dir() { markdown_files(&folder, "")? } else { Vec::new() };
-        let id = |file: &Path| file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        Ok(files.into_iter().map(|file| (id(&file), file)).collect())
+        if folder.is_dir() { markdown_files(&folder, "") } else { Ok(Vec::new()) }
     }
 }
 
-/// The Markdown files in a folder whose names start with `prefix`, sorted by name.
-fn markdown_files(folder: &Path, prefix: &str) -> Result<Vec<PathBuf>, Error> {
-    let paths = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut files: Vec<PathBuf> = paths.map_err(|error| Error::new(folder, error))?;
-    let is_wanted = |name: &str| name.starts_with(prefix) && name.ends_with(".md") && !name.starts_with('.');
-    files.retain(|file| file.file_name().and_then(|name| name.to_str()).is_some_and(is_wanted));
-    files.sort();
-    Ok(files)
+/// The Markdown files in a folder whose names start with `prefix`, each with the rest of its name.
+fn markdown_files(folder: &Path, prefix: &str) -> Result<Vec<(String, PathBuf)>, Error> {
+    let named = |file: PathBuf| Some((name_of(&file).strip_prefix(prefix)?.strip_suffix(".md")?.to_owned(), file));
+    Ok(paths_in(folder)?.into_iter().filter_map(named).collect())
 }
 
 impl Atlas {
@@ -101,30 +87,37 @@ impl Atlas {
         for chapter in &self.chapters {
             index.extend(chapter.overview_outline(top)?.map(|outline| outline.rows("overview", &chapter.title)));
             for (id, file) in chapter.concepts(top)? {
-                let outline = Outline::of(&read(&file)?.unwrap_or_default());
-                index += &Outline { address: format!("guides/{id}/"), ..outline }.rows("guide", &chapter.title);
+                index += &guide_rows(&id, &file, &chapter.title)?;
             }
             for algorithm in &chapter.algorithms {
-                index.extend(algorithm.guide_outlines()?.iter().map(|outline| outline.rows("guide", &algorithm.id)));
+                for (id, file) in algorithm.guide_files()? {
+                    index += &guide_rows(&id, &file, &algorithm.id)?;
+                }
             }
         }
         Ok(index)
     }
 }
 
+fn guide_rows(id: &str, file: &Path, owner: &str) -> Result<String, Error> {
+    let outline = Outline::of(&read(file)?.unwrap_or_default());
+    Ok(Outline { address: format!("guides/{id}/"), ..outline }.rows("guide", owner))
+}
+
 impl Outline {
     fn of(markdown: &str) -> Outline {
-        let options = Options::ENABLE_YAML_STYLE_METADATA_BLOCKS | Options::ENABLE_FOOTNOTES | Options::ENABLE_TABLES;
-        let (mut outline, mut anchor) = (Outline::default(), String::new());
+        let Parsed { front_matter, events, footnotes } = Parsed::verbatim(markdown);
+        let fields = Fields::read(front_matter, 1, &mut Mistakes::default());
+        let [title, summary] = ["title", "summary"].map(|key| plain(fields.get(key).map_or("", |field| field.value)));
+        let (mut outline, mut anchor) = (Outline { title, summary, ..Outline::default() }, String::new());
         // The text of the current block, and the ranges of its bold terms.
         let (mut text, mut terms) = (String::new(), Vec::new());
-        for event in Parser::new_ext(markdown, options) {
+        for (event, _) in events.into_iter().chain(footnotes.into_iter().flat_map(|footnote| footnote.events)) {
             match event {
                 Event::Text(part) | Event::Code(part) => text += &part,
                 Event::SoftBreak | Event::HardBreak => text.push(' '),
                 Event::Start(Tag::Strong) => terms.push(text.len()..text.len()),
                 Event::End(TagEnd::Strong) => terms.last_mut().into_iter().for_each(|term| term.end = text.len()),
-                Event::End(TagEnd::MetadataBlock(_)) => outline.read_front_matter(&std::mem::take(&mut text)),
                 Event::End(TagEnd::CodeBlock) => text.clear(),
                 Event::End(TagEnd::Heading(_)) => {
                     let name = plain(&std::mem::take(&mut text));
@@ -143,17 +136,6 @@ impl Outline {
             }
         }
         outline
-    }
-
-    fn read_front_matter(&mut self, text: &str) {
-        for (key, value) in text.lines().filter_map(|line| line.split_once(':')) {
-            match key.trim() {
-                "id" => self.id = Some(plain(value)),
-                "title" => self.title = plain(value),
-                "summary" => self.summary = plain(value),
-                _ => {}
-            }
-        }
     }
 
     fn read_block<'a>(&mut self, anchor: &str, text: &'a str, terms: impl Iterator<Item = (usize, &'a str)>) {
@@ -181,13 +163,6 @@ impl Outline {
     }
 }
 
-/// A heading or a title in lowercase with hyphens.
-fn slug(title: &str) -> String {
-    let title = title.to_lowercase().replace(['\'', '’'], "");
-    let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join("-")
-}
-
 /// A text on one line, without the marks in front of process names. A number that the build measures becomes "…".
 pub(crate) fn plain(text: &str) -> String {
     let word = |word: &str| match word.split_once("{{").zip(word.rsplit_once("}}")) {
@@ -195,21 +170,6 @@ pub(crate) fn plain(text: &str) -> String {
         None => word.replace('@', ""),
     };
     text.split_whitespace().map(word).collect::<Vec<_>>().join(" ")
-}
-
-/// The footnotes of a guide, in plain text.
-pub(crate) fn footnotes(markdown: &str) -> Vec<String> {
-    let (mut footnotes, mut text) = (Vec::new(), String::new());
-    for event in Parser::new_ext(markdown, Options::ENABLE_FOOTNOTES) {
-        match event {
-            Event::Start(Tag::FootnoteDefinition(_)) => text.clear(),
-            Event::End(TagEnd::FootnoteDefinition) => footnotes.push(plain(text.trim_end_matches('.'))),
-            Event::Text(part) | Event::Code(part) => text += &part,
-            Event::SoftBreak => text.push(' '),
-            _ => {}
-        }
-    }
-    footnotes
 }
 
 /// The sentence that contains the byte at `position`.

@@ -1,43 +1,14 @@
-//! Joins the ideas, stories, questions, and challenges of all algorithms into the forms that the app reads.
-
-use std::path::PathBuf;
+//! Joins the questions and the challenges of all algorithms into the forms that the app reads.
 
 use serde_json::{Deserializer, Value};
 
-use crate::{Algorithm, Atlas, Error, read};
+use crate::{Atlas, Error, read};
 
 impl Atlas {
-    /// The texts that the app compiles in, each with the name by which it asks for it.
-    pub fn tables(&self) -> Result<[(&'static str, String); 3], Error> {
-        Ok([
-            ("ideas.tsv", self.table("idea.tsv")? + &self.ideas_of_programs()),
-            ("stories.tsv", self.table("stories.tsv")?),
-            ("first-questions.json", self.first_questions()?),
-        ])
-    }
-
-    fn ideas_of_programs(&self) -> String {
-        let programs = self.algorithms().filter_map(|algorithm| Some((&algorithm.id, algorithm.program.as_ref()?)));
-        programs
-            .map(|(id, program)| format!("{id}\t{}\t{}\tstate\n", program.declarations.purpose, program.idea))
-            .collect()
-    }
-
     /// The questions of the algorithm that the page opens with.
-    fn first_questions(&self) -> Result<String, Error> {
+    pub fn first_questions(&self) -> Result<String, Error> {
         let first = self.algorithms().find(|algorithm| algorithm.id == "two-phase-commit");
         Ok(first.map(|algorithm| read(&algorithm.questions_file())).transpose()?.flatten().unwrap_or_default())
-    }
-
-    /// The rows of every algorithm's table with this name, without the header and with the algorithm's id in front.
-    fn table(&self, name: &str) -> Result<String, Error> {
-        let mut table = String::new();
-        for algorithm in self.algorithms() {
-            let file = algorithm.folder.join(name);
-            let rows = rows_with_id(&algorithm.id, &read(&file)?.unwrap_or_default());
-            table += &rows.map_err(|problem| Error::new(&file, problem))?;
-        }
-        Ok(table)
     }
 
     /// The id and the file of questions of every algorithm that has one.
@@ -62,23 +33,6 @@ impl Atlas {
         let texts: Vec<String> = challenges.into_iter().map(|(_, text)| text).collect();
         Ok(format!("[\n  {}\n]\n", texts.join(",\n  ")))
     }
-}
-
-impl Algorithm {
-    /// Where the algorithm's questions are, if it has any.
-    pub fn questions_file(&self) -> PathBuf {
-        self.folder.join("questions.json")
-    }
-}
-
-fn rows_with_id(id: &str, table: &str) -> Result<String, String> {
-    let mut lines = (1..).zip(table.lines()).filter(|(_, line)| !line.is_empty());
-    let columns = lines.next().map_or(0, |(_, header)| header.split('\t').count());
-    let row = |(number, line): (u32, &str)| match line.split('\t').count() {
-        found if found == columns => Ok(format!("{id}\t{line}\n")),
-        found => Err(format!("line {number} has {found} columns; expected {columns}, separated by tabs")),
-    };
-    lines.map(row).collect()
 }
 
 /// The rank and the remaining text of each challenge in a list. The text keeps its layout, because teachers edit the
@@ -106,12 +60,6 @@ fn ranked_challenges(list: &str) -> Result<Vec<(u64, String)>, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn rows_get_the_id_and_a_missing_column_is_reported() {
-        assert_eq!(rows_with_id("raft", "a\tb\r\n1\t2\r\n\r\n3\t4").unwrap(), "raft\t1\t2\nraft\t3\t4\n");
-        assert!(rows_with_id("raft", "a\tb\n1\t2\n3 4\n").unwrap_err().starts_with("line 3 has 1 columns"));
-    }
 
     #[test]
     fn a_challenge_loses_its_rank_and_keeps_its_layout() {

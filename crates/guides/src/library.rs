@@ -1,14 +1,13 @@
 //! Finds all guides and overviews, and everything else that they can link to.
 
-use std::fs;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use orrery::catalog;
 use orrery::explore::Glossary;
-use orrery::model::strip_bom;
 use orrery::question::Questions;
-use orrery_gather::{Algorithm, Atlas};
+use orrery_gather::Atlas;
+pub use orrery_gather::guide::parse::slug;
+pub use orrery_gather::read as read_text;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -72,6 +71,7 @@ pub struct Comparison {
 pub struct Library {
     /// The top of the project.
     pub top: PathBuf,
+    pub atlas: &'static Atlas,
     pub chapters: Vec<Chapter>,
     /// In reading order: each overview is followed by the concepts and the guides of its chapter.
     pub pages: Vec<Page>,
@@ -85,8 +85,7 @@ pub struct Library {
 
 impl Library {
     pub fn read(top: &Path) -> Done<Library> {
-        from_folders::register(Atlas::read(top)?)?;
-        let atlas = Atlas::read(top)?;
+        let atlas = from_folders::register(Atlas::read(top)?)?;
         let (mut chapters, mut pages) = (Vec::new(), Vec::new());
         for (index, chapter) in atlas.chapters.iter().enumerate() {
             let (title, slug) = (chapter.title.clone(), slug(&chapter.title));
@@ -100,7 +99,7 @@ impl Library {
             }
             for algorithm in &chapter.algorithms {
                 let name = catalog::find(&algorithm.id).map_or(algorithm.id.as_str(), |entry| entry.card.name);
-                for (id, file) in guide_files(algorithm)? {
+                for (id, file) in algorithm.guide_files()? {
                     pages.push(read_page(top, &file, (&id, name), Some(&algorithm.id), index)?);
                 }
             }
@@ -113,6 +112,7 @@ impl Library {
         let terms = Glossary::shipped().concepts().map(|concept| concept.name.to_lowercase());
         Ok(Library {
             top: top.to_owned(),
+            atlas,
             chapters,
             pages,
             comparisons: read_json(top, COMPARISONS)?,
@@ -137,20 +137,6 @@ impl Library {
     }
 }
 
-/// The algorithm's own guide, whether it exists or not, and the guides of its variants.
-fn guide_files(algorithm: &Algorithm) -> Done<Vec<(String, PathBuf)>> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(&algorithm.folder)? {
-        let entry = entry?;
-        let name = entry.file_name().to_string_lossy().into_owned();
-        let id = name.strip_prefix("guide-").and_then(|name| name.strip_suffix(".md"));
-        files.extend(id.map(|id| (id.to_owned(), entry.path())));
-    }
-    files.sort();
-    files.insert(0, (algorithm.id.clone(), algorithm.folder.join("guide.md")));
-    Ok(files)
-}
-
 fn read_page(top: &Path, file: &Path, (id, name): (&str, &str), algorithm: Option<&str>, chapter: usize) -> Done<Page> {
     let text = read_text(file)?;
     let summary = summarize(text.as_deref().unwrap_or_default(), name);
@@ -163,25 +149,6 @@ fn read_page(top: &Path, file: &Path, (id, name): (&str, &str), algorithm: Optio
 pub fn read_json<T: DeserializeOwned>(top: &Path, path: &str) -> Done<T> {
     let text = read_text(&top.join(path))?.ok_or_else(|| format!("{path} is missing"))?;
     Ok(serde_json::from_str(&text).map_err(|error| format!("{path}: {error}"))?)
-}
-
-/// A file's text with plain line ends, or `None` if there is no such file.
-pub fn read_text(file: &Path) -> Done<Option<String>> {
-    match fs::read_to_string(file) {
-        Ok(text) => Ok(Some(strip_bom(&text).replace("\r\n", "\n"))),
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(format!("{} can't be read: {error}", file.display()).into()),
-    }
-}
-
-/// A heading in lowercase with hyphens.
-pub fn slug(heading: &str) -> String {
-    let lowercase = heading.to_lowercase().replace(['\'', '’'], "");
-    lowercase
-        .split(|letter: char| !letter.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .collect::<Vec<_>>()
-        .join("-")
 }
 
 pub fn term_anchor(term: &str) -> String {

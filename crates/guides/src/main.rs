@@ -2,16 +2,14 @@
 //!
 //! `library` finds the guides. `text` turns one into HTML and collects its mistakes, with `figure`, `measure`, and
 //! `links` for the parts that come from runs. `pages` puts the result into whole pages. `about` checks the costs
-//! under About, `model` the summary card, and `program_entry` the program behind a guide. `app_links` opens the
+//! under About, `model` the summary card, and `scenarios` the algorithm's scenarios. `app_links` opens the
 //! finished pages' links.
 //! `docs/writing-a-guide.md` describes the format.
 
-mod mistake;
-mod fields;
 mod from_folders;
 mod library;
 mod practice;
-mod program_entry;
+mod scenarios;
 mod runs;
 mod links;
 mod app_links;
@@ -41,7 +39,8 @@ use clap::Parser;
 use orrery::paint::colours::Colours;
 use orrery::paint::png::png;
 use orrery::scene::draw::theme::{Theme, Tone};
-use orrery_atlas::internal::listed_program;
+use orrery_atlas::internal::listing;
+use orrery_gather::guide::{fields, mistake};
 
 use library::{Library, Page};
 use mistake::Mistake;
@@ -57,7 +56,7 @@ struct Arguments {
     /// Read the project in this folder
     #[arg(long, value_name = "DIR", default_value = ".")]
     source: PathBuf,
-    /// Write the pages into DIR/guides
+    /// Write the pages into DIR/guides, and the titles of the scenarios into DIR/titles
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     /// Write a PNG of each figure into this folder, for a laptop and for a phone
@@ -95,16 +94,16 @@ fn run(arguments: &Arguments) -> Done<usize> {
     let is_chosen = |page: &&Page| arguments.ids.is_empty() || arguments.ids.iter().any(|id| page.is_named(id));
     let chosen: Vec<&Page> = library.pages.iter().filter(is_chosen).collect();
     let articles = in_parallel(&chosen, |page| text::article(&library, page));
-    let programs = in_parallel(&chosen, |page| {
-        let (program, file) = (listed_program(&page.id)?, page.file.with_file_name(format!("{}.orr", page.id)));
-        Some((program_entry::check(&library.top.join(&file), program), file))
+    let checked = in_parallel(&chosen, |page| {
+        let algorithm = library.atlas.algorithms().find(|algorithm| algorithm.id == page.id)?;
+        Some((scenarios::check(listing(&page.id)?), page.file.with_file_name(algorithm.file.file_name()?)))
     });
     let route = pages::route(&library, &assets);
     let (mut files, mut count) = (assets.files(), 0);
     // Each address in the app, with a file that links to it.
     let mut addresses: BTreeMap<String, &Path> = BTreeMap::new();
-    for ((page, article), program) in chosen.iter().zip(&articles).zip(programs) {
-        if let Some(((output, mistakes), file)) = program {
+    for ((page, article), scenarios) in chosen.iter().zip(&articles).zip(checked) {
+        if let Some(((output, mistakes), file)) = scenarios {
             count += report(&file, &mistakes);
             if !arguments.ids.is_empty() {
                 print!("{output}");
@@ -131,6 +130,9 @@ fn run(arguments: &Arguments) -> Done<usize> {
     files.push(("index.html".to_owned(), pages::contents(&library, &assets)));
     if let Some(out) = &arguments.out {
         files.iter().try_for_each(|(name, text)| write(&out.join("guides").join(name), text.as_bytes()))?;
+        for listing in chosen.iter().filter_map(|page| listing(&page.id)) {
+            write(&out.join(format!("titles/{}.json", listing.entry.card.id)), scenarios::titles(listing).as_bytes())?;
+        }
     }
     Ok(count)
 }

@@ -7,7 +7,7 @@ use orrery::catalog::CatalogEntry;
 use orrery::document::{self, DEFAULT_EVENT_LIMIT, Document, MAX_EVENTS};
 use orrery::model::Time;
 use orrery::sim::{DynAlgorithm, Measure, Plan, read_time};
-use orrery_atlas::internal::{listed_program, program_of};
+use orrery_atlas::internal::{listed_scenario, program_of};
 use orrery_core::internal::{Amount, MeasuredRun, RunLimit, RunSummary, Statistic, SweepPoint};
 use orrery_scene::internal::ChartChoices;
 
@@ -30,9 +30,9 @@ pub struct Setup {
 impl Setup {
     pub fn of_document(document: Document, events: u32) -> Result<Setup, String> {
         let entry = document.validate().map_err(|error| error.to_string())?;
-        // A program's scenario says how long it runs, which may be far beyond the events that open with it.
-        let program = listed_program(&document.algorithm).zip(document.origin.as_deref());
-        let declared = program.and_then(|(program, id)| program.scenario(id)).map(|found| found.declared.limit());
+        // A scenario says how long it runs, which may be far beyond the events that open with it.
+        let scenario = document.origin.as_deref().and_then(|id| listed_scenario(&document.algorithm, id));
+        let declared = scenario.map(|found| found.declared.limit());
         let (limit, seed) = (declared.unwrap_or(RunLimit { events, until: None }), document.plan.seed);
         Ok(Setup { document, entry, limit, from: Time::ZERO, seeds: (seed, seed) })
     }
@@ -122,8 +122,7 @@ impl Setup {
 
     /// The number of events that it takes to judge a question, which is unbounded if it is about a whole long run.
     pub fn event_limit(&self, decided_at: u32) -> u64 {
-        let opens_as_charts = self.document.origin.as_deref().zip(listed_program(&self.document.algorithm));
-        let found = opens_as_charts.and_then(|(id, program)| program.scenario(id));
+        let found = self.document.origin.as_deref().and_then(|id| listed_scenario(&self.document.algorithm, id));
         if found.is_some_and(|found| found.declared.opens_as_charts) { self.limit.events } else { decided_at }.into()
     }
 

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use orrery_atlas::internal::listed_program;
+use orrery_atlas::internal::listed_scenario;
 use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject};
 use serde::{Deserialize, Serialize};
 
@@ -30,8 +30,7 @@ pub(crate) fn scenarios_to_play(entry: &CatalogEntry, plan: &Plan) -> Vec<(Strin
         let own = watched.filter(|scenario| scenario.plan.variants == plan.variants);
         return own.map(|scenario| (scenario.title, scenario.plan)).collect();
     }
-    let declared = |id: &str| listed_program(entry.card.id).and_then(|program| program.scenario(id));
-    let is_watched = |id: &str| declared(id).is_none_or(|found| !found.declared.opens_as_charts);
+    let is_watched = |id: &str| listed_scenario(entry.card.id, id).is_none_or(|found| !found.declared.opens_as_charts);
     let scenarios = (entry.scenarios)().into_iter().filter(|scenario| is_watched(scenario.id)).filter(|scenario| {
         let is_promised = !matches!(scenario.expected, ExpectedOutcome::Unpromised(_));
         let meets_assumptions = || scenario.plan.all_unmet_assumptions(&*entry.algorithm(&scenario.plan)).is_empty();

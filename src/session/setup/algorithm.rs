@@ -1,13 +1,14 @@
 //! The settings that the algorithm declares: its rules, its parameters, and its number of processes.
 
 use orrery_atlas::internal::program_of;
+use orrery_core::internal::SettingLabel;
 use orrery_core::internal::SweptSetting;
 use orrery_scene::internal::{ChartChoices, sentence_case};
 
 use crate::model::{Parameter, Variant};
 use crate::scene::words::sentence::capital;
 use crate::session::control::{Choice, Control, Quantity, Setting, Target};
-use crate::session::labels::{Label, labels, rule_name};
+use crate::session::labels::{labels, rule_name};
 use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
 use crate::session::shown::Shown;
 
@@ -85,7 +86,7 @@ fn is_met(shown: &Shown, need: &str) -> Option<bool> {
 }
 
 /// What the label doesn't say comes from a program's section `charts:`, or else from the parameter itself.
-fn parameter_setting(shown: &Shown, parameter: &Parameter, label: Label, charts: &ChartChoices) -> Setting {
+fn parameter_setting(shown: &Shown, parameter: &Parameter, label: SettingLabel, charts: &ChartChoices) -> Setting {
     let Parameter { name: id, min, max, meaning, .. } = *parameter;
     let (value, style) = (shown.parameter(id), charts.setting(&SweptSetting::Parameter(id.to_owned())));
     let set = |value| SessionMessage::from(RunMessage::Configure(SetupMessage::Parameter(id.to_owned(), value)));

@@ -1,5 +1,6 @@
 //! `cargo xtask serve`: the page on this machine, built again after every change.
 
+mod compiled;
 mod http;
 mod rebuild;
 mod watch;

@@ -10,6 +10,7 @@ use std::process::{Command, Stdio};
 use std::thread;
 use std::time::SystemTime;
 
+use super::compiled::{catalog_texts, is_fetched};
 use crate::process::{cannot_start, cargo_command};
 use crate::{Failure, TaskResult, root, target_folder, tools};
 
@@ -26,27 +27,32 @@ pub struct Builder {
     needs_trunk: bool,
     /// When the program that is in the folder was compiled.
     compiled_at: Option<SystemTime>,
+    /// The catalog's texts in that program, or `None` if the last build failed.
+    catalog_texts: Option<Vec<String>>,
 }
 
 impl Builder {
     pub fn new(folder: PathBuf) -> Self {
-        Self { folder, needs_trunk: true, compiled_at: None }
+        Self { folder, needs_trunk: true, compiled_at: None, catalog_texts: None }
     }
 
     /// Updates the page after these files have changed. A failure includes the output of the tool that failed.
     pub fn update(&mut self, changed: &[PathBuf]) -> TaskResult {
         self.needs_trunk |= changed.iter().any(|file| TRUNK_SETTINGS.iter().any(|name| file == Path::new(name)));
+        let (before, now) = (self.catalog_texts.take(), catalog_texts(&root()));
         if self.needs_trunk {
             let mut trunk = tools::trunk()?;
             trunk.args(["build", "--filehash", "false", "--dist"]).arg(&self.folder);
             run(trunk.env("ORRERY_SERVE", "1"), "trunk build")?;
-            (self.needs_trunk, self.compiled_at) = (false, compiled_at());
+            (self.needs_trunk, self.compiled_at, self.catalog_texts) = (false, compiled_at(), now);
             return Ok(());
         }
         changed.iter().try_for_each(|file| self.copy_if_static(file))?;
-        // Cargo knows best which files are compiled in, and it answers quickly if none of them has changed.
-        let mut cargo = cargo_command("build --quiet --bin orrery-page --features editing --target");
-        run(cargo.arg(tools::WASM), "cargo build")?;
+        if now.is_none() || now != before || !changed.iter().all(|file| is_fetched(file)) {
+            let mut cargo = cargo_command("build --quiet --bin orrery-page --features editing --target");
+            run(cargo.arg(tools::WASM), "cargo build")?;
+        }
+        self.catalog_texts = now;
         if self.compiled_at != compiled_at() {
             self.replace_program()?;
             self.compiled_at = compiled_at();

@@ -1,12 +1,10 @@
 //! The atlas: one folder a family, and in it one folder an algorithm. The chapters are in `catalog/chapters.json`.
 //!
-//! Inside an algorithm's folder: `mod.rs` is the page beside the textbook (state, messages, handlers), `card.rs` its
-//! card and pseudocode, `properties.rs` what it promises, `scenarios.rs` the runs that come with it, `appearance.rs`
-//! how the pictures show a process, `words.rs` the sentences that tell its steps. `label.rs` and `reason.rs`
-//! declare the labels of its steps and its reasons for ignoring an event. `listing.json` puts it in the catalog, and
-//! `idea.tsv`, `stories.tsv`, `questions.json`, and `challenges.json` hold its texts.
-//!
-//! The folder `programs` has the algorithms that are written in Orrery's own language. Each is a program and a guide.
+//! Every algorithm has a `guide.md`, whose front matter puts it in the catalog. A program keeps its handlers and its
+//! scenarios in one `.orr` file. An algorithm in Rust has its scenarios in `scenarios.orr`, its state, messages, and
+//! handlers in `mod.rs`, its card and pseudocode in `card.rs`, its promises in `properties.rs`, its pictures in
+//! `appearance.rs`, and its narration in `words.rs`. `label.rs` and `reason.rs` declare the labels of its steps and its
+//! reasons for ignoring an event.
 
 pub mod atomic_commitment;
 pub mod broadcast;
@@ -22,7 +20,6 @@ pub mod partitioning;
 pub mod registers;
 pub mod replicated_data;
 pub mod replication;
-mod script;
 pub mod snapshot;
 pub mod stable_properties;
 pub mod time;

@@ -1,54 +1,68 @@
 //! The atlas: the list of all algorithms, in the chapters of the course.
 //!
 //! The build script writes the list. It takes the chapters from `chapters.json`, where `also` names related algorithms
-//! of other chapters, and everything else from the `listing.json` in each algorithm's folder, or from
-//! its program and guide.
+//! of other chapters, and everything else from each algorithm's folder.
 
-use orrery_core::internal::ListedProgram;
+use super::CatalogEntry;
+use super::listing::Listing;
 
-use super::{CatalogEntry, entry};
-use crate::algorithms::*;
+/// Defines `ENTRY` and `LISTING` for the handlers in a program or in a Rust type.
+macro_rules! listing {
+    (program { $($field:tt)* }, $($content:tt)*) => {
+        use crate::model::*;
+        use crate::sim::{PlaygroundSpec, ViewSpec};
 
-macro_rules! programs {
-    ($($module:ident = ($card:expr, $text:literal, $takeaway:literal, $next:literal, $former:expr, $view:expr);)*) => {
-        /// The entries that are written as programs.
-        pub(super) static PROGRAMS: [&ListedProgram; <[&str]>::len(&[$($next),*])] = [$(&programs::$module::PROGRAM),*];
+        static PROGRAM: ListedProgram = ListedProgram { text: TEXT, $($field)* };
+        listing!(
+            @(CatalogEntry { card: PROGRAM.card, behaviour: |plan| PROGRAM.algorithm(plan), scenarios }),
+            program: Some(&PROGRAM), read: ListedScenarios::of_program, $($content)*
+        );
+    };
+    (rust $handlers:ty, $($content:tt)*) => {
+        listing!(@(entry::<$handlers>(scenarios)), program: None, read: ListedScenarios::of_file, $($content)*);
+    };
+    (@($entry:expr), $($content:tt)*) => {
+        /// Compiling the entries takes minutes, and the unit tests don't use them. `tests/algorithms` tests the real ones.
+        pub const ENTRY: CatalogEntry = if cfg!(test) { RECORDED } else { $entry };
+        pub static LISTING: Listing = Listing { entry: ENTRY, text: TEXT, scenarios: OnceLock::new(), $($content)* };
 
-        mod programs {
-            $(pub mod $module {
-                use orrery_core::internal::ListedProgram;
-
-                use crate::catalog::CatalogEntry;
-                use crate::model::*;
-                use crate::sim::{PlaygroundSpec, ViewSpec};
-
-                static CARD: Card = $card;
-                pub static PROGRAM: ListedProgram =
-                    ListedProgram::new(&CARD, $text, $takeaway, $next, $former).with_view($view);
-                pub const ENTRY: CatalogEntry = CatalogEntry {
-                    card: &CARD,
-                    behaviour: |plan| PROGRAM.algorithm(plan),
-                    scenarios: || PROGRAM.builtin_scenarios(),
-                };
-            })*
+        /// The scenarios that come with this algorithm.
+        pub fn scenarios() -> Vec<BuiltinScenario> {
+            LISTING.builtin_scenarios()
         }
     };
 }
 
 macro_rules! atlas {
     ($($chapter:literal $(also $also:tt)? {
-        $($id:literal = $module:ident($entry:expr, $program:expr) [$($names:literal)?] [$($questions:literal)?];)*
+        $($id:literal = $module:ident($($listing:tt)*) $text:literal [$($names:literal)?] [$($questions:literal)?];)*
     })*) => {
+        pub(crate) mod entries {
+            use std::sync::OnceLock;
+
+            use orrery_core::internal::{FormerProgram, ListedProgram, ListedScenarios};
+
+            use super::Listing;
+            use crate::catalog::{CatalogEntry, RECORDED, entry};
+            use crate::sim::BuiltinScenario;
+
+            $($(pub mod $module {
+                use super::*;
+
+                static TEXT: &str = $text;
+                listing!($($listing)*);
+            })*)*
+        }
+
+        const COUNT: usize = [$($($id,)*)*].len();
+
         /// All algorithms.
         pub const ALL: &[CatalogEntry] = &ENTRIES;
 
         /// This is a static because every crate that uses a constant would compile all the algorithms in it again.
-        #[cfg(not(test))]
-        static ENTRIES: [CatalogEntry; [$($($id,)*)*].len()] = [$($($entry,)*)*];
+        static ENTRIES: [CatalogEntry; COUNT] = [$($(entries::$module::ENTRY,)*)*];
 
-        /// Compiling the entries takes minutes, and the unit tests don't use them. `tests/algorithms` tests the real list.
-        #[cfg(test)]
-        static ENTRIES: [CatalogEntry; 0] = [];
+        pub(super) static LISTINGS: [&Listing; COUNT] = [$($(&entries::$module::LISTING,)*)*];
 
         /// Each function here is a place where the published page is cut. Whatever only that function reaches is
         /// downloaded when it is first called: the algorithm's code, card, and scenarios.
@@ -58,17 +72,14 @@ macro_rules! atlas {
 
             use super::*;
 
-            /// An entry, and the program behind it if there is one.
-            pub type Part = (CatalogEntry, Option<&'static ListedProgram>);
-
             $($(
                 #[wasm_split($module, fallible)]
-                fn $module() -> Result<Part, SplitLoaderError> {
-                    Ok(($entry, $program))
+                fn $module() -> Result<&'static Listing, SplitLoaderError> {
+                    Ok(&entries::$module::LISTING)
                 }
             )*)*
 
-            pub async fn part_of(id: &str) -> Result<Option<Part>, SplitLoaderError> {
+            pub async fn part_of(id: &str) -> Result<Option<&'static Listing>, SplitLoaderError> {
                 match id {
                     $($($id => $module().await.map(Some),)*)*
                     _ => Ok(None),

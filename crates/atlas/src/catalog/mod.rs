@@ -1,9 +1,9 @@
 //! Catalogue of all algorithms and of the scenarios that come with them.
 
-mod atlas;
+pub(crate) mod atlas;
+pub(crate) mod listing;
 #[cfg(all(feature = "parts", target_arch = "wasm32"))]
 pub(crate) mod parts;
-pub(crate) mod programs;
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -11,7 +11,6 @@ use std::sync::OnceLock;
 
 use orrery_core::internal::with_linearizability;
 
-use crate::algorithms::atomic_commitment::two_phase_commit::{self, TwoPhaseCommit};
 use crate::model::{Card, FailureModel};
 use crate::program_run;
 use crate::sim::prelude::{Appearance, Options, Variables};
@@ -100,7 +99,7 @@ struct Unlisted {
 static UNLISTED: Unlisted = Unlisted { entries: [RECORDED, PROGRAM], validate_program: program_run::validate_plan };
 
 /// Algorithm of a first visit. It is in the page's first download; each of the others is a download of its own.
-const PRELOADED: &[CatalogEntry] = &[entry::<TwoPhaseCommit>(two_phase_commit::scenarios)];
+const PRELOADED: &[CatalogEntry] = &[atlas::entries::two_phase_commit::ENTRY];
 
 thread_local! {
     static LOADED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { PRELOADED } else { ALL }) };
@@ -117,7 +116,7 @@ pub fn loaded() -> &'static [CatalogEntry] {
 /// calls this function.
 pub fn load_all() {
     LOADED.set(ALL);
-    programs::LOADED_PROGRAMS.set(&atlas::PROGRAMS);
+    listing::LOADED_LISTINGS.set(&atlas::LISTINGS);
     LOADED_UNLISTED.set(Some(&UNLISTED));
 }
 

@@ -3,33 +3,30 @@
 use wasm_split_helpers::SplitLoaderError;
 
 use super::atlas::split_points::part_of;
-use super::programs::LOADED_PROGRAMS;
+use super::listing::LOADED_LISTINGS;
 use super::{CHAPTERS, LOADED, LOADED_UNLISTED, UNLISTED, find, loaded};
 
 /// Adds the algorithm with this id to the catalog, if there is such an algorithm.
 pub async fn load_algorithm(id: &str) -> Result<(), SplitLoaderError> {
-    if let Some((entry, program)) = part_of(id).await?
+    if let Some(listing) = part_of(id).await?
         && find(id).is_none()
     {
-        LOADED.set([loaded(), &[entry]].concat().leak());
-        LOADED_PROGRAMS.set([LOADED_PROGRAMS.get(), program.as_slice()].concat().leak());
+        LOADED.set([loaded(), &[listing.entry]].concat().leak());
+        LOADED_LISTINGS.set([LOADED_LISTINGS.get(), &[listing]].concat().leak());
     }
     Ok(())
 }
 
 /// Fills the catalog with all algorithms, in the order of the course.
 pub async fn load_every_algorithm() -> Result<(), SplitLoaderError> {
-    let (mut entries, mut programs) = (Vec::new(), Vec::new());
+    let mut listings = Vec::new();
     for (_, ids) in CHAPTERS {
         for id in *ids {
-            if let Some((entry, program)) = part_of(id).await? {
-                entries.push(entry);
-                programs.extend(program);
-            }
+            listings.extend(part_of(id).await?);
         }
     }
-    LOADED.set(entries.leak());
-    LOADED_PROGRAMS.set(programs.leak());
+    LOADED.set(listings.iter().map(|listing| listing.entry).collect::<Vec<_>>().leak());
+    LOADED_LISTINGS.set(listings.leak());
     Ok(())
 }
 

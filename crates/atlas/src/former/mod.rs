@@ -11,3 +11,6 @@ mod renamed;
 pub mod algorithms;
 pub mod catalog;
 pub mod items;
+
+/// The module of each released algorithm re-exports its function `scenarios` from here.
+pub(crate) use crate::catalog::atlas::entries;

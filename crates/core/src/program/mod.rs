@@ -60,7 +60,7 @@ mod pooling;
 mod requests;
 mod resolve_calls;
 mod resolve_effects;
-mod scenario_text;
+pub(crate) mod scenario_text;
 pub(crate) mod setup;
 pub(crate) mod warning;
 

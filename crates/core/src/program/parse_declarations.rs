@@ -11,7 +11,7 @@ use super::lexer::Token;
 use super::mistake::{ErrorKind, fail};
 use super::parse_handlers::{index_as_u16, shape_of};
 use super::parse_sections::{SectionParser, push_bounded};
-use super::scenario_text::scenario_body;
+use super::scenario_text::{is_id_character, scenario_body};
 use super::syntax::{Expr, ExprKind, Name, ParameterDeclaration, VariableDeclaration};
 
 /// A section that declares variables.
@@ -162,8 +162,7 @@ impl SectionParser<'_, '_> {
 
     pub fn parse_scenario(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         let id = cursor.expect_name("an id for the scenario")?;
-        let is_allowed = |character: char| character.is_alphanumeric() || "-_".contains(character);
-        if !id.name.chars().all(is_allowed) {
+        if !id.name.chars().all(is_id_character) {
             let wanted = "an id that has only letters, digits, and hyphens".to_owned();
             return fail(id.location, ErrorKind::Missing { wanted });
         }

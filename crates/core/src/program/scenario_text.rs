@@ -1,6 +1,10 @@
 //! Finds the parts of a `scenario` section in the source text. Its body is written like a fault script, so the lexer
 //! must leave it alone.
 
+use super::definition::ScenarioDeclaration;
+use super::mistake::SourceLocation;
+use super::syntax::Name;
+
 /// The first line of a scenario, split into its parts.
 pub struct ScenarioHeader<'a> {
     pub id: &'a str,
@@ -34,6 +38,46 @@ pub fn scenario_body(source_lines: &[&str], header_line: u16) -> Vec<(u16, Strin
     let body = inline.into_iter().chain(lines.take_while(|(_, line)| continues_scenario(line)));
     let body = body.map(|(number, line)| (number, with_plain_spaces(line.trim())));
     body.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).collect()
+}
+
+/// Whether a character may be part of a scenario's id.
+pub fn is_id_character(character: char) -> bool {
+    character.is_alphanumeric() || "-_".contains(character)
+}
+
+/// The sections of a file that has only scenarios, and its lines that belong to none, each with its number.
+pub fn scenario_file(text: &str) -> (Vec<ScenarioDeclaration>, Vec<(u16, &str)>) {
+    let (lines, mut stray) = (text.lines().collect::<Vec<_>>(), Vec::new());
+    let mut sections: Vec<ScenarioDeclaration> = Vec::new();
+    for (number, &line) in (1..=u16::MAX).zip(&lines) {
+        let is_blank = line.trim().is_empty() || line.trim().starts_with('#');
+        if is_blank || continues_scenario(line) && sections.len() + stray.len() > 0 {
+            continue;
+        }
+        let section = scenario_header(line).and_then(|ScenarioHeader { id, title_start, body_start, .. }| {
+            let title = line[title_start + 1..body_start].strip_suffix("\":")?.to_owned();
+            let is_new = sections.iter().all(|other| other.id.name != id);
+            let is_valid = is_new && !id.is_empty() && id.chars().all(is_id_character);
+            let id = Name { name: id.to_owned(), location: SourceLocation { line: number, column: 1, length: 0 } };
+            let body = scenario_body(&lines, number);
+            is_valid.then_some(ScenarioDeclaration { id, title, without: Vec::new(), body })
+        });
+        match section {
+            Some(section) => sections.push(section),
+            None => stray.push((number, line)),
+        }
+    }
+    (sections, stray)
+}
+
+/// For each line of a program, whether it is outside its scenarios and its section `charts:`.
+pub fn code_lines(text: &str) -> impl Iterator<Item = bool> {
+    text.lines().scan(true, |is_code, line| {
+        if !continues_scenario(line) {
+            *is_code = scenario_header(line).is_none() && !line.starts_with("charts:");
+        }
+        Some(*is_code)
+    })
 }
 
 /// Turns non-breaking and other unusual spaces into plain ones, except in strings.

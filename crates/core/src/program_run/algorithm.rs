@@ -316,7 +316,7 @@ impl DynAlgorithm for ProgramAlgorithm {
         match self.program().timers.get(usize::from(timer_index(timer))) {
             Some(timer) => &timer.name,
             None if timer == PROCESSING_TIMER => "processing",
-            None => "unknown timer",
+            None => crate::sim::erased::UNKNOWN_TIMER,
         }
     }
 

@@ -3,7 +3,12 @@
 //! It accepts the phrases that the page and the command print, and shorter forms. Files and command-line options may
 //! use them instead of a serialised [`Action`].
 
+mod once;
+mod rare;
+
 use thiserror::Error;
+
+pub(crate) use rare::{read_clock, read_per_thousand};
 
 use super::action::Action;
 use super::arguments::{arguments_of, arguments_text};
@@ -37,7 +42,7 @@ pub enum ParseActionError {
     InvalidArgument { given: String, min: u32, max: u32, example: String },
     #[error("“{given}” doesn't identify a message; write “{verb} A->B #1” for the first message from A to B")]
     NoMessage { given: String, verb: String },
-    #[error("“{given}” has extra words; write “{example}”")]
+    #[error("can't read “{given}”; write “{example}”")]
     ExtraWords { given: String, example: String },
 }
 
@@ -64,6 +69,12 @@ pub fn read_script_entry(
     plan: &Plan,
 ) -> Result<ScriptEntry, ParseActionError> {
     let text = text.trim();
+    if let Some(rest) = text.strip_prefix("once ") {
+        let words = with_joined_names(rest, algorithm, plan);
+        let reader = ActionReader { given: text, text: &words, algorithm, plan };
+        let (event, action) = reader.read_trigger()?;
+        return Ok(ScriptEntry { when: When::Once(event), act: read_action(action, algorithm, plan)? });
+    }
     let (when, action_text) =
         read_when(text).ok_or_else(|| ParseActionError::MissingTime { given: text.to_owned() })?;
     Ok(ScriptEntry { when, act: read_action(action_text, algorithm, plan)? })
@@ -97,12 +108,15 @@ fn read_when(text: &str) -> Option<(When, &str)> {
 
 /// Reads a fault or a request.
 pub fn read_action(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Action, ParseActionError> {
-    let names = algorithm.process_names().unwrap_or_else(|| plan.process_names());
-    let words = with_joined_names(text.trim(), &names);
+    let words = with_joined_names(text.trim(), algorithm, plan);
     let reader = ActionReader { given: text.trim(), text: &words, algorithm, plan };
     match reader.read_fault() {
         Ok(Some(fault)) => Ok(Action::Fault(fault)),
-        Ok(None) => reader.read_request(),
+        // A request comes first if it has the name of a rare action, such as “fire”.
+        Ok(None) => reader.read_request().or_else(|error| match reader.read_rare() {
+            Some(rare) if rare.is_ok() || matches!(error, ParseActionError::Unknown { .. }) => rare,
+            _ => Err(error),
+        }),
         // A request may have the name of a fault, such as “release”. Only a fault can name a message with “#”.
         Err(error) => match reader.read_request() {
             Err(other) if matches!(other, ParseActionError::Unknown { .. }) || text.contains('#') => Err(error),
@@ -129,7 +143,8 @@ pub(crate) fn read_process(
 }
 
 /// Turns each name with a number, such as `Replica 1`, into one word.
-fn with_joined_names(text: &str, names: &[String]) -> String {
+fn with_joined_names(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> String {
+    let names = algorithm.process_names().unwrap_or_else(|| plan.process_names());
     let mut roles: Vec<&str> = names.iter().filter_map(|name| Some(name.rsplit_once(' ')?.0)).collect();
     roles.dedup();
     let mut joined = String::new();
@@ -160,6 +175,12 @@ const FILLER_WORDS: [&str; 10] = ["the", "link", "links", "between", "and", "fro
 impl ActionReader<'_> {
     fn given_text(&self) -> String {
         self.given.to_owned()
+    }
+
+    fn unknown(&self) -> ParseActionError {
+        let offers = (0u8..).zip(self.algorithm.offers());
+        let requests: Vec<String> = offers.map(|(offer, _)| format!(", {}", self.example_request(offer))).collect();
+        ParseActionError::Unknown { given: self.given_text(), requests: requests.concat() }
     }
 
     fn read_process(&self, word: &str) -> Result<ProcessId, ParseActionError> {
@@ -219,9 +240,7 @@ impl ActionReader<'_> {
         };
         Ok(Some(match *verb {
             "crash" => match rest {
-                [process, "after", count, "send" | "sends"] if let Ok(sends) = count.parse() => {
-                    Fault::CrashAfterSends { process: self.read_process(process)?, sends, kind: None }
-                }
+                [process, "after", effects @ ..] => self.read_armed_crash(self.read_process(process)?, effects)?,
                 _ => Fault::Crash { process: single_process()? },
             },
             "recover" | "restart" => match rest {
@@ -291,9 +310,7 @@ impl ActionReader<'_> {
         let request_kinds = (0u8..).zip(self.algorithm.offers());
         let matching_kinds = request_kinds.filter_map(|(offer, kind)| Some((offer, kind, strip_name(kind.name)?)));
         let Some((offer, kind, rest)) = matching_kinds.max_by_key(|(_, kind, _)| kind.name.len()) else {
-            let offers = (0u8..).zip(self.algorithm.offers());
-            let requests: Vec<String> = offers.map(|(offer, _)| format!(", {}", self.example_request(offer))).collect();
-            return Err(ParseActionError::Unknown { given: self.given_text(), requests: requests.concat() });
+            return Err(self.unknown());
         };
         let arguments = arguments_of(self.algorithm, offer);
         if rest.starts_with('(') || arguments.len() > 1 || arguments.iter().any(|it| it.first_process.is_some()) {

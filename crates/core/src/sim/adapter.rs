@@ -144,7 +144,7 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn timer_name(&self, timer: u32) -> &str {
-        A::Timer::from_key(timer).map_or("unknown timer", A::Timer::name)
+        A::Timer::from_key(timer).map_or(super::erased::UNKNOWN_TIMER, A::Timer::name)
     }
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {

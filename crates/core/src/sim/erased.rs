@@ -31,6 +31,9 @@ use crate::history::{Datum, OperationKind};
 use crate::model::argument::Argument;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Value, Variable};
 
+/// The name of a timer that the algorithm doesn't have.
+pub(crate) const UNKNOWN_TIMER: &str = "unknown timer";
+
 /// Message that a byzantine process sends instead of the right one.
 pub struct ForgedMessage {
     pub payload: Rc<dyn DynValue>,

@@ -1,14 +1,14 @@
 //! Turns the Markdown of a guide or an overview into HTML, and checks it on the way.
 
-mod parse;
 mod rules;
 mod writer;
 mod prose;
 
 use orrery::catalog;
 use orrery::scene::draw::display_list::DisplayList;
-use orrery_atlas::internal::listed_program;
-use orrery_gather::{Program, split_claims};
+use orrery_atlas::internal::listing;
+use orrery_gather::guide::parse;
+use orrery_gather::{Algorithm, split_claims};
 
 use crate::fields::{Field, Fields};
 use crate::figure::card_picture;
@@ -68,7 +68,7 @@ pub fn article(library: &Library, page: &Page) -> Article {
     read_measurements(&mut writer, text);
     let sections = parsed.sections();
     about::check(&mut writer, sections.iter().find(|section| section.title == rules::COST).map_or(1, |cost| cost.line));
-    let fields = Fields::read(&parsed.front_matter, 1, &mut writer.mistakes);
+    let fields = Fields::read(parsed.front_matter, 1, &mut writer.mistakes);
     check_front_matter(&mut writer, &fields);
     let summary = fields.require("summary", &mut writer.mistakes).map(|field| writer.inline(field)).unwrap_or_default();
     let card = page.algorithm.as_deref().and_then(|algorithm| card(&mut writer, algorithm, &fields));
@@ -118,8 +118,8 @@ fn check_front_matter(writer: &mut Writer<'_>, fields: &Fields<'_>) {
         None if page.is_overview => OVERVIEW_KEYS.to_vec(),
         None => CONCEPT_KEYS.to_vec(),
     };
-    if listed_program(&page.id).is_some() {
-        keys.extend(Program::KEYS);
+    if let Some(listing) = listing(&page.id) {
+        keys.extend(Algorithm::keys(listing.program.is_some()));
     }
     fields.refuse_others(&keys, mistakes);
     fields.require("title", mistakes);

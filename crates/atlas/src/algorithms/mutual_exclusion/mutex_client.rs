@@ -69,8 +69,3 @@ pub(super) fn token_wait_progress<A: Algorithm>(
         None => LivenessProgress::NotYet(format!("{id} is still waiting for the token")),
     }
 }
-
-/// Adds requests to enter to a plan, each with its time in ms and its process.
-pub(super) fn with_enter_requests(plan: Plan, requests: &[(u64, ProcessId)]) -> Plan {
-    requests.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Request::Enter))
-}

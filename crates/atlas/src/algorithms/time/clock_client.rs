@@ -5,9 +5,8 @@ use std::fmt::Display;
 use std::hash::Hash;
 
 use super::reason;
-use crate::faults::When;
-use crate::model::{IndicationKind, MILLISECOND, ProcessId, Set, Time};
-use crate::sim::{self, Action, Plan, RequestKind};
+use crate::model::{IndicationKind, ProcessId, Set, Time};
+use crate::sim::{self, RequestKind};
 
 /// What the user asks of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,29 +97,4 @@ impl<S: Clone + Eq + Hash + Display + 'static> sim::Indication for Stamped<S> {
             }
         }
     }
-}
-
-pub const A: ProcessId = ProcessId(0);
-pub const B: ProcessId = ProcessId(1);
-pub const C: ProcessId = ProcessId(2);
-
-fn with_action(plan: Plan, ms: u64, action: Action) -> Plan {
-    plan.then(When::At(Time(ms * MILLISECOND)), action)
-}
-
-/// Adds to a plan that `process` sends a message to `to`, `ms` milliseconds after the start.
-pub fn send(plan: Plan, ms: u64, process: ProcessId, to: ProcessId) -> Plan {
-    with_action(plan, ms, Action::Request { process, offer: to.0 as u8, argument: 0 })
-}
-
-/// Adds to a plan a local event of `process`, `ms` milliseconds after the start.
-pub fn local_event(plan: Plan, ms: u64, process: ProcessId) -> Plan {
-    with_action(plan, ms, Action::Request { process, offer: LOCAL_INDEX, argument: 0 })
-}
-
-/// Coulouris, Dollimore, Kindberg and Blair's six events, figure 14.5: a and b at A, b sends to B, which receives it as
-/// c and sends d to C; there e comes before the receipt f and is concurrent with all of a to d.
-pub fn six_events(plan: Plan) -> Plan {
-    let plan = local_event(plan, 0, C);
-    send(send(local_event(plan, 0, A), 10, A, B), 30, B, C)
 }

@@ -138,7 +138,7 @@ impl Scope<'_> {
         };
         let wanted = "a variable such as “B.count”, a number, “count(EVENT)”, or a statistic such as “mean(wait)”";
         let (process, name) = variable.split_once('.').ok_or_else(|| malformed(text, wanted))?;
-        position_of("variable", name.trim(), self.names.variables.iter().map(String::as_str))?;
+        position_of("variable", name.trim(), self.variables.iter().map(String::as_str))?;
         Ok(json!({ "process": self.process(process)?.0, "name": name.trim(), "at": at }))
     }
 

@@ -61,7 +61,11 @@ impl From<ParseActionError> for ScenarioProblem {
 }
 
 fn alternatives(known: &[String]) -> String {
-    if known.is_empty() { "the program has none".to_owned() } else { format!("expected one of: {}", known.join(", ")) }
+    if known.is_empty() {
+        "there are none to choose from".to_owned()
+    } else {
+        format!("expected one of: {}", known.join(", "))
+    }
 }
 
 pub(super) type Parsed<T> = Result<T, ScenarioProblem>;

@@ -1,17 +1,21 @@
-//! Programs that are entries of the catalog. Their plans carry no text, because the entry's id stands for it.
+//! The scenarios of a catalog entry. They are in its program, or in a file of their own if its handlers are in Rust.
 
 use std::rc::Rc;
 use std::sync::OnceLock;
 
+use super::error::{ScenarioError, malformed};
 use super::scenario::{Expectation, Opening, ProgramScenario};
 use super::{ProgramNames, ScenarioSource};
 use crate::model::Card;
 use crate::program::ProgramText;
+use crate::program::scenario_text::scenario_file;
 use crate::program_run::algorithm::listed_algorithm;
 use crate::program_run::planned::definition_of;
 use crate::sim::{BuiltinScenario, CURRENT_RULES, DynAlgorithm, ExpectedOutcome, Plan, ViewSpec};
 
-/// A program of the catalog, with the card that was generated for it.
+type Constructor = fn(&Plan) -> Rc<dyn DynAlgorithm>;
+
+/// A program of the catalog. Its plans carry no text, because the entry's id stands for it.
 pub struct ListedProgram {
     pub card: &'static Card,
     pub text: &'static str,
@@ -22,9 +26,6 @@ pub struct ListedProgram {
     pub former: &'static [FormerProgram],
     /// What its guide declares about its playground and its Network picture.
     pub view: ViewSpec,
-    /// This is a pointer so that the page's first download can ask for scenarios without containing the interpreter.
-    read: fn(&'static ListedProgram) -> Vec<ListedScenario>,
-    scenarios: OnceLock<Vec<ListedScenario>>,
 }
 
 /// The text that a program had before it was corrected, which older runs keep.
@@ -36,32 +37,7 @@ pub struct FormerProgram {
     pub corrections: &'static [&'static str],
 }
 
-/// A scenario of such a program, in the forms that the app needs.
-pub struct ListedScenario {
-    pub declared: &'static ProgramScenario,
-    pub builtin: BuiltinScenario,
-    pub opening: Opening,
-    /// Its questions as JSON.
-    pub questions: Vec<String>,
-}
-
 impl ListedProgram {
-    pub const fn new(
-        card: &'static Card,
-        text: &'static str,
-        takeaway: &'static str,
-        next: &'static str,
-        former: &'static [FormerProgram],
-    ) -> Self {
-        let view = ViewSpec::new();
-        ListedProgram { card, text, takeaway, next, former, view, read: read_scenarios, scenarios: OnceLock::new() }
-    }
-
-    pub const fn with_view(mut self, view: ViewSpec) -> Self {
-        self.view = view;
-        self
-    }
-
     /// The same plan with the program's text in it, as a user's own copy of the program has it. The text is the one
     /// for the plan's version of the rules.
     pub fn plan_with_text(&self, plan: &Plan) -> Plan {
@@ -73,60 +49,105 @@ impl ListedProgram {
     pub fn algorithm(&'static self, plan: &Plan) -> Rc<dyn DynAlgorithm> {
         listed_algorithm(&definition_of(&self.plan_with_text(plan)).unwrap_or_default(), plan, self)
     }
+}
 
-    /// The scenarios. They are read when they are first needed, and kept from then on.
-    pub fn scenarios(&'static self) -> &'static [ListedScenario] {
-        self.scenarios.get_or_init(|| (self.read)(self))
+/// The scenarios of an entry. One that has an error is left out, and the check of the guides fails the build for it.
+pub struct ListedScenarios {
+    pub all: Vec<ListedScenario>,
+    pub errors: Vec<ScenarioError>,
+}
+
+impl ListedScenarios {
+    /// Reads the scenarios in the text of a program.
+    pub fn of_program(text: &str, card: &'static Card, algorithm: Constructor) -> ListedScenarios {
+        let plan = Plan::new(card);
+        let program = Some(ProgramText::new(text));
+        let definition = definition_of(&Plan { program, ..plan.clone() }).unwrap_or_default();
+        let names = ProgramNames::of(&definition);
+        let source = ScenarioSource { names, plan, algorithm: &algorithm, validate: &|plan| plan.validate(card) };
+        let (declared, errors) = source.read_all(&definition.scenarios);
+        ListedScenarios { all: listed(declared, algorithm, |scenario| scenario.headline.clone()), errors }
     }
 
-    pub fn scenario(&'static self, id: &str) -> Option<&'static ListedScenario> {
-        self.scenarios().iter().find(|scenario| scenario.builtin.id == id)
-    }
-
-    pub fn builtin_scenarios(&'static self) -> Vec<BuiltinScenario> {
-        self.scenarios().iter().map(|scenario| scenario.builtin.clone()).collect()
+    /// Reads a file that has nothing but scenarios.
+    pub fn of_file(text: &str, card: &'static Card, algorithm: Constructor) -> ListedScenarios {
+        let (plan, (declarations, stray_lines)) = (Plan::new(card), scenario_file(text));
+        let names = ProgramNames::of_card(&*algorithm(&plan), &declarations);
+        let source = ScenarioSource { names, plan, algorithm: &algorithm, validate: &|plan| plan.validate(card) };
+        let (declared, mut errors) = source.read_all(&declarations);
+        let wanted = "an indented statement, or “scenario ID \"TITLE\":” with a new ID of letters, digits, and hyphens";
+        let stray = |(line, text)| ScenarioError { line, problem: malformed(text, wanted) };
+        errors.extend(stray_lines.into_iter().map(stray));
+        let summary = |scenario: &ProgramScenario| format!("{} {}", scenario.situation, scenario.headline);
+        ListedScenarios { all: listed(declared, algorithm, summary), errors }
     }
 }
 
-/// Leaves out any scenario that has an error. The check of the guides reports those, and fails the build.
-fn read_scenarios(program: &'static ListedProgram) -> Vec<ListedScenario> {
-    let plan = Plan::new(program.card);
-    let definition = definition_of(&program.plan_with_text(&plan)).unwrap_or_default();
-    let algorithm = |plan: &Plan| listed_algorithm(&definition, plan, program);
-    let validate = |plan: &Plan| plan.validate(program.card);
-    let source =
-        ScenarioSource { names: ProgramNames::of(&definition), plan, algorithm: &algorithm, validate: &validate };
-    let declared: Vec<ProgramScenario> = definition.scenarios.iter().flat_map(|each| source.read(each)).collect();
-    let listed = |declared: &'static ProgramScenario| {
-        let opening = declared.opening(algorithm(&declared.plan));
-        let questions = declared.questions.iter().map(|question| question.to_json(opening)).collect();
-        ListedScenario { declared, builtin: builtin(declared, opening), opening, questions }
-    };
-    let declared: &'static [ProgramScenario] = declared.leak();
-    declared.iter().map(listed).collect()
+/// A scenario of an entry, in the forms that the app needs.
+pub struct ListedScenario {
+    pub declared: ProgramScenario,
+    algorithm: Constructor,
+    /// The properties that it expects to be reached.
+    reached: OnceLock<Vec<&'static str>>,
+    opening: OnceLock<Opening>,
 }
 
-fn builtin(scenario: &'static ProgramScenario, opening: Opening) -> BuiltinScenario {
-    // The outcome describes the recorded events, which are only the beginning of a run that opens as charts.
-    let expected = match scenario.expected.as_ref().filter(|_| !scenario.opens_as_charts) {
-        None => ExpectedOutcome::Holds { reached: &[] },
-        Some((_, Expectation::Reaches(names))) => {
-            ExpectedOutcome::Holds { reached: names.iter().map(String::as_str).collect::<Vec<_>>().leak() }
+fn listed(
+    declared: Vec<ProgramScenario>,
+    algorithm: Constructor,
+    default_summary: fn(&ProgramScenario) -> String,
+) -> Vec<ListedScenario> {
+    let listed = |mut declared: ProgramScenario| {
+        if declared.summary.is_empty() {
+            declared.summary = default_summary(&declared);
         }
-        Some((_, Expectation::Blocks(name))) => ExpectedOutcome::Blocks(name),
-        Some((_, Expectation::Violates(name))) if scenario.plan.variants.is_empty() => {
-            ExpectedOutcome::Unpromised(name)
-        }
-        Some((_, Expectation::Violates(name))) => ExpectedOutcome::Violates(name),
+        ListedScenario { declared, algorithm, reached: OnceLock::new(), opening: OnceLock::new() }
     };
-    BuiltinScenario {
-        id: &scenario.id,
-        title: &scenario.title,
-        headline: &scenario.headline,
-        look: if scenario.look.is_empty() { &scenario.ending } else { &scenario.look },
-        plan: scenario.plan.clone(),
-        open_at: scenario.open_at.min(opening.events - 1),
-        events: opening.events,
-        expected,
+    declared.into_iter().map(listed).collect()
+}
+
+impl ListedScenario {
+    /// The scenario is played only for what it doesn't state, because the library lists hundreds of them at once.
+    fn opening(&self) -> Opening {
+        *self.opening.get_or_init(|| self.declared.opening((self.algorithm)(&self.declared.plan)))
+    }
+
+    /// The event at which its ending is shown. A run that opens as charts doesn't end within its diagram's few events.
+    pub fn ends_at(&self) -> u32 {
+        let unstated = || if self.declared.opens_as_charts { u32::MAX } else { self.opening().settled_at };
+        self.declared.ends_at.unwrap_or_else(unstated)
+    }
+
+    /// Its questions as JSON.
+    pub fn questions(&self) -> impl Iterator<Item = String> {
+        self.declared.questions.iter().map(|question| question.to_json(self.opening()))
+    }
+
+    pub fn builtin(&'static self) -> BuiltinScenario {
+        let scenario = &self.declared;
+        // The outcome describes the recorded events, which are only the beginning of a run that opens as charts.
+        let expected = match scenario.expected.as_ref().filter(|_| !scenario.opens_as_charts) {
+            None => ExpectedOutcome::Holds { reached: &[] },
+            Some((_, Expectation::Reaches(names))) => {
+                let reached = self.reached.get_or_init(|| names.iter().map(String::as_str).collect());
+                ExpectedOutcome::Holds { reached }
+            }
+            Some((_, Expectation::Blocks(name))) => ExpectedOutcome::Blocks(name),
+            Some((_, Expectation::Violates(name))) if scenario.plan.variants.is_empty() => {
+                ExpectedOutcome::Unpromised(name)
+            }
+            Some((_, Expectation::Violates(name))) => ExpectedOutcome::Violates(name),
+        };
+        let events = scenario.stated_events().unwrap_or_else(|| self.opening().events);
+        BuiltinScenario {
+            id: &scenario.id,
+            title: &scenario.title,
+            headline: &scenario.summary,
+            look: if scenario.look.is_empty() { &scenario.ending } else { &scenario.look },
+            plan: scenario.plan.clone(),
+            open_at: scenario.open_at.min(events - 1),
+            events,
+            expected,
+        }
     }
 }

@@ -1,7 +1,7 @@
-//! The scenarios that a program declares. `docs/scenarios.md` describes their syntax.
+//! The scenarios of programs and of all catalog entries. `docs/scenarios.md` describes their syntax.
 //!
 //! The parser keeps a scenario's body as lines of text. `reader` turns them into a [`ProgramScenario`], with `questions`
-//! and `conditions` for its questions. `listed` makes a catalog entry of a program and its scenarios.
+//! and `conditions` for its questions. `listed` reads them for the catalog.
 
 mod conditions;
 mod error;
@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 pub use conditions::LAST_EVENT;
 pub use error::{ScenarioError, ScenarioProblem};
-pub use listed::{FormerProgram, ListedProgram, ListedScenario};
+pub use listed::{FormerProgram, ListedProgram, ListedScenario, ListedScenarios};
 pub(super) use quantity::enable_quantities;
 pub use quantity::quantity_variable;
 pub use questions::ScenarioQuestion;
@@ -28,6 +28,7 @@ pub use scenario::{Opening, ProgramScenario, ScenarioReport};
 use super::algorithm::algorithm;
 use super::settings::{default_plan, validate};
 use crate::program::definition::{Definition, ScenarioDeclaration};
+use crate::sim::setting_label::setting_labels;
 use crate::sim::{DynAlgorithm, Plan, PlanError};
 
 type ReadScenarios = Result<Vec<ProgramScenario>, Vec<ScenarioError>>;
@@ -55,17 +56,11 @@ fn read_all(definition: &Rc<Definition>) -> ReadScenarios {
         algorithm: &|plan| algorithm(definition, plan),
         validate: &|plan| validate(definition, plan),
     };
-    let (mut scenarios, mut errors) = (Vec::new(), Vec::new());
-    for declaration in &definition.scenarios {
-        match source.read(declaration) {
-            Ok(scenario) => scenarios.push(scenario),
-            Err(found) => errors.extend(found),
-        }
-    }
+    let (scenarios, errors) = source.read_all(&definition.scenarios);
     if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
 }
 
-/// The program whose scenarios are being read.
+/// The algorithm whose scenarios are being read.
 struct ScenarioSource<'a> {
     names: ProgramNames,
     /// The plan that every scenario starts from. It has no script.
@@ -75,27 +70,47 @@ struct ScenarioSource<'a> {
 }
 
 impl ScenarioSource<'_> {
-    fn read(&self, declaration: &ScenarioDeclaration) -> Result<ProgramScenario, Vec<ScenarioError>> {
-        reader::read(self, declaration)
+    fn read_all(&self, declarations: &[ScenarioDeclaration]) -> (Vec<ProgramScenario>, Vec<ScenarioError>) {
+        let (mut scenarios, mut errors) = (Vec::new(), Vec::new());
+        for declaration in declarations {
+            match reader::read(self, declaration, &scenarios) {
+                Ok(scenario) => scenarios.push(scenario),
+                Err(found) => errors.extend(found),
+            }
+        }
+        (scenarios, errors)
     }
 }
 
-/// The names that a program declares and its algorithm doesn't list.
+/// The names that a scenario can use, besides those that the algorithm lists.
 struct ProgramNames {
     /// Each parameter, and whether it is a time.
     parameters: Vec<(String, bool)>,
     rules: Vec<String>,
-    variables: Vec<String>,
+    /// An algorithm in Rust doesn't declare its variables, so they are looked up in the scenario's run.
+    variables: Option<Vec<String>>,
     indications: Vec<String>,
     scenarios: Vec<String>,
 }
 
 impl ProgramNames {
+    fn of_card(algorithm: &dyn DynAlgorithm, scenarios: &[ScenarioDeclaration]) -> ProgramNames {
+        let is_time = |name: &str| setting_labels(algorithm).any(|label| label.id == name && label.is_time());
+        let card = algorithm.card();
+        ProgramNames {
+            parameters: card.parameters.iter().map(|each| (each.name.to_owned(), is_time(each.name))).collect(),
+            rules: card.variants.iter().map(|each| each.id.to_owned()).collect(),
+            variables: None,
+            indications: Vec::new(),
+            scenarios: scenarios.iter().map(|each| each.id.name.clone()).collect(),
+        }
+    }
+
     fn of(definition: &Definition) -> ProgramNames {
         ProgramNames {
             parameters: definition.parameters.iter().map(|each| (each.name.name.clone(), each.has_unit)).collect(),
             rules: definition.rules.iter().map(|each| each.name.name.clone()).collect(),
-            variables: definition.variable_names.clone(),
+            variables: Some(definition.variable_names.clone()),
             indications: definition.indications.clone(),
             scenarios: definition.scenarios.iter().map(|each| each.id.name.clone()).collect(),
         }

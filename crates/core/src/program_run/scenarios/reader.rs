@@ -13,12 +13,14 @@ use crate::links::{DelayDistribution, LinkOverride, Network, PRESETS};
 use crate::model::id::with_process_names;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::program::definition::ScenarioDeclaration;
-use crate::sim::act_words::read_process;
+use crate::sim::act_words::{read_clock, read_per_thousand, read_process};
 use crate::sim::{DynAlgorithm, Plan, PropertyKind, read_script_entry, read_time};
 
 /// The keywords of the statements that don't name a process. They are read first, because they decide which processes
 /// there are.
-const SETTING_KEYWORDS: [&str; 14] = [
+const SETTING_KEYWORDS: [&str; 18] = [
+    "like",
+    "variant",
     "set",
     "processes",
     "seed",
@@ -27,20 +29,23 @@ const SETTING_KEYWORDS: [&str; 14] = [
     "loss",
     "duplication",
     "unordered",
+    "bandwidth",
     "run",
     "open",
     "situation",
     "headline",
+    "summary",
     "look",
     "ending",
 ];
-const OTHER_KEYWORDS: [&str; 4] = ["links", "clock", "expect", "question"];
+const OTHER_KEYWORDS: [&str; 5] = ["links", "no link", "clock", "expect", "question"];
 
 /// Everything that a statement can refer to by name.
 pub struct Scope<'a> {
     pub names: &'a ProgramNames,
     pub algorithm: Rc<dyn DynAlgorithm>,
     pub plan: Plan,
+    pub variables: Vec<String>,
 }
 
 impl Scope<'_> {
@@ -85,6 +90,7 @@ impl ProgramNames {
 pub fn read(
     source: &ScenarioSource<'_>,
     declaration: &ScenarioDeclaration,
+    earlier: &[ProgramScenario],
 ) -> Result<ProgramScenario, Vec<ScenarioError>> {
     let line = declaration.id.location.line;
     let mut scenario = ProgramScenario::new(&declaration.id.name, &declaration.title, line, source.plan.clone());
@@ -94,27 +100,36 @@ pub fn read(
         report(line, source.names.variant(&rule.name).map(|id| _ = scenario.plan.variants.insert(id)));
     }
     let is_setting = |statement: &Statement<'_>| match statement.keyword() {
-        ("delay", rest) => !rest.contains(" between "),
+        ("delay", rest) => !rest.contains(" between ") && !rest.contains(" from "),
         (keyword, _) => SETTING_KEYWORDS.contains(&keyword),
     };
     let (mut settings, others): (Vec<_>, Vec<_>) = statements(&declaration.body).into_iter().partition(is_setting);
-    // A preset is the base for the other settings of the network, wherever it is written.
-    settings.sort_by_key(|statement| statement.keyword().0 != "network");
+    // Another scenario and then a preset are the base for the other settings, wherever they are written.
+    settings.sort_by_key(|statement| (statement.keyword().0 != "like", statement.keyword().0 != "network"));
     for statement in settings {
-        let read = change_plan(&mut scenario, source, |scenario| read_setting(scenario, &source.names, statement));
+        let read = change_plan(&mut scenario, source, |scenario| match statement.keyword() {
+            ("like", id) => copy_plan(scenario, id, earlier),
+            _ => read_setting(scenario, &source.names, statement),
+        });
         report(statement.line, read);
     }
     let algorithm = (source.algorithm)(&scenario.plan);
-    let scope = Scope { names: &source.names, algorithm, plan: scenario.plan.clone() };
+    let mut scope = Scope { names: &source.names, algorithm, plan: scenario.plan.clone(), variables: Vec::new() };
     let mut questions = QuestionReader::default();
-    for statement in others {
-        let read =
-            with_process_names(scope.algorithm.process_names().unwrap_or_default(), || match statement.keyword() {
-                (keyword, _) if QUESTION_KEYWORDS.contains(&keyword) => questions.read(statement, &scope, &scenario),
-                _ => change_plan(&mut scenario, source, |scenario| read_with_names(scenario, &scope, statement)),
-            });
-        report(statement.line, read);
-    }
+    let is_of_question = |statement: &&Statement<'_>| QUESTION_KEYWORDS.contains(&statement.keyword().0);
+    with_process_names(scope.algorithm.process_names().unwrap_or_default(), || {
+        for &statement in others.iter().filter(|statement| !is_of_question(statement)) {
+            let read = change_plan(&mut scenario, source, |scenario| read_with_names(scenario, &scope, statement));
+            report(statement.line, read);
+        }
+        for (index, &statement) in others.iter().filter(is_of_question).enumerate() {
+            if index == 0 {
+                let declared = source.names.variables.clone();
+                scope.variables = declared.unwrap_or_else(|| scenario.variable_names(scope.algorithm.clone()));
+            }
+            report(statement.line, questions.read(statement, &scope, &scenario));
+        }
+    });
     scenario.questions = questions.finish(&scenario, &mut report);
     errors.sort_by_key(|(line, _)| *line);
     match errors.is_empty() {
@@ -137,8 +152,23 @@ fn change_plan(
     result
 }
 
+/// Takes the settings and the script of an earlier scenario, but not its disabled rules.
+fn copy_plan(scenario: &mut ProgramScenario, id: &str, earlier: &[ProgramScenario]) -> Parsed<()> {
+    let other = &earlier[position_of("earlier scenario", id, earlier.iter().map(|other| other.id.as_str()))?];
+    scenario.plan = Plan { variants: scenario.plan.variants.clone(), ..other.plan.clone() };
+    scenario.script_lines.clone_from(&other.script_lines);
+    Ok(())
+}
+
 fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement: Statement<'_>) -> Parsed<()> {
     let (plan, (keyword, rest)) = (&mut scenario.plan, statement.keyword());
+    let rest = match (keyword, &split_unquoted(rest, " at ")[..]) {
+        ("ending", &[text, event]) if text.ends_with('"') => {
+            scenario.ends_at = Some(integer(event)?);
+            text
+        }
+        _ => rest,
+    };
     let set_text = |text: &mut String, keyword| {
         if !text.is_empty() {
             return Err(ScenarioProblem::Repeated { keyword });
@@ -146,6 +176,10 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
         sentence(rest).map(|given| given.clone_into(text))
     };
     match (keyword, first_word(rest)) {
+        ("variant", _) => {
+            let ids: Vec<String> = names.rules.iter().map(|rule| rule.replace('_', "-")).collect();
+            plan.variants.insert(ids[position_of("variant", rest, ids.iter().map(String::as_str))?].clone());
+        }
         ("set", _) => plan.parameters.extend(names.assignments(rest)?),
         ("processes", _) => plan.processes = integer(rest)?,
         ("seed", _) => plan.seed = integer(rest)?,
@@ -156,6 +190,7 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
         ("loss", _) => plan.network.loss = per_thousand(rest)?,
         ("duplication", _) => plan.network.duplicate = per_thousand(rest)?,
         ("unordered", ("", _)) => plan.network.fifo = false,
+        ("bandwidth", _) => plan.network.bandwidth = integer(rest)?,
         ("run", (count, "events")) => scenario.length = RunLength::events(integer(count)?)?,
         ("run", _) => {
             let until = read_time(rest).ok_or_else(|| malformed(statement.text, "“run 2 s” or “run 40 events”"))?;
@@ -165,6 +200,7 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
         ("open", ("at", event)) => scenario.open_at = integer(event)?,
         ("situation", _) => set_text(&mut scenario.situation, "situation")?,
         ("headline", _) => set_text(&mut scenario.headline, "headline")?,
+        ("summary", _) => set_text(&mut scenario.summary, "summary")?,
         ("look", _) => set_text(&mut scenario.look, "look")?,
         ("ending", _) => set_text(&mut scenario.ending, "ending")?,
         ("open", _) => return Err(malformed(statement.text, "“open as charts” or “open at” and an event number")),
@@ -173,8 +209,11 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
     Ok(())
 }
 
-/// Reads `1 ms` or `5 ms..15 ms`.
+/// Reads `1 ms`, `5 ms..15 ms`, or `4 ms + exponential 8 ms`.
 fn delay(text: &str) -> Parsed<DelayDistribution> {
+    if let Some((min, mean)) = text.split_once("+ exponential ") {
+        return Ok(DelayDistribution::Exponential { min: time(min)?.0, mean: time(mean)?.0 });
+    }
     Ok(match text.split_once("..") {
         Some((min, max)) => DelayDistribution::Uniform { min: time(min)?.0, max: time(max)?.0 },
         None => DelayDistribution::Constant { micros: time(text)?.0 },
@@ -182,9 +221,7 @@ fn delay(text: &str) -> Parsed<DelayDistribution> {
 }
 
 fn per_thousand(text: &str) -> Parsed<u16> {
-    let percent = text.strip_suffix('%').and_then(|number| thousandths(number).ok());
-    let share = percent.filter(|percent| percent % 100 == 0).and_then(|percent| u16::try_from(percent / 100).ok());
-    share.filter(|share| *share <= 1_000).ok_or_else(|| malformed(text, "a percentage from 0% to 100%, such as 2.5%"))
+    read_per_thousand(text).ok_or_else(|| malformed(text, "a percentage from 0% to 100%, such as 2.5%"))
 }
 
 fn read_with_names(scenario: &mut ProgramScenario, scope: &Scope<'_>, statement: Statement<'_>) -> Parsed<()> {
@@ -198,21 +235,19 @@ fn read_with_names(scenario: &mut ProgramScenario, scope: &Scope<'_>, statement:
             *plan = plan.clone().graph(&rest.split(',').map(link).collect::<Parsed<Vec<_>>>()?);
         }
         ("delay", rest) => {
-            let pieces = rest.split_once(" between ").and_then(|(time, ends)| Some((time, ends.split_once(" and ")?)));
-            let (time, (from, to)) = pieces.ok_or_else(|| malformed(rest, "“50 ms between A and B”"))?;
-            let network = Some(Network { delay: delay(time)?, ..plan.network });
-            plan.links.push(LinkOverride { from: scope.process(from)?, to: scope.process(to)?, both: true, network });
+            let (time, link) = read_link(rest, scope)?;
+            plan.links.push(LinkOverride { network: Some(Network { delay: delay(time)?, ..plan.network }), ..link });
         }
+        ("no", rest) if first_word(rest).0 == "link" => plan.links.push(read_link(rest, scope)?.1),
         ("clock", rest) => {
-            let split = |(word, sign): (&str, i64)| rest.split_once(word).map(|pieces| (pieces, sign));
-            let found = [(" ahead ", 1), (" behind ", -1)].into_iter().find_map(split);
-            let ((process, offset), sign) =
-                found.ok_or_else(|| malformed(rest, "“A ahead 5 ms” or “A behind 5 ms”"))?;
-            let offset = i64::try_from(time(offset)?.0).unwrap_or(i64::MAX);
-            *plan = plan.clone().clock(scope.process(process)?, sign * offset, 0);
+            let wanted = "“A ahead 5 ms”, “A behind 5 ms”, or “A drift 100 ppm”";
+            let (name, offset, drift) = read_clock(rest).ok_or_else(|| malformed(rest, wanted))?;
+            *plan = plan.clone().clock(scope.process(name)?, offset.unwrap_or(0), drift.unwrap_or(0));
         }
         ("expect", rest) => read_expectation(scenario, scope, statement.line, rest)?,
-        (word, _) if word.starts_with(|first: char| first.is_ascii_digit()) || ["at", "after"].contains(&word) => {
+        (word, _)
+            if word.starts_with(|first: char| first.is_ascii_digit()) || ["at", "after", "once"].contains(&word) =>
+        {
             let entry = read_script_entry(statement.text, &*scope.algorithm, plan)?;
             // Entries happen in the order of the list, so one with a time goes before those that are due later.
             let is_later = |other: When| matches!((entry.when, other), (When::At(own), When::At(at)) if at > own);
@@ -226,6 +261,17 @@ fn read_with_names(scenario: &mut ProgramScenario, scope: &Scope<'_>, statement:
         }
     }
     Ok(())
+}
+
+/// Reads `between A and B` or `from A to B` as a link without a network. Returns it with the text before it.
+fn read_link<'a>(text: &'a str, scope: &Scope<'_>) -> Parsed<(&'a str, LinkOverride)> {
+    let split = |(first, second, both): (&str, &str, bool)| {
+        let (before, ends) = text.split_once(first)?;
+        Some((before, ends.split_once(second)?, both))
+    };
+    let found = [(" between ", " and ", true), (" from ", " to ", false)].into_iter().find_map(split);
+    let (before, (from, to), both) = found.ok_or_else(|| malformed(text, "“between A and B” or “from A to B”"))?;
+    Ok((before, LinkOverride { from: scope.process(from)?, to: scope.process(to)?, both, network: None }))
 }
 
 fn read_expectation(scenario: &mut ProgramScenario, scope: &Scope<'_>, line: u16, text: &str) -> Parsed<()> {

@@ -1,4 +1,4 @@
-//! A scenario of a program, and the comparison of its run with what it expects.
+//! A declared scenario, and the comparison of its run with what it expects.
 
 use std::rc::Rc;
 
@@ -6,11 +6,11 @@ use super::error::{Parsed, ScenarioError, ScenarioProblem, malformed};
 use super::quantity::Quantity;
 use super::questions::ScenarioQuestion;
 use crate::measures::{MeasuredRun, RunLimit, StopReason};
-use crate::model::Time;
 use crate::model::id::with_process_names;
+use crate::model::{ProcessId, Time};
 use crate::sim::budget::Limit;
 use crate::sim::verdict::RunVerdict;
-use crate::sim::{DynAlgorithm, Plan, PropertyStatus, ScriptEntryStatus, World};
+use crate::sim::{DynAlgorithm, Plan, PropertyStatus, ScriptEntryStatus, Step, World};
 
 /// The greatest number of events in a scenario.
 pub const MAX_SCENARIO_EVENTS: u32 = 1_000_000;
@@ -19,7 +19,7 @@ const MAX_WATCHED_EVENTS: u32 = 2_000;
 /// The number of events that are recorded when a scenario opens as charts, which measure the whole run separately.
 const CHART_PREVIEW_EVENTS: u32 = 60;
 
-/// A scenario that a program declares.
+/// A scenario that a program or a catalog entry declares.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramScenario {
     pub id: String,
@@ -32,13 +32,17 @@ pub struct ProgramScenario {
     pub opens_as_charts: bool,
     /// The event at which *All tools* opens it.
     pub open_at: u32,
-    /// What happens in the run. Like the three texts below, it is empty if the program doesn't say.
+    /// What happens in the run. Like the texts below, it is empty if the program doesn't say.
     pub situation: String,
     /// The question that the run answers.
     pub headline: String,
+    /// What search results and slides say about it.
+    pub summary: String,
     /// What to look for.
     pub look: String,
     pub ending: String,
+    /// The event at which the ending is shown, if the scenario states it.
+    pub(super) ends_at: Option<u32>,
     pub questions: Vec<ScenarioQuestion>,
     /// The expected outcome, with its line. Without one, no property may be violated.
     pub(super) expected: Option<(u16, Expectation)>,
@@ -122,8 +126,10 @@ impl ProgramScenario {
             open_at: 0,
             situation: String::new(),
             headline: String::new(),
+            summary: String::new(),
             look: String::new(),
             ending: String::new(),
+            ends_at: None,
             questions: Vec::new(),
             expected: None,
             ranges: Vec::new(),
@@ -140,6 +146,41 @@ impl ProgramScenario {
             RunLength::Unstated => (MAX_WATCHED_EVENTS, None),
         };
         RunLimit { events, until }
+    }
+
+    /// The number of events to record when it opens, if the scenario states it.
+    pub fn stated_events(&self) -> Option<u32> {
+        match self.length {
+            RunLength::Events(count) if !self.opens_as_charts => Some(count),
+            _ => None,
+        }
+    }
+
+    /// The property that it expects to be violated.
+    pub fn expected_violation(&self) -> Option<&str> {
+        match &self.expected {
+            Some((_, Expectation::Violates(property))) => Some(property),
+            _ => None,
+        }
+    }
+
+    /// The variables that some process has at some point of the run. They can depend on the process's role.
+    pub(super) fn variable_names(&self, algorithm: Rc<dyn DynAlgorithm>) -> Vec<String> {
+        let (mut step, mut names) = (Step::default(), Vec::new());
+        let mut world = World::new(algorithm.clone(), Rc::new(self.plan.clone()), &mut step);
+        loop {
+            let stored = algorithm.stable_variables(None);
+            for variable in
+                ProcessId::all(self.plan.processes).flat_map(|process| world.variables(process)).chain(stored)
+            {
+                if names.iter().all(|name| name != variable.name) {
+                    names.push(variable.name.to_owned());
+                }
+            }
+            if world.events() >= self.limit().events.min(MAX_WATCHED_EVENTS) || !world.advance(&mut step) {
+                return names;
+            }
+        }
     }
 
     /// Plays the run up to a limit, and returns it with its last world.

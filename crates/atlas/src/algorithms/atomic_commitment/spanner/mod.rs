@@ -14,15 +14,14 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod shard;
 mod versions;
 mod view;
 mod words;
 
+pub use crate::former::entries::spanner::scenarios;
 pub use messages::{Indication, Message, Request};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use shard::Shard;
 pub use versions::Versions;
 

@@ -13,12 +13,11 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
+pub use crate::former::entries::three_phase_commit::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::algorithms::words::yes_or_no;
 use crate::sim::prelude::*;

@@ -16,16 +16,15 @@ mod coordinator;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::two_phase_commit::*;
+pub use crate::former::entries::two_phase_commit::scenarios;
 pub use cohort::Cohort;
 pub use coordinator::Coordinator;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::algorithms::words::yes_or_no;
 use crate::sim;

@@ -11,14 +11,13 @@ mod card;
 mod label;
 mod messages;
 mod properties;
-mod scenarios;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::causal::*;
+pub use crate::former::entries::causal::scenarios;
 pub use messages::{Indication, Message, Request, Stamped};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::algorithms::broadcast::reliable::{self, Broadcast, BroadcastId, Data, Deliver, Reliable, broadcast_name};
 use crate::algorithms::failure_detection::heartbeat;

@@ -12,11 +12,10 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::isis::scenarios;
 pub use messages::Message;
-pub use scenarios::scenarios;
 
 use super::sequencer::{Ghost, Indication, Request};
 use crate::algorithms::broadcast::reliable::{BroadcastId, Data, broadcast_name};

@@ -10,15 +10,14 @@ pub(super) mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::reliable::*;
+pub use crate::former::entries::reliable::scenarios;
 pub use card::{CARD, RELAYS};
 pub use messages::{Broadcast, BroadcastId, Data, Deliver, Message, NUMBER, Payload, Timer, broadcast_name};
 pub use properties::Deliveries;
-pub use scenarios::scenarios;
 
 use crate::algorithms::failure_detection::heartbeat::{self, Heartbeat};
 use crate::sim::prelude::*;

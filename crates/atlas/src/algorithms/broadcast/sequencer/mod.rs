@@ -13,12 +13,11 @@ mod card;
 mod label;
 mod messages;
 mod properties;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::sequencer::scenarios;
 pub use messages::{Indication, Message, Request};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::algorithms::broadcast::reliable::{BroadcastId, Data, broadcast_name};
 use crate::sim::prelude::*;

@@ -10,11 +10,10 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::uniform::scenarios;
 pub use messages::{Indication, Message, Original, Request, Timer};
-pub use scenarios::scenarios;
 
 use crate::algorithms::broadcast::reliable::{
     self, Broadcast, BroadcastId, Data, Deliver, Deliveries, RelayMode, Reliable, broadcast_name,

@@ -14,13 +14,12 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
+pub use crate::former::entries::ben_or::scenarios;
 pub use messages::{Indication, Message};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

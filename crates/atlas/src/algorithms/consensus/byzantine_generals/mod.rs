@@ -13,11 +13,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::byzantine_generals::scenarios;
 
 use crate::sim;
 use crate::sim::prelude::*;

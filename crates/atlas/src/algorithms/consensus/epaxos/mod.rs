@@ -16,14 +16,13 @@ mod messages;
 mod properties;
 mod reason;
 mod recovery;
-mod scenarios;
 mod state;
 mod view;
 mod words;
 
+pub use crate::former::entries::epaxos::scenarios;
 pub use messages::{Indication, Message, Request, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use state::{Ballot, Command, Instance, Proposal, Stable, Vote};
 
 use std::rc::Rc;

@@ -18,14 +18,13 @@ mod messages;
 mod pacemaker;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
+pub use crate::former::entries::hotstuff::scenarios;
 pub use block::{Block, Certificate, Command};
 pub use messages::{Indication, Message, Request, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -15,13 +15,12 @@ mod leader;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
+pub use crate::former::entries::multi_paxos::scenarios;
 pub use messages::{Indication, Message, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::algorithms::consensus::paxos::Ballot;
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};

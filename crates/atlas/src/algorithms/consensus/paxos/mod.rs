@@ -12,23 +12,20 @@
 mod appearance;
 mod card;
 mod fast;
-mod fast_scenarios;
 mod fast_words;
-mod flexible_scenarios;
 mod label;
 mod quorums;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::paxos::*;
+pub use crate::former::entries::paxos::scenarios;
 pub use messages::{Indication, Message, Propose, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::model::{Added, Unhashed};
 use crate::sim::prelude::*;

@@ -18,15 +18,14 @@ mod messages;
 mod normal_case;
 mod properties;
 mod reason;
-mod scenarios;
 mod view_change;
 mod view;
 mod words;
 
+pub use crate::former::entries::pbft::scenarios;
 pub use client::RequestingClient;
 pub use messages::{Indication, Message, Timer, ViewChange};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use view_change::requests_of_new_view;
 
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};

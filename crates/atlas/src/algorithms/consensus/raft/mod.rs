@@ -25,11 +25,11 @@ mod properties;
 mod reads;
 mod reason;
 mod replication;
-mod scenarios;
 mod snapshots;
 mod view;
 mod words;
 
+pub use crate::former::entries::raft::scenarios;
 pub use card::Options;
 use card::ServerRole;
 pub use commands::Command;
@@ -37,7 +37,6 @@ pub use membership::{Group, Members};
 pub use messages::Request::{self, Write};
 pub use messages::{Indication, Message, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use snapshots::Snapshot;
 
 use lease::Lease;

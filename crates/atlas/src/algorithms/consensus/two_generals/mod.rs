@@ -12,11 +12,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::two_generals::scenarios;
 
 use crate::sim;
 use crate::sim::prelude::*;

@@ -16,17 +16,16 @@ mod properties;
 mod reason;
 mod recovery;
 mod replica;
-mod scenarios;
 mod state_transfer;
 mod view_change;
 mod view;
 mod words;
 
+pub use crate::former::entries::viewstamped_replication::scenarios;
 pub use messages::{Indication, Message, ReplicaState, Timer};
 pub use properties::Ghost;
 pub use recovery::CrashVector;
 pub use replica::Replica;
-pub use scenarios::scenarios;
 
 use crate::algorithms::replication::client::{BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;

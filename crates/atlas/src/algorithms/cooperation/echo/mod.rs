@@ -12,11 +12,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::echo::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use std::rc::Rc;
 

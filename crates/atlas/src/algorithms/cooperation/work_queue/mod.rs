@@ -15,14 +15,13 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod storage;
 mod supervisor;
 mod words;
 mod worker;
 
+pub use crate::former::entries::work_queue::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use storage::{Output, Storage};
 pub use supervisor::{Supervisor, Task, TaskState};
 pub use worker::{Worker, WorkerState};

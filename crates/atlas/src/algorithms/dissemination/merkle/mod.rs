@@ -10,12 +10,11 @@ mod appearance;
 mod card;
 mod label;
 mod properties;
-mod scenarios;
 mod tree;
 mod words;
 
+pub use crate::former::entries::merkle::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use tree::{Hashes, root};
 
 use crate::sim::prelude::*;

@@ -11,11 +11,10 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::plumtree::scenarios;
 pub use messages::{Message, Timer};
-pub use scenarios::scenarios;
 
 use std::rc::Rc;
 

@@ -17,16 +17,15 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 use crate::sim::prelude::*;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::rumor_mongering::*;
+pub use crate::former::entries::rumor_mongering::scenarios;
 pub use messages::{Indication, Request};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 /// State of a process.
 #[derive(Clone, PartialEq, Eq, Hash)]

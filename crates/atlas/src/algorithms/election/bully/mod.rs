@@ -11,10 +11,9 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::bully::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -12,13 +12,12 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::chang_roberts::*;
+pub use crate::former::entries::chang_roberts::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::links::process_random_below;
 use crate::sim::prelude::*;

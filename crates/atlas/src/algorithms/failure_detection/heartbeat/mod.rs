@@ -10,11 +10,10 @@ mod card;
 pub(in crate::algorithms) mod label;
 mod properties;
 pub(in crate::algorithms) mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::heartbeat::scenarios;
 pub use card::{CARD, CLASS, PERIOD, STEP, STYLE, TIMEOUT};
-pub use scenarios::scenarios;
 
 use crate::algorithms::has_version_3_rules;
 use crate::sim;

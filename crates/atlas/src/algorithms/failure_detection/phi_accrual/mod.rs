@@ -14,11 +14,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod window;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::phi_accrual::scenarios;
 pub use window::Window;
 
 use crate::sim;

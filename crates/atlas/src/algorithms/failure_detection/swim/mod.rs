@@ -13,11 +13,10 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::swim::scenarios;
 pub use messages::{Indication, Message, Status, Timer, Update};
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

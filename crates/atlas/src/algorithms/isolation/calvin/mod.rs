@@ -10,12 +10,11 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod transaction;
 mod view;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::calvin::scenarios;
 pub use transaction::{Request, Transaction};
 
 use std::rc::Rc;

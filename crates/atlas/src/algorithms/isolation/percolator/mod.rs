@@ -18,14 +18,13 @@ mod client;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
+pub use crate::former::entries::percolator::scenarios;
 pub use account::Account;
 pub use client::{Client, Phase};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -9,11 +9,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::ramp_fast::scenarios;
 
 use crate::sim::prelude::*;
 

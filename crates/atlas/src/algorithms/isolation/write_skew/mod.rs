@@ -11,11 +11,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod view;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::write_skew::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -11,11 +11,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::central_server_mutex::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use super::mutex_client::{Request, State, Timer};
 use crate::sim::prelude::*;

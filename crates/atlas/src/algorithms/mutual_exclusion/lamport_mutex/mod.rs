@@ -13,11 +13,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 pub use super::entry_order::EntryOrder as Ghost;
-pub use scenarios::scenarios;
+pub use crate::former::entries::lamport_mutex::scenarios;
 
 use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;

@@ -17,14 +17,13 @@ mod client;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod service;
 mod storage;
 mod words;
 
+pub use crate::former::entries::lease_lock::scenarios;
 pub use client::{Client, ClientState};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use service::{Lease, Service};
 pub use storage::Storage;
 

@@ -13,11 +13,10 @@ mod label;
 mod properties;
 mod quorums;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::maekawa::scenarios;
 pub use quorums::quorum_of;
-pub use scenarios::scenarios;
 
 use super::mutex_client::{Request, State, Timer, stamps_value};
 use crate::sim::prelude::*;

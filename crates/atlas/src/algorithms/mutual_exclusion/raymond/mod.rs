@@ -11,11 +11,10 @@ mod appearance;
 mod card;
 mod label;
 mod properties;
-mod scenarios;
 mod tree;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::raymond::scenarios;
 
 use super::mutex_client::{Request, State, Timer};
 use crate::sim::prelude::*;

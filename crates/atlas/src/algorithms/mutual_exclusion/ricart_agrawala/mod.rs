@@ -12,13 +12,12 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 pub use super::entry_order::EntryOrder as Ghost;
 #[doc(hidden)]
 pub use crate::former::algorithms::ricart_agrawala::*;
-pub use scenarios::scenarios;
+pub use crate::former::entries::ricart_agrawala::scenarios;
 
 use super::mutex_client::{Request, State, Timer};
 use crate::sim::prelude::*;

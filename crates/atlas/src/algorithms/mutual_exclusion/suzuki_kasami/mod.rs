@@ -12,13 +12,12 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::suzuki_kasami::*;
+pub use crate::former::entries::suzuki_kasami::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use super::mutex_client::{Request, State, Timer};
 use crate::sim::prelude::*;

@@ -15,13 +15,12 @@ mod messages;
 mod properties;
 mod reason;
 mod ring;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::chord::scenarios;
 pub use messages::{Indication, Message, Purpose, Request, Timer};
 pub use properties::Ghost;
 pub use ring::Ring;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -15,11 +15,10 @@ mod label;
 mod properties;
 mod reason;
 pub mod ring;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::consistent_hashing::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::links::process_random_below;
 use crate::sim::prelude::*;

@@ -13,14 +13,13 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::abd::*;
+pub use crate::former::entries::abd::scenarios;
 pub use messages::{Indication, Message, Request, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -17,14 +17,13 @@ mod label;
 mod messages;
 mod properties;
 mod reason;
-mod scenarios;
 mod tombstones;
 mod versions;
 mod words;
 
+pub use crate::former::entries::dynamo::scenarios;
 pub use messages::{Indication, Message, Request, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use versions::{Dot, Siblings, Version};
 
 use crate::algorithms::has_version_3_rules;

@@ -17,11 +17,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::crdt_counters::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::sim::prelude::*;

@@ -13,11 +13,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::crdt_or_set::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::sim::prelude::*;

@@ -9,11 +9,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::crdt_rga::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

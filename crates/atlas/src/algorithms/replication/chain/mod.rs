@@ -15,14 +15,13 @@ mod label;
 mod master;
 mod properties;
 mod reason;
-mod scenarios;
 mod server;
 mod words;
 
 pub use super::ping_timer::Timer;
+pub use crate::former::entries::chain::scenarios;
 pub use master::Master;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use server::Server;
 
 use super::client::{Answer, BUSY, Client, Command, Request, Roles};

@@ -15,12 +15,11 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod server;
 mod words;
 
+pub use crate::former::entries::craq::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use server::{Server, Version};
 
 use super::client::{Answer, BUSY, Client, Command, Request};

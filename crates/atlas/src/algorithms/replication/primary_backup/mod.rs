@@ -15,14 +15,13 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod server;
 mod view_service;
 mod words;
 
 pub use super::ping_timer::Timer;
+pub use crate::former::entries::primary_backup::scenarios;
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 pub use server::Server;
 pub use view_service::ViewService;
 

@@ -14,14 +14,13 @@ mod label;
 mod money;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 #[doc(hidden)]
 pub use crate::former::algorithms::chandy_lamport::*;
+pub use crate::former::entries::chandy_lamport::scenarios;
 pub use money::{Indication, Message, Request, Timer};
 pub use properties::Ghost;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -13,12 +13,11 @@ mod label;
 mod properties;
 mod reason;
 mod requests;
-mod scenarios;
 mod words;
 
+pub use crate::former::entries::chandy_misra_haas::scenarios;
 pub use properties::Ghost;
 pub use requests::Request;
-pub use scenarios::scenarios;
 
 use crate::sim::prelude::*;
 

@@ -10,10 +10,9 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::dijkstra_scholten::scenarios;
 
 use crate::sim::prelude::*;
 

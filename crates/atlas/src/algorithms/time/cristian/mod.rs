@@ -10,10 +10,9 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::cristian::scenarios;
 
 use super::signed_duration_text;
 use crate::sim::prelude::*;

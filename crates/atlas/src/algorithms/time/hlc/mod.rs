@@ -9,11 +9,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 pub use super::clock_client::Request;
-pub use scenarios::scenarios;
+pub use crate::former::entries::hlc::scenarios;
 
 use std::fmt;
 

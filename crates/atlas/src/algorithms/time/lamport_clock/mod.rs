@@ -9,11 +9,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod words;
 
 pub use super::clock_client::Request;
-pub use scenarios::scenarios;
+pub use crate::former::entries::lamport_clock::scenarios;
 
 use super::clock_client::{ClockEvent, Stamped};
 use super::history::ClockHistory;

@@ -10,11 +10,10 @@ mod card;
 mod label;
 mod properties;
 mod reason;
-mod scenarios;
 mod select;
 mod words;
 
-pub use scenarios::scenarios;
+pub use crate::former::entries::ntp_offset::scenarios;
 pub use select::{Interval, majority_interval};
 
 use super::signed_duration_text;

@@ -1,0 +1,5 @@
+//! The reader of guides, which the catalog, the search index, and `crates/guides` share.
+
+pub mod fields;
+pub mod mistake;
+pub mod parse;

@@ -1,0 +1,59 @@
+//! Checks the scenarios of an entry, with their questions and their stories.
+
+use std::ffi::OsString;
+use std::process::ExitCode;
+
+use orrery::command::run_words;
+use orrery_atlas::internal::Listing;
+use orrery_core::internal::ListedScenario;
+
+use crate::mistake::{Mistake, Mistakes};
+
+const MAX_HEADLINE_CHARS: usize = 60;
+const MAX_ENDING_CHARS: usize = 90;
+/// The greatest number of events in a scenario that is watched step by step, unless it states a number.
+const MAX_WATCHED_EVENTS: u32 = 400;
+
+/// Returns what `orrery test` prints about the entry, and the mistakes in its scenarios.
+pub fn check(listing: &'static Listing) -> (String, Vec<Mistake>) {
+    let (mut output, mut mistakes) = (Vec::new(), Mistakes::default());
+    if run_words(["test", listing.entry.card.id].map(OsString::from), &mut output) != ExitCode::SUCCESS {
+        mistakes.add(1, "`orrery test` fails for this algorithm; see its errors above");
+    }
+    let scenarios = &listing.scenarios().all;
+    scenarios.iter().for_each(|scenario| check_scenario(scenario, &mut mistakes));
+    if scenarios.first().is_some_and(|first| first.declared.opens_as_charts) {
+        mistakes.add(1, "the first scenario can't use “open as charts”, because the entry opens with it step by step");
+    }
+    (String::from_utf8_lossy(&output).into_owned(), mistakes.into_sorted())
+}
+
+/// The name of an entry and the titles of its scenarios, which `static/link.js` shows before the app has loaded.
+pub fn titles(listing: &Listing) -> String {
+    let declared = listing.scenarios().all.iter().map(|scenario| &scenario.declared);
+    let runs: serde_json::Map<_, _> = declared.map(|run| (run.id.clone(), run.title.as_str().into())).collect();
+    serde_json::json!({ "name": listing.entry.card.name, "runs": runs }).to_string()
+}
+
+fn check_scenario(scenario: &'static ListedScenario, mistakes: &mut Mistakes) {
+    let declared = &scenario.declared;
+    let line = usize::from(declared.line);
+    let texts = [
+        ("situation", &declared.situation, usize::MAX),
+        ("headline", &declared.headline, MAX_HEADLINE_CHARS),
+        ("ending", &declared.ending, MAX_ENDING_CHARS),
+    ];
+    for (keyword, text, limit) in texts {
+        match text.chars().count() {
+            0 => mistakes.add(line, format!("this scenario needs a \"{keyword}\" line")),
+            count if count > limit => {
+                mistakes.add(line, format!("the {keyword} has {count} characters, but the limit is {limit}"));
+            }
+            _ => {}
+        }
+    }
+    if declared.stated_events().is_none() && scenario.builtin().events > MAX_WATCHED_EVENTS {
+        let fix = "shorten it with a \"run\" line, or add \"open as charts\"";
+        mistakes.add(line, format!("this scenario has more than {MAX_WATCHED_EVENTS} events; {fix}"));
+    }
+}
